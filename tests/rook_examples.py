@@ -13,7 +13,7 @@ from tests import guides
 FAKES = Path(__file__).parent / "fakes"
 DISK = {"name": "/dev/disk/by-id/lab-disk-a"}
 ZONE = "topology.kubernetes.io/zone"
-USUAL = {
+USUAL_SPEC_FIELDS = {
     "dashboard": {"enabled": True, "ssl": True},
     "disruptionManagement": {"managePodBudgets": True},
     "priorityClassNames": {"all": "system-node-critical"},
@@ -50,7 +50,7 @@ def completed_for_lab(cluster: dict[str, Any], own_example: Path) -> dict[str, A
 def on_claims(*, portable: bool) -> dict[str, Any]:
     """Return the guide's cluster on claims. Portable OSDs are prepared in different zones."""
     cluster = guides.manifests_in_page("osds-on-pvcs.md")[0]
-    cluster["spec"] |= USUAL
+    cluster["spec"] |= USUAL_SPEC_FIELDS
     if portable:
         spread = {
             "maxSkew": 1,
@@ -68,7 +68,10 @@ def _stretched_cluster() -> dict[str, Any]:
     """Return the guide's stretch cluster. Its tiebreaker may run on a control plane's node."""
     cluster = guides.manifests_in_page("stretch.md")[0]
     toleration = {"key": "node-role.kubernetes.io/control-plane", "operator": "Exists"}
-    cluster["spec"] |= {**USUAL, "placement": {"arbiter": {"tolerations": [toleration]}}}
+    cluster["spec"] |= {
+        **USUAL_SPEC_FIELDS,
+        "placement": {"arbiter": {"tolerations": [toleration]}},
+    }
     return cluster
 
 

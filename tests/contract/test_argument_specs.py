@@ -13,7 +13,7 @@ from tests.contract.paths import ROOT
 ROLES = ROOT / "roles"
 NAMES = sorted(role.name for role in ROLES.iterdir() if role.name != "cluster")  # it has only vars
 # Variables that come from Ansible itself or from the caller's inventory.
-GIVEN = {"ceph_orchestrator", "ceph_targets"}
+GIVEN_VARIABLES = {"ceph_orchestrator", "ceph_targets"}
 
 
 def read_yaml(path: Path) -> Any:
@@ -68,7 +68,7 @@ def test_every_variable_that_a_role_reads_is_an_option(role: str) -> None:
     variables = set(re.findall(r"(?<![\w.'\"-])((?:ceph|%s)_\w+)\b(?!:)" % role, code))  # noqa: UP031
     tags = {f"{role}_{intent}" for intent in ("preflight", "prepare", "run")}
     results = set(re.findall(r"register: (\w+)", code))
-    assert variables - GIVEN - tags - results <= set(role_options(role))
+    assert variables - GIVEN_VARIABLES - tags - results <= set(role_options(role))
 
 
 def test_each_role_has_the_shape_of_all_roles() -> None:

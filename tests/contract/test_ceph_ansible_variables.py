@@ -9,7 +9,9 @@ import yaml
 from tests.contract.paths import ROOT
 
 # The names of ceph-ansible's variables. The first line of the file is a comment.
-THEIRS = Path(__file__).with_name("ceph_ansible_variables.txt").read_text().partition("\n")[2]
+CEPH_ANSIBLE_VARIABLES = (
+    Path(__file__).with_name("ceph_ansible_variables.txt").read_text().partition("\n")[2]
+)
 CONDITIONS = {"when", "that", "until", "failed_when", "changed_when"}
 
 
@@ -35,4 +37,4 @@ def test_the_only_shared_name_is_one_that_each_step_for_osds_sets_itself() -> No
     # `[tvd]*` matches tasks, templates, vars and defaults.
     files = [*ROOT.glob("roles/*/[tvd]*/*.yml"), *ROOT.glob("playbooks/**/*.yml")]
     read = {name for path in files for name in variable_names(yaml.safe_load(path.read_text()))}
-    assert read & {*THEIRS.split()} == {"osd_crush_location"}
+    assert read & {*CEPH_ANSIBLE_VARIABLES.split()} == {"osd_crush_location"}

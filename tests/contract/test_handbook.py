@@ -1,8 +1,9 @@
 """Generated pages are up to date, and the site loads nothing from other sites.
 
-`MADE` has the text of each generated page. An `Effect` says whether a field is `acted_on` on a
-platform, which `keys` of a map are, and the only value that the platform allows (`given`).
-`EFFECTS` and `GIVEN` are the product's own tables of this. `moved` has the pages that redirect.
+`GENERATED_PAGES` has the text of each generated page. An `Effect` says whether a field is
+`acted_on` on a platform, which `keys` of a map are, and the only value that the platform allows
+(`given`). `EFFECTS` and `GIVEN` are the product's own tables of this. `moved` has the pages that
+redirect.
 """
 
 import re
@@ -22,13 +23,13 @@ from orchestrator.model.spec import CephClusterSpec
 from tests.contract.paths import ROOT
 
 DOCS = ROOT / "docs"
-MADE = pages.made()
+GENERATED_PAGES = pages.made()
 FIELDS = {one.path: one for one in fields.fields(CephClusterSpec)}
 
 
-@pytest.mark.parametrize("name", sorted(MADE))
+@pytest.mark.parametrize("name", sorted(GENERATED_PAGES))
 def test_generated_pages_are_up_to_date(name: str) -> None:
-    assert (DOCS / name).read_text() == MADE[name], "run `make reference`"
+    assert (DOCS / name).read_text() == GENERATED_PAGES[name], "run `make reference`"
 
 
 def effect_on_platform(platform: Platform, path: str) -> fields.Effect:
@@ -129,7 +130,7 @@ def test_the_reference_says_it_once(page: str, words: str) -> None:
 
 
 def test_the_pools_of_other_kinds_name_only_what_differs_from_a_block_pool() -> None:
-    lines = MADE["kinds/CephObjectZone.md"].splitlines()
+    lines = GENERATED_PAGES["kinds/CephObjectZone.md"].splitlines()
     (row,) = (line for line in lines if line.startswith("| `dataPool"))
 
     assert "(CephBlockPool.md)" in row

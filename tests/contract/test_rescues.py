@@ -5,17 +5,17 @@ import yaml
 from tests.contract.paths import ROOT
 
 
-def rescues(tasks):
+def all_rescue_tasks(tasks):
     """Yield the tasks of all `rescue` sections, also those of nested blocks."""
     for task in tasks or ():
         yield from task.get("rescue", ())
-        yield from rescues(task.get("block"))
+        yield from all_rescue_tasks(task.get("block"))
 
 
 def test_no_rescue_needs_an_error_that_its_host_may_lack():
     paths = [*ROOT.glob("roles/*/tasks/*.yml"), *ROOT.glob("playbooks/tasks/*.yml")]
     rescue_tasks = [
-        str(task) for path in paths for task in rescues(yaml.safe_load(path.read_text()))
+        str(task) for path in paths for task in all_rescue_tasks(yaml.safe_load(path.read_text()))
     ]
     readers = [task for task in rescue_tasks if "ansible_failed_result" in task]
     safe = ("ansible_failed_result is defined", "failed on another host", "'run_once': True")

@@ -16,10 +16,12 @@ CLUSTER = {
 }
 
 
-FOUND = [pytest.param(stored, id=stored["kind"]) for stored in rook_examples.STORED_CHILDREN]
+STORED_RESOURCES = [
+    pytest.param(stored, id=stored["kind"]) for stored in rook_examples.STORED_CHILDREN
+]
 
 
-@pytest.mark.parametrize("raw", FOUND)
+@pytest.mark.parametrize("raw", STORED_RESOURCES)
 def test_rooks_manifest_gives_no_warning(raw):
     cluster = {**CLUSTER, "metadata": {"name": "any", "namespace": raw["metadata"]["namespace"]}}
     class_name = raw["spec"].get("storageClassName") if raw["kind"] == "ObjectBucketClaim" else None
@@ -31,7 +33,7 @@ def test_rooks_manifest_gives_no_warning(raw):
     assert parsed.warnings == ()
 
 
-@pytest.mark.parametrize("raw", [one for one in FOUND if "status" in one.values[0]])
+@pytest.mark.parametrize("raw", [one for one in STORED_RESOURCES if "status" in one.values[0]])
 def test_the_status_that_rook_writes_is_named_in_the_schema(raw):
     (kind,) = (candidate for candidate in CHILDREN if candidate.name == raw["kind"])
 
@@ -40,4 +42,4 @@ def test_the_status_that_rook_writes_is_named_in_the_schema(raw):
 
 
 def test_some_were_found():
-    assert FOUND
+    assert STORED_RESOURCES

@@ -48,10 +48,10 @@ def test_blocks_for_the_lab_are_on_the_page_that_the_lab_test_runs() -> None:
     assert nodes == {"first-cluster-kubernetes.md", "from-rook.md", "kubernetes.md"}
 
 
-HERE = [block for block in BLOCKS if block.run == "here"]
+BLOCKS_WITHOUT_HOSTS = [block for block in BLOCKS if block.run == "here"]
 
 
-@pytest.mark.parametrize("block", HERE, ids=block_id)
+@pytest.mark.parametrize("block", BLOCKS_WITHOUT_HOSTS, ids=block_id)
 def test_commands_that_need_no_hosts_work(block: Block, tmp_path: Path) -> None:
     shown.run_documented_commands([block], ROOT, XDG_STATE_HOME=str(tmp_path))
 

@@ -196,7 +196,7 @@ def test_gateways_wait_for_their_certificate_and_are_repaired_together(
 
 
 # Manifests for a pool and two users that a test first creates by hand, with other settings.
-THEIRS = """\
+FOREIGN_MANIFESTS = """\
 ---
 apiVersion: ceph.rook.io/v1
 kind: CephBlockPool
@@ -256,14 +256,14 @@ def test_what_others_made_is_changed_only_with_consent(site: Site, manifest: Pat
         ceph auth add client.theirs mon 'allow rw'; {ADMIN} user create --display-name=Old""",
     )
     path = site.folder / "theirs.yaml"
-    path.write_text(manifest.read_text() + THEIRS)
+    path.write_text(manifest.read_text() + FOREIGN_MANIFESTS)
     refused = site.orchestrator("run", "--output", "plain", manifest=path)
     assert refused.code != 0
     assert "TakeoverRefused: pool theirs" in refused.text
     assert settings() == (3, "allow rw", "Old")
 
     consent = "{ceph-orchestrator/take-over: yes-change-its-settings}"
-    path.write_text(manifest.read_text() + THEIRS.replace("{}", consent))
+    path.write_text(manifest.read_text() + FOREIGN_MANIFESTS.replace("{}", consent))
     assert_succeeded(site.orchestrator("run", manifest=path))
     assert settings() == (2, "allow r", "New")
     site.ssh(

@@ -35,8 +35,8 @@ SECRETS = {
 # The secret values, which may appear in no output, log or command line.
 HIDDEN = (MARKER, PASSWORD, IN_A_FILE)
 RATIOS = {"nearFullRatio": 0.7, "fullRatio": 0.96}
-# Two muted health checks. The site's own manifest mutes KEPT too, so that mute stays.
-CODE, KEPT = "OSDMAP_FLAGS", "RECENT_MGR_MODULE_CRASH"
+# Two muted health checks. The site's own manifest mutes KEPT_MUTE too, so that mute stays.
+CODE, KEPT_MUTE = "OSDMAP_FLAGS", "RECENT_MGR_MODULE_CRASH"
 
 
 def storage_section(site: Site) -> dict[str, Any]:
@@ -63,7 +63,9 @@ def extra_spec_fields(site: Site) -> dict[str, Any]:
             }
         },
         "dashboard": dashboard,
-        "healthCheck": {"muteHealthWarning": {code: {"policy": "mute"} for code in (CODE, KEPT)}},
+        "healthCheck": {
+            "muteHealthWarning": {code: {"policy": "mute"} for code in (CODE, KEPT_MUTE)}
+        },
         "monitoring": {"port": 9998, "interval": "20s"},
         "storage": {**storage_section(site), **RATIOS},
     }
@@ -158,7 +160,7 @@ def test_wishes_of_the_manifest_are_planned_and_set(
     assert option_value(site, "osd", "osd_max_scrubs") == "2"
     assert option_value(site, "client.rgw.x", "rgw_dns_name") == MARKER
     assert option_value(site, "client.rgw.x", "rgw_dns_s3website_name") == IN_A_FILE
-    assert muted_codes(site) == {CODE, KEPT}
+    assert muted_codes(site) == {CODE, KEPT_MUTE}
     assert full_ratios(site) == (0.7, 0.9, 0.96)
     for text in (planned.text, done.text, again.text):
         assert not [secret for secret in HIDDEN if secret in text]
@@ -219,7 +221,7 @@ def test_an_empty_workstation_removes_only_our_own_settings(
     assert site.plan_when_unblocked().code == 0
     assert option_value(site, "osd", "osd_max_scrubs") != "2"
     assert float(option_value(site, "osd", "osd_scrub_sleep")) == 0.5
-    assert muted_codes(site) == {KEPT}
+    assert muted_codes(site) == {KEPT_MUTE}
     assert full_ratios(site) == (0.85, 0.9, 0.95)
     wait_for_mgr_service_url(site, "prometheus", r"http://.*:9283/")
     assert "dashboard" not in site.ceph("mgr", "services")

@@ -9,7 +9,7 @@ from tests.e2e.site import EXIT_BLOCKED, ROOT, assert_succeeded, temporary_lab
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(1200)]
 
-MORE = """
+EXTRA_MANIFESTS = """
 ---
 apiVersion: ceph.rook.io/v1
 kind: CephFilesystemSubVolumeGroup
@@ -31,7 +31,7 @@ def test_a_mgr_module_that_cannot_load_holds_up_only_what_needs_it():
         assert "subvolumes and their group csi" in first.err
         site.lab("try")
 
-        (more := site.folder / "more.yaml").write_text(demo.read_text() + MORE)
+        (more := site.folder / "more.yaml").write_text(demo.read_text() + EXTRA_MANIFESTS)
         second = site.orchestrator("run", manifest=more)
         assert second.code == EXIT_BLOCKED, second.text
         assert "group team of filesystem files needs the mgr module volumes" in second.err

@@ -4,9 +4,9 @@ New disks become new OSDs, and nothing else changes. At the end the cluster is d
 and disks with foreign data must still be unchanged.
 
 HELD maps each kind of content to a function that writes it to a disk. Disks are named by letters:
-FULL has one letter for each kind of content, BLANK is the empty disk, and GROWN is the disk that a
-test adds. OTHER_FSID is the fsid of another cluster. The orchestrator exits with 1 if it has
-failed, 2 for invalid or unconfirmed input, and 3 if it is blocked.
+USED_DISK_LETTERS has one letter for each kind of content, BLANK is the empty disk, and GROWN is the
+disk that a test adds. OTHER_FSID is the fsid of another cluster. The orchestrator exits with 1 if
+it has failed, 2 for invalid or unconfirmed input, and 3 if it is blocked.
 """
 
 import json
@@ -24,17 +24,17 @@ from tests.e2e.contents import HELD, OTHER_FSID, have_same_bytes
 from tests.e2e.site import Site, assert_succeeded, temporary_lab
 
 SIZE = "6G"
-FULL = string.ascii_lowercase[: len(HELD)]
+USED_DISK_LETTERS = string.ascii_lowercase[: len(HELD)]
 BLANK, GROWN = string.ascii_lowercase[len(HELD) :][:2]
-IN_USE = FULL[list(HELD).index("mounted")]
+IN_USE = USED_DISK_LETTERS[list(HELD).index("mounted")]
 # The size of the BlueStore label at the start of a disk, in bytes.
 LABEL = 4096
 # The cleanup policy that confirms that the data is to be destroyed.
 WORDS = {"confirmation": "yes-really-destroy-data"}
 # The folder of another cluster's OSD.
-THEIRS = "/var/lib/ceph/osd/ceph-77"
+FOREIGN_OSD_DIR = "/var/lib/ceph/osd/ceph-77"
 CRASH = "/etc/ceph/ceph.client.crash.keyring"
-LEFT = "find /etc/ceph /var/lib/ceph -type f -not -path '*/crash/*' -not -name rbdmap"
+LIST_LEFTOVERS = "find /etc/ceph /var/lib/ceph -type f -not -path '*/crash/*' -not -name rbdmap"
 
 
 @pytest.fixture(scope="module")
@@ -42,10 +42,10 @@ def one_host_lab() -> Iterator[Site]:
     """Yield a lab with one host, on which only the last disk is empty."""
     disks = ("--disks", str(len(HELD) + 1), "--disk-size", SIZE)
     with temporary_lab("disks", "--hosts", "1", *disks) as site:
-        for letter, write in zip(FULL, HELD.values(), strict=True):
+        for letter, write in zip(USED_DISK_LETTERS, HELD.values(), strict=True):
             write(disk_image_file(site, letter))
         site.ssh("ceph-1", f"mount -o ro /dev/disk/by-id/lab-disk-{IN_USE} /mnt")
-        for letter in FULL:
+        for letter in USED_DISK_LETTERS:
             save_disk_copy(disk_image_file(site, letter))
         site.ssh("ceph-1", "udevadm trigger --settle --subsystem-match=block")
         yield site
@@ -69,7 +69,7 @@ def is_disk_unchanged(path: Path) -> bool:
 
 def changed_content_types(site: Site) -> list[str]:
     """Return the names of the content types whose disk has changed."""
-    kinds = zip(FULL, HELD, strict=True)
+    kinds = zip(USED_DISK_LETTERS, HELD, strict=True)
     return [kind for letter, kind in kinds if not is_disk_unchanged(disk_image_file(site, letter))]
 
 
@@ -95,7 +95,7 @@ def osd_uuids(site: Site) -> dict[int, str]:
 
 
 def test_every_kind_of_content_is_recognised(one_host_lab: Site) -> None:
-    manifest_path = manifest(one_host_lab, "everything", f"{FULL}{BLANK}")
+    manifest_path = manifest(one_host_lab, "everything", f"{USED_DISK_LETTERS}{BLANK}")
     listed = json.loads(
         assert_succeeded(one_host_lab.orchestrator("devices", "-o", "json", manifest=manifest_path))
     )
@@ -104,7 +104,7 @@ def test_every_kind_of_content_is_recognised(one_host_lab: Site) -> None:
     assert {device["state"] for name, device in devices.items() if not name.endswith(BLANK)} == {
         "skipped"
     }
-    codes = [devices[f"lab-disk-{letter}"]["code"] for letter in FULL]
+    codes = [devices[f"lab-disk-{letter}"]["code"] for letter in USED_DISK_LETTERS]
     assert dict(zip(HELD, codes, strict=True)) == {
         "filesystem": "Filesystem",
         "partition table": "PartitionTable",
@@ -122,7 +122,7 @@ def test_every_kind_of_content_is_recognised(one_host_lab: Site) -> None:
 
 
 def test_only_the_blank_disk_becomes_an_osd_though_all_are_named(one_host_lab: Site) -> None:
-    manifest_path = manifest(one_host_lab, "everything", f"{FULL}{BLANK}")
+    manifest_path = manifest(one_host_lab, "everything", f"{USED_DISK_LETTERS}{BLANK}")
     planned = json.loads(
         one_host_lab.orchestrator("plan", "-o", "json", manifest=manifest_path).out
     )
@@ -136,7 +136,7 @@ def test_only_the_blank_disk_becomes_an_osd_though_all_are_named(one_host_lab: S
 
 def test_the_module_refuses_what_the_plan_would_never_send(one_host_lab: Site) -> None:
     before = osd_uuids(one_host_lab)
-    named = [{"path": f"/dev/disk/by-id/lab-disk-{letter}"} for letter in FULL]
+    named = [{"path": f"/dev/disk/by-id/lab-disk-{letter}"} for letter in USED_DISK_LETTERS]
     done = one_host_lab.playbook("osd.yml", "-e", json.dumps({"osd_devices": named}))
     assert done.code == 2, done.text
     output = " ".join(done.text.split())
@@ -173,7 +173,7 @@ def test_a_new_disk_becomes_one_osd_more_and_nothing_else_changes(one_host_lab: 
     link = one_host_lab.lab("add-disk", "ceph-1", "--size", SIZE).strip()
     letter = link.rpartition("-")[2]
     assert letter == GROWN
-    manifest_path = manifest(one_host_lab, "grown", f"{FULL}{BLANK}{letter}")
+    manifest_path = manifest(one_host_lab, "grown", f"{USED_DISK_LETTERS}{BLANK}{letter}")
     planned = one_host_lab.orchestrator("plan", "-o", "json", manifest=manifest_path)
     changes = [change for step in json.loads(planned.out)["steps"] for change in step["changes"]]
     assert [(change["action"], change["subject"]) for change in changes] == [
@@ -198,7 +198,10 @@ def test_a_disk_that_leaves_the_manifest_keeps_its_osd_and_is_named(one_host_lab
 
 def write_cleanup_manifest(site: Site, **policy: object) -> Path:
     """Write a manifest with all disks and a cleanup policy, and return its path."""
-    devices = [{"name": f"/dev/disk/by-id/lab-disk-{letter}"} for letter in f"{FULL}{BLANK}{GROWN}"]
+    devices = [
+        {"name": f"/dev/disk/by-id/lab-disk-{letter}"}
+        for letter in f"{USED_DISK_LETTERS}{BLANK}{GROWN}"
+    ]
     storage = {"useAllNodes": True, "devices": devices}
     single = {"count": 1}
     path = site.write_manifest_with(
@@ -247,7 +250,9 @@ def test_a_deleted_cluster_comes_back_with_its_data(one_host_lab: Site) -> None:
 def test_a_confirmed_deletion_clears_only_the_clusters_own_disks(one_host_lab: Site) -> None:
     before = fsid(one_host_lab)
     one_host_lab.ssh(
-        "ceph-1", f"mkdir {THEIRS}; echo {OTHER_FSID} | tee {THEIRS}/ceph_fsid {THEIRS}/fsid"
+        "ceph-1",
+        f"mkdir {FOREIGN_OSD_DIR}; echo {OTHER_FSID} | "
+        f"tee {FOREIGN_OSD_DIR}/ceph_fsid {FOREIGN_OSD_DIR}/fsid",
     )
     asked = one_host_lab.orchestrator(
         "delete", manifest=write_cleanup_manifest(one_host_lab, allowUninstallWithVolumes=True)
@@ -264,12 +269,12 @@ def test_a_confirmed_deletion_clears_only_the_clusters_own_disks(one_host_lab: S
     )
     assert done.code == 0, done.text
     assert changed_content_types(one_host_lab) == []
-    left = [CRASH, f"{THEIRS}/ceph_fsid", f"{THEIRS}/fsid"]
-    assert sorted(one_host_lab.ssh("ceph-1", LEFT).split()) == left
+    left = [CRASH, f"{FOREIGN_OSD_DIR}/ceph_fsid", f"{FOREIGN_OSD_DIR}/fsid"]
+    assert sorted(one_host_lab.ssh("ceph-1", LIST_LEFTOVERS).split()) == left
     assert one_host_lab.ssh("ceph-1", f"cat {CRASH}") == "# theirs\n"
     verb = "was" if runtime.PODMAN else "were"  # with packages, their unit stays too
     assert f"{CRASH} {verb} there before and stay" in done.text
-    one_host_lab.ssh("ceph-1", f"rm -r {THEIRS}")
+    one_host_lab.ssh("ceph-1", f"rm -r {FOREIGN_OSD_DIR}")
     again = write_cleanup_manifest(one_host_lab)
     assert_succeeded(one_host_lab.orchestrator("run", manifest=again))
     assert fsid(one_host_lab) != before

@@ -144,12 +144,12 @@ def test_the_record_of_a_cut_after_the_last_disk_is_cleared(one_host_site: Site)
     one_host_site.ssh("ceph-1", CLEAN)
 
 
-LOOK = "ceph osd dump -f json; echo; ceph osd tree -f json; echo; ceph auth ls -f json"
+DUMP_STATE_SCRIPT = "ceph osd dump -f json; echo; ceph osd tree -f json; echo; ceph auth ls -f json"
 
 
 def assert_exactly_the_wanted_osds(site: Site) -> None:
     """Check that Ceph and `status` know exactly two OSDs, and no temporary user is left."""
-    text = site.ssh("ceph-1", LOOK)
+    text = site.ssh("ceph-1", DUMP_STATE_SCRIPT)
     dump, tree, users = (json.loads(line) for line in text.splitlines() if line.startswith("{"))
     assert [osd["up"] for osd in dump["osds"]] == [1, 1], dump["osds"]
     names = {f"osd.{osd['osd']}" for osd in dump["osds"]}

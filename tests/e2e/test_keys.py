@@ -23,8 +23,11 @@ pytestmark = pytest.mark.long
 
 HOSTS = ("ceph-1", "ceph-2", "ceph-3")
 POOL_SPEC = {"replicated": {"size": 3}, "parameters": {"pg_num": "1", "pg_autoscale_mode": "off"}}
-MADE, STORED = "Write the new keys into the keyrings", "End the old keys"
-"""Task names. At MADE the new key is only in Ceph. At STORED it is also in the keyrings."""
+WRITE_KEYS_TASK, END_OLD_KEYS_TASK = "Write the new keys into the keyrings", "End the old keys"
+"""Task names.
+
+At WRITE_KEYS_TASK the new key is only in Ceph. At END_OLD_KEYS_TASK it is also in the keyrings.
+"""
 
 
 @pytest.fixture(scope="module")
@@ -157,8 +160,8 @@ def test_runs_that_are_killed_lock_nobody_out(cluster: Site) -> None:
     with witness.verified_writes(partial(cluster.ssh, "ceph-1")):
         before = keys_by_user(cluster)
         for user in ("client.admin", *units):
-            cut_off(cluster, manifest_path, user, MADE)
-            cut_off(cluster, manifest_path, user, STORED)
+            cut_off(cluster, manifest_path, user, WRITE_KEYS_TASK)
+            cut_off(cluster, manifest_path, user, END_OLD_KEYS_TASK)
             if user in units:
                 cluster.ssh("ceph-1", f"systemctl reset-failed; systemctl restart {units[user]}")
             for host in HOSTS:

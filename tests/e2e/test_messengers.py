@@ -18,7 +18,7 @@ from tests.e2e.site import Site, assert_succeeded, temporary_lab
 pytestmark = pytest.mark.long
 
 HOSTS = 5
-BOTH = {"v1", "v2"}
+BOTH_MESSENGERS = {"v1", "v2"}
 SECURE = {"requireMsgr2": True, "encryption": {"enabled": True}}
 OPTIONS = ("ms_client_mode", "ms_cluster_mode", "ms_service_mode", "rbd_default_map_options")
 
@@ -90,7 +90,7 @@ def test_without_encryption_the_old_messenger_comes_back_though_a_peer_keeps_a_m
     for_b = {event["subject"] for event in restarts if "mon.b is kept out" in event["reason"]}
     assert for_b == {"mon.c"}, f"the leader comes last, and was not needed: {restarts}"
     assert mon_start_time(five_host_site, "ceph-3", "c") > started
-    assert all(set(addrs) == BOTH for addrs in mon_addresses(five_host_site).values())
+    assert all(set(addrs) == BOTH_MESSENGERS for addrs in mon_addresses(five_host_site).values())
     assert [global_option(five_host_site, name) for name in OPTIONS] == [""] * 4
     assert five_host_site.orchestrator("plan", manifest=path).code == 0
 

@@ -79,7 +79,7 @@ def test_a_dead_mon_is_replaced_after_the_timeout_and_its_store_never_comes_back
     four_host_site.lab("start", "ceph-3")
     run_until_converged(four_host_site, write_manifest(four_host_site, 3))
     assert sorted(mon_addresses(four_host_site)) == ["a", "b", "d"]
-    assert "removed-ceph-c-" in four_host_site.ssh("ceph-3", LEFT)
+    assert "removed-ceph-c-" in four_host_site.ssh("ceph-3", LIST_LEFTOVERS)
 
 
 def until_older(site: Site, seconds: int) -> None:
@@ -92,14 +92,14 @@ def until_older(site: Site, seconds: int) -> None:
 WORDS = {"confirmation": "yes-really-destroy-data"}
 DATA = "*/mon.* */removed/mon/* */crash/2*" if runtime.PODMAN else "mon/*ceph-* crash/2*"
 # Lists the mon stores, crash dumps and keyrings that a host still has.
-LEFT = f"cd /var/lib/ceph; ls -d {DATA} /etc/ceph/*.keyring 2>/dev/null; true"
+LIST_LEFTOVERS = f"cd /var/lib/ceph; ls -d {DATA} /etc/ceph/*.keyring 2>/dev/null; true"
 
 
 def test_a_confirmed_deletion_clears_hosts_that_hold_only_what_was_put_aside(
     four_host_site: Site,
 ) -> None:
     """Deletion must also clean ceph-3, which has no daemon but a replaced mon's store."""
-    assert "removed-ceph-c-" in four_host_site.ssh("ceph-3", LEFT)
+    assert "removed-ceph-c-" in four_host_site.ssh("ceph-3", LIST_LEFTOVERS)
     four_host_site.ssh("ceph-3", "mkdir /var/lib/ceph/crash/2030-01-02T03:04:05.000000Z_0")
     manifest_path = write_manifest(four_host_site, 3, cleanupPolicy=WORDS)
     planned = four_host_site.orchestrator("delete", manifest=manifest_path)
@@ -110,4 +110,6 @@ def test_a_confirmed_deletion_clears_hosts_that_hold_only_what_was_put_aside(
 
     assert_succeeded(four_host_site.orchestrator("delete", "--yes", manifest=manifest_path))
 
-    assert {four_host_site.ssh(f"ceph-{number}", LEFT) for number in range(1, HOSTS + 1)} == {""}
+    assert {
+        four_host_site.ssh(f"ceph-{number}", LIST_LEFTOVERS) for number in range(1, HOSTS + 1)
+    } == {""}

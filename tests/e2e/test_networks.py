@@ -23,7 +23,7 @@ pytestmark = pytest.mark.long
 HOSTS = ("ceph-1", "ceph-2")
 DISK = {"name": "/dev/disk/by-id/lab-disk-a"}
 # The size of the test object, in bytes.
-WRITTEN = 32 * 1024**2
+WRITTEN_BYTES = 32 * 1024**2
 FEW_GROUPS = {"pg_num": "1", "pg_autoscale_mode": "off"}
 TWO_COPIES = {"replicated": {"size": 2}, "parameters": FEW_GROUPS}
 ELSEWHERE = "198.51.100.0/24"  # no host has such an address
@@ -85,7 +85,7 @@ def copied_bytes(site: Site) -> int:
     before = sum(int(site.ssh(host, count)) for host in HOSTS)
     site.ssh(
         "ceph-1",
-        f"""set -e; head --bytes {WRITTEN} /dev/urandom > /tmp/data
+        f"""set -e; head --bytes {WRITTEN_BYTES} /dev/urandom > /tmp/data
         timeout 200 rados --pool images put data /tmp/data
         timeout 200 rados --pool images get data - | cmp - /tmp/data""",
     )
@@ -110,7 +110,7 @@ def plan_blockers(site: Site, path: Path) -> list[tuple[str, str]]:
 def test_a_running_cluster_gets_a_cluster_network_and_copies_over_it(two_host_lab: Site) -> None:
     run_until_converged(two_host_lab, manifest(two_host_lab))
     until_clean(two_host_lab)
-    assert copied_bytes(two_host_lab) < WRITTEN / 100
+    assert copied_bytes(two_host_lab) < WRITTEN_BYTES / 100
 
     wrong = manifest(two_host_lab, network={"addressRanges": {"cluster": [ELSEWHERE]}})
     assert plan_blockers(two_host_lab, wrong) == [("NoOsdAddress", host) for host in HOSTS]
@@ -127,7 +127,7 @@ def test_a_running_cluster_gets_a_cluster_network_and_copies_over_it(two_host_la
     until_clean(two_host_lab)
     assert networks_of_osds(two_host_lab, "public") == [subnets["public"]] * 2
     assert networks_of_osds(two_host_lab, "cluster") == [subnets["cluster"]] * 2
-    assert copied_bytes(two_host_lab) >= WRITTEN
+    assert copied_bytes(two_host_lab) >= WRITTEN_BYTES
 
 
 def test_osds_use_both_families_and_a_host_that_lacks_one_gets_none(two_host_lab: Site) -> None:
@@ -142,7 +142,7 @@ def test_osds_use_both_families_and_a_host_that_lacks_one_gets_none(two_host_lab
     until_clean(two_host_lab)
     assert networks_of_osds(two_host_lab, "public") == [subnets["public"]] * 2
     assert networks_of_osds(two_host_lab, "cluster") == [subnets["cluster"]] * 2
-    assert copied_bytes(two_host_lab) >= WRITTEN
+    assert copied_bytes(two_host_lab) >= WRITTEN_BYTES
 
 
 def remove_ipv4(site: Site) -> None:
@@ -182,7 +182,7 @@ def test_hosts_with_ipv6_alone_need_no_setting_and_serve_everything(two_host_lab
     until_clean(two_host_lab)
     assert networks_of_osds(two_host_lab, "public") == [subnets["public"]] * 2
     assert networks_of_osds(two_host_lab, "cluster") == [subnets["cluster"]] * 2
-    assert copied_bytes(two_host_lab) >= WRITTEN
+    assert copied_bytes(two_host_lab) >= WRITTEN_BYTES
 
     (filesystem,) = two_host_lab.ceph("fs", "dump")["filesystems"]
     assert [mds["state"] for mds in filesystem["mdsmap"]["info"].values()] == ["up:active"]

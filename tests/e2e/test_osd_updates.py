@@ -16,7 +16,7 @@ from tests.waiting import eventually
 pytestmark = pytest.mark.long
 
 # A CRUSH weight far below the one that fits the disk's size.
-SMALL = 0.001
+SMALL_WEIGHT = 0.001
 
 
 @pytest.fixture(autouse=True, scope="module")
@@ -46,13 +46,13 @@ def crush_weight(site: Site, osd: int) -> float:
 
 def test_class_and_weight_change_only_where_the_manifest_allows_it(site: Site) -> None:
     (class_before,), weight_before = device_classes(site), crush_weight(site, 0)
-    assert weight_before > SMALL
-    site.ssh("ceph-1", f"ceph osd crush reweight osd.0 {SMALL}")
+    assert weight_before > SMALL_WEIGHT
+    site.ssh("ceph-1", f"ceph osd crush reweight osd.0 {SMALL_WEIGHT}")
     other = {"config": {"deviceClass": "special"}}
     done = site.orchestrator("run", manifest=manifest(site, **other))
     assert "DeviceClassDiffers" in assert_succeeded(done) + done.err
     assert device_classes(site) == {class_before}
-    assert crush_weight(site, 0) == pytest.approx(SMALL, rel=0.1)
+    assert crush_weight(site, 0) == pytest.approx(SMALL_WEIGHT, rel=0.1)
 
     allow = {"allowDeviceClassUpdate": True, "allowOsdCrushWeightUpdate": True}
     allowed = manifest(site, **other, **allow)

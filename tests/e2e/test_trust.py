@@ -6,9 +6,9 @@ at random moments. The seed for these moments is printed; ORCHESTRATOR_SEED sets
 A finished command has `code`, `out`, `err`, and both outputs as `text`. Exit code 3 means blocked,
 and 10 that changes are pending.
 
-A workstation is simulated by its own state folder, "state" or OTHER. A "cut" is a killed run:
-`RunKiller.until_it_ends` starts and kills runs until one ends by itself, or its list `cuts` has the
-given length.
+A workstation is simulated by its own state folder, "state" or OTHER_STATE_DIR. A "cut" is a killed
+run: `RunKiller.until_it_ends` starts and kills runs until one ends by itself, or its list `cuts`
+has the given length.
 """
 
 import itertools
@@ -35,7 +35,7 @@ from tests.waiting import eventually
 pytestmark = pytest.mark.long
 
 SEED = int(os.environ.get("ORCHESTRATOR_SEED", "0")) or random.SystemRandom().randrange(1, 10**6)
-OTHER = "other-state"
+OTHER_STATE_DIR = "other-state"
 HOSTS = ("ceph-1", "ceph-2", "ceph-3")
 
 
@@ -107,12 +107,15 @@ def test_two_workstations_work_one_after_the_other(three_host_lab: Site) -> None
     wanted = manifest(three_host_lab, "first")
     runs = [
         start_run(three_host_lab, wanted, "--timeout", "600", state=state)
-        for state in ("state", OTHER)
+        for state in ("state", OTHER_STATE_DIR)
     ]
     texts = [run.communicate(timeout=900)[0] for run in runs]
     assert [run.returncode for run in runs] == [0, 0], "\n---\n".join(texts)
     spans = sorted(
-        (*changing_run_times(three_host_lab, "state"), *changing_run_times(three_host_lab, OTHER))
+        (
+            *changing_run_times(three_host_lab, "state"),
+            *changing_run_times(three_host_lab, OTHER_STATE_DIR),
+        )
     )
     assert spans
     assert all(before[1] <= after[0] for before, after in itertools.pairwise(spans))
@@ -145,10 +148,10 @@ def test_a_lock_of_a_killed_run_names_its_owner_and_is_taken_over_when_it_ends(
     )
     # The lock of the killed run expires after 30 seconds.
     killed = start_run(
-        three_host_lab, first, "--lock-timeout", "30", "--output", "json", state=OTHER
+        three_host_lab, first, "--lock-timeout", "30", "--output", "json", state=OTHER_STATE_DIR
     )
     cut_when(killed, "Keep the cluster's settings")
-    kill_all(run_processes(three_host_lab, OTHER))
+    kill_all(run_processes(three_host_lab, OTHER_STATE_DIR))
     died = time.monotonic()
     claim = json.loads(three_host_lab.ssh("ceph-1", f"cat {FILE}"))
     refused = three_host_lab.orchestrator("run", "--timeout", "0", manifest=second)
@@ -159,14 +162,14 @@ def test_a_lock_of_a_killed_run_names_its_owner_and_is_taken_over_when_it_ends(
         assert_succeeded(three_host_lab.orchestrator("run", "--timeout", "300", manifest=second))
     assert three_host_lab.orchestrator("plan", manifest=second).code == 0
     assert held_locks(three_host_lab) == []
-    assert left_by_killed_runs(three_host_lab, OTHER)
+    assert left_by_killed_runs(three_host_lab, OTHER_STATE_DIR)
     text = json.dumps({**claim, "expires": time.time() + 30})  # as if killed after its work
     key = f"ceph-orchestrator/lock/{claim['id']}"
     three_host_lab.ssh("ceph-1", f"echo '{text}' | tee {FILE} | ceph config-key set {key} -i -")
-    again = start_run(three_host_lab, second, state=OTHER)
+    again = start_run(three_host_lab, second, state=OTHER_STATE_DIR)
     output, _ = again.communicate(timeout=HUNG_SECONDS)
     assert again.returncode == 0, output
-    assert left_by_killed_runs(three_host_lab, OTHER) == []
+    assert left_by_killed_runs(three_host_lab, OTHER_STATE_DIR) == []
     assert held_locks(three_host_lab) == []
 
 
@@ -191,7 +194,7 @@ GROWTH: list[dict[str, Any]] = [
     {"mon": {"count": 3}, "mgr": {"count": 2}, "storage": storage_spec("lab-disk-a")},
     {"mon": {"count": 3}, "mgr": {"count": 2}, "storage": storage_spec("lab-disk-a", "lab-disk-b")},
 ]
-CONFIRMED = {"cleanupPolicy": {"confirmation": "yes-really-destroy-data"}}
+CLEANUP_CONFIRMED = {"cleanupPolicy": {"confirmation": "yes-really-destroy-data"}}
 
 
 @pytest.mark.parametrize(("cuts", "from_nothing"), [(4, False), (50, True)])
@@ -203,7 +206,7 @@ def test_killed_runs_leave_no_process_and_a_correct_status(
     if from_nothing:
         assert_succeeded(
             three_host_lab.orchestrator(
-                "delete", "--yes", manifest=manifest(three_host_lab, "gone", **CONFIRMED)
+                "delete", "--yes", manifest=manifest(three_host_lab, "gone", **CLEANUP_CONFIRMED)
             )
         )
         stages = GROWTH

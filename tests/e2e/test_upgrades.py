@@ -38,7 +38,7 @@ pytestmark = [pytest.mark.long, pytest.mark.fault, pytest.mark.timeout(3600)]
 
 HOSTS = ("ceph-1", "ceph-2", "ceph-3")
 ORDER = ("mon", "mgr", "osd", "mds", "rgw")
-BLOCKED, CHANGES = 3, 10
+EXIT_BLOCKED, CHANGES = 3, 10
 FILE = """
 import cephfs, os, sys
 with cephfs.LibCephFS(conffile="") as files:
@@ -184,7 +184,7 @@ def test_empty_hosts_become_a_cluster(empty_lab: Site) -> None:
 def test_an_impossible_upgrade_is_refused(empty_lab: Site, release: int, told: str) -> None:
     plan = empty_lab.orchestrator("plan", manifest=ask_for(empty_lab, release))
 
-    assert plan.code == BLOCKED, plan.text
+    assert plan.code == EXIT_BLOCKED, plan.text
     assert told in plan.out
 
 
@@ -200,7 +200,7 @@ def test_16_becomes_18_with_a_pause_before_the_osds(empty_lab: Site) -> None:
         with witness.verified_writes(partial(empty_lab.ssh, "ceph-1")) as client:
             run_upgrade_command(empty_lab, "pause", "--before", "osd")
             paused = run_without_timeout(empty_lab)
-            assert paused.code == BLOCKED, paused.text[-3000:]
+            assert paused.code == EXIT_BLOCKED, paused.text[-3000:]
             assert "UpgradePaused" in paused.text
             restarted = {
                 type_of(name) for name, _ in daemon_start_times(empty_lab).items() - before.items()

@@ -19,7 +19,7 @@ from tests.waiting import eventually
 pytestmark = pytest.mark.long
 
 # The id of the OSD that some tests keep down.
-DOWN = 0
+DOWN_OSD = 0
 
 
 @pytest.fixture(scope="module")
@@ -77,10 +77,10 @@ def osds_sharing_pgs(twenty_host_cluster: WideCluster, osd: int) -> set[int]:
 def test_no_batch_makes_a_pg_inactive_while_an_osd_is_down(
     twenty_host_cluster: WideCluster,
 ) -> None:
-    must_stay_up = osds_sharing_pgs(twenty_host_cluster, DOWN)
-    with twenty_host_cluster.stopped([DOWN]):
+    must_stay_up = osds_sharing_pgs(twenty_host_cluster, DOWN_OSD)
+    with twenty_host_cluster.stopped([DOWN_OSD]):
         batches = stop_each_batch(
-            twenty_host_cluster, set(twenty_host_cluster.osds) - {DOWN}, must_stay_up
+            twenty_host_cluster, set(twenty_host_cluster.osds) - {DOWN_OSD}, must_stay_up
         )
         refusals = ask_ok_to_stop(twenty_host_cluster, must_stay_up)
         assert {answer["osd"] for answer in refusals if not answer["ok"]} == must_stay_up
@@ -118,11 +118,11 @@ def stretch_cluster(twenty_host_cluster: WideCluster) -> WideCluster:
 def test_no_batch_takes_both_copies_of_a_site(stretch_cluster: WideCluster) -> None:
     must_stay_up = {
         osd
-        for osd in osds_sharing_pgs(stretch_cluster, DOWN)
+        for osd in osds_sharing_pgs(stretch_cluster, DOWN_OSD)
         if stretch_cluster.host_of(osd) % 2 == 0
     }
-    with stretch_cluster.stopped([DOWN]):
-        stop_each_batch(stretch_cluster, set(stretch_cluster.osds) - {DOWN}, must_stay_up)
+    with stretch_cluster.stopped([DOWN_OSD]):
+        stop_each_batch(stretch_cluster, set(stretch_cluster.osds) - {DOWN_OSD}, must_stay_up)
         assert {
             answer["osd"]
             for answer in ask_ok_to_stop(stretch_cluster, must_stay_up)

@@ -23,7 +23,7 @@ from orchestrator.workstation import on_hosts
 from tests.fakes.clusters import simulated_hosts
 from tests.fakes.commands import CLUSTER_MANIFEST, FakeRunner
 
-HERE = """\
+LOCAL_INVENTORY = """\
 all:
   vars: {{ansible_connection: local, ansible_python_interpreter: {python}}}
   hosts: {{127.0.0.1: {{}}, 127.0.0.2: {{}}}}
@@ -49,7 +49,7 @@ def fill_disk(small_disk: Path) -> None:
 
 def test_a_look_works_on_a_full_disk(small_disk: Path, tmp_path: Path) -> None:
     inventory = tmp_path / "hosts.yml"
-    inventory.write_text(HERE.format(python=sys.executable))
+    inventory.write_text(LOCAL_INVENTORY.format(python=sys.executable))
     troubles: list[str] = []
     runner = Runner(
         inventories=(inventory,),
@@ -73,7 +73,7 @@ def test_without_space_for_its_files_a_run_fails_with_one_message(
 ) -> None:
     monkeypatch.setattr(private, "TMPFS", small_disk)
     inventory = tmp_path / "hosts.yml"
-    inventory.write_text(HERE.format(python=sys.executable))
+    inventory.write_text(LOCAL_INVENTORY.format(python=sys.executable))
     runner = Runner(
         inventories=(inventory,),
         artifacts=tmp_path / "runs",

@@ -32,7 +32,7 @@ from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
 from orchestrator.report import tasks
 
-HERE = """\
+LOCAL_INVENTORY = """\
 all:
   vars:
     ansible_connection: local
@@ -46,7 +46,7 @@ all:
 @pytest.fixture
 def inventory(tmp_path: Path) -> Path:
     path = tmp_path / "inventory.yml"
-    path.write_text(HERE.format(python=sys.executable))
+    path.write_text(LOCAL_INVENTORY.format(python=sys.executable))
     return path
 
 

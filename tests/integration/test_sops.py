@@ -21,7 +21,7 @@ pytestmark = pytest.mark.long
 
 SECTION = (ROOT / "docs" / "configuration.md").read_text().partition("### Secrets in SOPS")[2]
 SECRETS, VARIABLES, SETTINGS = re.findall(r"```\w+\n([^`]*(?:`[^`\n]+`[^`]*)?)```", SECTION)[:3]
-PLAIN = digests({"rgw-keystone": {"password": "hunter2"}})
+PLAINTEXT_DIGESTS = digests({"rgw-keystone": {"password": "hunter2"}})
 HOST = f"""
 all:
   hosts:
@@ -92,7 +92,7 @@ def gather_host_facts(folder: Path) -> Host:
 def test_with_a_lookup_only_secrets_need_the_key(folder: Path) -> None:
     encrypt(folder / "secrets.sops.yml", SECRETS, folder)
     (folder / "group_vars" / "all" / "secrets.yml").write_text(VARIABLES)
-    assert gather_host_facts(folder).secrets == PLAIN
+    assert gather_host_facts(folder).secrets == PLAINTEXT_DIGESTS
 
     (folder.parent / "key").unlink()
     assert (
@@ -115,4 +115,4 @@ def test_in_group_vars_it_needs_the_plugin(
 
     (folder / "ansible.cfg").write_text(SETTINGS)
     monkeypatch.setenv("ANSIBLE_COLLECTIONS_PATH", str(sops_collections_path))
-    assert gather_host_facts(folder).secrets == PLAIN
+    assert gather_host_facts(folder).secrets == PLAINTEXT_DIGESTS

@@ -20,7 +20,7 @@ LOOKUP, UNDEFINED = "has a lookup that fails", "uses a variable that is not defi
 # Each Secret's name maps to its YAML and the start of the expected problem. "hunter2" stands for a
 # secret value, which no message may show. `run_secrets_lookup` puts an encrypted text in place of
 # VAULT.
-BROKEN = {
+UNREADABLE_VALUES = {
     "file": ("""{k: "{{ lookup('file', '/hunter2') }}"}""", f"its key k {LOOKUP}"),
     "pipe": ("""{k: "{{ lookup('pipe', 'false hunter2') }}"}""", f"its key k {LOOKUP}"),
     "undefined": ('{k: "{{ hunter2 }}"}', f"its key k {UNDEFINED}"),
@@ -37,7 +37,7 @@ BROKEN = {
     "nothing": ("{k: null}", "its key k has no value"),
 }
 # A Secret that can be read, and the values that must result from it.
-SOUND = (
+READABLE_VALUES = (
     """{number: 5, flag: true, marks: !unsafe "{{ a }}", piped: "{{ lookup('pipe', 'echo b') }}"}"""
 )
 VALUES = {"number": "5", "flag": "true", "marks": "{{ a }}", "piped": "b"}
@@ -61,11 +61,11 @@ def run_secrets_lookup(folder: Path, secrets: str) -> dict:
     `named` has the values of the readable Secrets among `sound` and `file`.
     """
     encrypted = VaultLib([("default", VaultSecret(b"password"))]).encrypt("hunter2").decode()
-    entries = ", ".join(f"{name}: {entry}" for name, (entry, _) in BROKEN.items())
+    entries = ", ".join(f"{name}: {entry}" for name, (entry, _) in UNREADABLE_VALUES.items())
     variables = f"""
         ansible_connection: local, ansible_python_interpreter: {sys.executable},
         circle: "{{{{ circle }}}}", other: {{a: b}},
-        entries: {{sound: {SOUND}, {entries}}}, ceph_secrets: {secrets}"""
+        entries: {{sound: {READABLE_VALUES}, {entries}}}, ceph_secrets: {secrets}"""
     inventory = f"{{all: {{hosts: {{here: {{{variables}}}}}}}}}"
     (folder / "inventory.yml").write_text(inventory.replace("VAULT", json.dumps(encrypted)))
     (folder / "play.yml").write_text(PLAY)
@@ -91,8 +91,9 @@ def test_each_entry_fails_alone_and_shows_no_secret(tmp_path: Path) -> None:
     assert answer["named"] == {"sound": VALUES}
     assert answer["facts"]["secrets"] == digests({"sound": VALUES})
     assert {
-        name: entry["problem"][: len(BROKEN[name][1])] for name, entry in unreadable.items()
-    } == {name: problem for name, (_, problem) in BROKEN.items()}
+        name: entry["problem"][: len(UNREADABLE_VALUES[name][1])]
+        for name, entry in unreadable.items()
+    } == {name: problem for name, (_, problem) in UNREADABLE_VALUES.items()}
     assert {name for name in unreadable if unreadable[name]["encrypted"]} == {"sops", "untagged"}
     assert "hunter2" not in json.dumps(answer)
 

@@ -8,7 +8,7 @@ from tests.kubernetes.site import Site, wait_until
 
 DAEMON_PODS_SELECTOR = "app in (rook-ceph-mon,rook-ceph-mgr,rook-ceph-osd)"
 ALL_PODS_SELECTOR = "rook_cluster=rook-ceph"
-OWNED = ("deployments", "services", "secrets", "configmaps", "jobs", "poddisruptionbudgets")
+OWNED_KINDS = ("deployments", "services", "secrets", "configmaps", "jobs", "poddisruptionbudgets")
 CLEANUP_CONFIRMED = {"cleanupPolicy": {"confirmation": "yes-really-destroy-data"}}
 
 
@@ -48,7 +48,7 @@ def owned_objects(site: Site) -> list[str]:
     """Return all objects whose owner is the cluster."""
     return [
         f"{resource['kind']} {resource['metadata']['name']}"
-        for kind in OWNED
+        for kind in OWNED_KINDS
         for resource in site.get(kind)["items"]
         if any(
             ref["kind"] == "CephCluster" for ref in resource["metadata"].get("ownerReferences", [])

@@ -18,7 +18,7 @@ PASSES = "ceph_orchestrator_passes_total"
 OPERATOR_SELECTOR = "app=rook-ceph-operator"
 PAUSE = 2.0
 # A busy machine is several times slower. Only a failing test waits for the whole time.
-BUSY, LONGEST_WAIT_SECONDS = 3, 900
+BUSY_FACTOR, LONGEST_WAIT_SECONDS = 3, 900
 
 
 @dataclass(frozen=True)
@@ -188,7 +188,7 @@ def wait_until(
     """
     eventually(
         condition,
-        min(seconds * BUSY, LONGEST_WAIT_SECONDS),
+        min(seconds * BUSY_FACTOR, LONGEST_WAIT_SECONDS),
         describe=lambda _: description,
         pause=pause,
     )

@@ -31,7 +31,7 @@ __all__ = ["verify_stored_data"]
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
-MORE = MANIFESTS_DIR / "accidents.yaml"
+EXTRA_MANIFESTS = MANIFESTS_DIR / "accidents.yaml"
 PHOTOS = claim_manifest("photos", "accidents", generateBucketName="photos")
 CRDS = ("--filename", str(demo.DEPLOY / "crds"))
 DAEMONS = "ceph_daemon_id"
@@ -39,13 +39,13 @@ DAEMONS = "ceph_daemon_id"
 
 def apply_all(site: Site) -> None:
     """Apply the cluster, all its resources and the bucket claim."""
-    for path in (demo.EXAMPLE, use.RESOURCES_FILE, MORE):
+    for path in (demo.EXAMPLE, use.RESOURCES_FILE, EXTRA_MANIFESTS):
         site.kubectl("apply", "--filename", str(path))
     test_buckets.apply_in_namespace(site, PHOTOS)
 
 
 def until_all_ready(site: Site) -> None:
-    names = site.kubectl("get", "--filename", str(MORE), "--output=name").split()
+    names = site.kubectl("get", "--filename", str(EXTRA_MANIFESTS), "--output=name").split()
     served.wait_until_ready(site, *(name for name in names if name.startswith("ceph")))
     test_buckets.wait_bound(site, "photos")
 
@@ -82,7 +82,7 @@ def find_all(ceph_site: Site, lab: Cluster, verify_stored_data: Check) -> Iterat
 
     yield find
     ceph_site.kubectl("delete", "obc/photos", *test_buckets.IN_TENANT_NAMESPACE, timeout=600)
-    ceph_site.kubectl("delete", "--filename", str(MORE), timeout=900)
+    ceph_site.kubectl("delete", "--filename", str(EXTRA_MANIFESTS), timeout=900)
 
 
 def try_delete(site: Site, *words: str) -> str:
@@ -129,7 +129,7 @@ def test_without_the_policies_all_crds_go_and_no_daemon_stops(
     )
     kinds = {
         raw["kind"]
-        for path in (use.RESOURCES_FILE, MORE)
+        for path in (use.RESOURCES_FILE, EXTRA_MANIFESTS)
         for raw in yaml.safe_load_all(path.read_text())
     }
     crds_in_use = [kind.crd for kind in KINDS if kind.has_finalizer and kind.name in kinds]

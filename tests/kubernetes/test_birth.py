@@ -24,7 +24,7 @@ pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 EXAMPLE: dict[str, Any] = yaml.safe_load(demo.EXAMPLE.read_text())
 DISKS = EXAMPLE["spec"]["storage"]["devices"]
-SMALL = {"mon": {"count": 1}, "mgr": {"count": 1}, "storage": {"devices": DISKS[:1]}}
+SMALL_SPEC = {"mon": {"count": 1}, "mgr": {"count": 1}, "storage": {"devices": DISKS[:1]}}
 NODES = 3
 AT_ONCE_SECONDS = 15.0
 HEAD = 4096  # bytes of BlueStore's label: a line that says what it is, then the OSD's uuid
@@ -36,8 +36,8 @@ def site_with_first_mon(site: Site) -> Iterator[Site]:
     remove_leftovers(site)
     spec = {
         **EXAMPLE["spec"],
-        **SMALL,
-        "storage": {**EXAMPLE["spec"]["storage"], **SMALL["storage"]},
+        **SMALL_SPEC,
+        "storage": {**EXAMPLE["spec"]["storage"], **SMALL_SPEC["storage"]},
     }
     site.kubectl("apply", "--filename", "-", stdin=json.dumps({**EXAMPLE, "spec": spec}))
     wait_until(lambda: exists(site, "deployment/rook-ceph-mon-a"), 240, "the first mon is made")

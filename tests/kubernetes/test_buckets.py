@@ -33,14 +33,14 @@ STORE, CLASS, PHOTOS, SHARED, GUEST = guides.with_single_copies(
 )
 IN_TENANT_NAMESPACE = ("--namespace", "default")
 ZONE = [f"--rgw-{part}=buckets" for part in ("realm", "zonegroup", "zone")]
-THEIRS = {
+FOREIGN_OBJECT = {
     "apiVersion": "v1",
     "kind": "Secret",
     "metadata": {"name": "taken", "namespace": "default"},
     "stringData": {"password": "mine"},
 }
-OTHERS = [
-    THEIRS,
+OTHER_OBJECTS = [
+    FOREIGN_OBJECT,
     storage_class(CLASS, "retaining", reclaimPolicy="Retain"),
     storage_class(CLASS, "foreign", provisioner="other.example/bucket"),
     claim_manifest(
@@ -115,11 +115,11 @@ def site_with_claims(ceph_site: Site) -> Iterator[Site]:
     """Yield the cluster with the store and all claims applied, once `photos` is bound."""
     try:
         apply_in_namespace(ceph_site, STORE, namespace="rook-ceph")
-        apply_in_namespace(ceph_site, CLASS, SHARED, *OTHERS, PHOTOS, GUEST)
+        apply_in_namespace(ceph_site, CLASS, SHARED, *OTHER_OBJECTS, PHOTOS, GUEST)
         wait_bound(ceph_site, "photos")
         yield ceph_site
     finally:
-        names = [manifest["metadata"]["name"] for manifest in (CLASS, SHARED, *OTHERS[1:3])]
+        names = [manifest["metadata"]["name"] for manifest in (CLASS, SHARED, *OTHER_OBJECTS[1:3])]
         ceph_site.kubectl("delete", "storageclass", *names, "--ignore-not-found")
         ceph_site.kubectl("delete", "obc", "--all", *IN_TENANT_NAMESPACE, timeout=300)
         ceph_site.kubectl("delete", "secret", "taken", *IN_TENANT_NAMESPACE, "--ignore-not-found")

@@ -3,7 +3,8 @@
 The drivers' manifests and images are taken by their published names. An image that podman has
 already is not pulled, and git's `url.*.insteadOf` can lead to copies of the repositories.
 
-MADE is this file's own lab. Its "guest" is a node with its own kernel, on which the pods run.
+LAB_CLUSTER is this file's own lab. Its "guest" is a node with its own kernel, on which the pods
+run.
 """
 
 import json
@@ -24,7 +25,7 @@ from tests.kubernetes.site import MANIFESTS_DIR, Site, wait_until
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
-MADE = cluster.Cluster(ROOT / ".lab-csi")
+LAB_CLUSTER = cluster.Cluster(ROOT / ".lab-csi")
 SIDECARS = "registry.k8s.io/sig-storage"
 ON_NODES = ("quay.io/cephcsi/cephcsi:v3.18.1", f"{SIDECARS}/csi-node-driver-registrar:v2.18.0")
 IMAGES = (
@@ -53,18 +54,18 @@ def own_site():
         except LabError as error:
             pytest.skip(f"the image {image} of the CSI drivers cannot be pulled here: {error}")
     try:
-        MADE.lab.remember(Options(disks=1))
-        site = Site(demo.prepare(MADE, nodes=1), MADE)
+        LAB_CLUSTER.lab.remember(Options(disks=1))
+        site = Site(demo.prepare(LAB_CLUSTER, nodes=1), LAB_CLUSTER)
         kubectl_apply(site, cluster_manifest(small_spec()))
-        pods.load(MADE.lab, MADE.nodes[:1], *IMAGES)
-        if guest_node.NAME not in hosts.states(MADE.lab):
-            guest_node.add(MADE, volumes.CLASS, 0, *ON_NODES)
+        pods.load(LAB_CLUSTER.lab, LAB_CLUSTER.nodes[:1], *IMAGES)
+        if guest_node.NAME not in hosts.states(LAB_CLUSTER.lab):
+            guest_node.add(LAB_CLUSTER, volumes.CLASS, 0, *ON_NODES)
         site.kubectl("wait", "--for=condition=Ready", demo.NAME, "--timeout=600s", timeout=660)
         site.kubectl("apply", "--filename", str(MANIFESTS_DIR / "toolbox.yaml"))
         yield site
     finally:
         if not os.environ.get("LAB_KEEP"):
-            cluster.down(MADE)
+            cluster.down(LAB_CLUSTER)
 
 
 def small_spec():

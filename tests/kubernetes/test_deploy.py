@@ -22,7 +22,7 @@ from tests.waiting import eventually
 pytestmark = pytest.mark.kubernetes
 
 DEPLOY = ROOT / "deploy"
-OURS = DEPLOY / "crds" / "cephclusters.ceph.rook.io.yaml"
+OUR_CRD_FILE = DEPLOY / "crds" / "cephclusters.ceph.rook.io.yaml"
 EXAMPLES = sorted((ROOT / "examples").glob("*.yaml"))
 COLUMNS = "NAME DATADIRHOSTPATH MONCOUNT AGE PHASE MESSAGE HEALTH EXTERNAL FSID"
 
@@ -51,7 +51,7 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
         plane.up()
         kubectl.run(plane.kubeconfig, "apply", "--filename", str(DEPLOY / "namespace.yaml"))
         # The CRD has CEL rules, which kubectl 1.20 rejects as errors.
-        create = ("create", "--validate=false", "--filename", str(OURS))
+        create = ("create", "--validate=false", "--filename", str(OUR_CRD_FILE))
         kubectl.run(plane.kubeconfig, *create)
         kubectl.wait_for(plane.kubeconfig, "cephclusters", seconds=30)
         yield plane.kubeconfig

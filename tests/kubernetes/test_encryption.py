@@ -33,26 +33,26 @@ _, GUIDE = guides.manifests_in_page("osds-on-pvcs.md")
 (SET,) = GUIDE["spec"]["storage"]["storageClassDeviceSets"]
 OSDS, KEY = "app=rook-ceph-osd", "rook-ceph-osd-encryption-key-{}"
 TEXT = "a text that no volume may show"
-MADE = Cluster(ROOT / ".lab-encryption")
+LAB_CLUSTER = Cluster(ROOT / ".lab-encryption")
 
 
 @pytest.fixture(scope="module")
 def own_site() -> Iterator[Site]:
     """Yield a Kubernetes of this file's own, with the operator and the guest node."""
     try:
-        MADE.lab.remember(Options(disks=0))
-        site = Site(demo.prepare(MADE, nodes=1), MADE)
-        if guest_node.NAME not in hosts.states(MADE.lab):
-            guest_node.add(MADE, volumes.CLASS, disks=5)
+        LAB_CLUSTER.lab.remember(Options(disks=0))
+        site = Site(demo.prepare(LAB_CLUSTER, nodes=1), LAB_CLUSTER)
+        if guest_node.NAME not in hosts.states(LAB_CLUSTER.lab):
+            guest_node.add(LAB_CLUSTER, volumes.CLASS, disks=5)
         yield site
     finally:
         if not os.environ.get("LAB_KEEP"):
-            cluster.down(MADE)
+            cluster.down(LAB_CLUSTER)
 
 
 @pytest.fixture(scope="module")
 def vault(own_site: Site, tmp_path_factory: pytest.TempPathFactory) -> Iterator[key_stores.Vault]:
-    with key_stores.vault(tmp_path_factory.mktemp("vault"), str(MADE.subnet()[1])) as server:
+    with key_stores.vault(tmp_path_factory.mktemp("vault"), str(LAB_CLUSTER.subnet()[1])) as server:
         add_secret(own_site, "vault-authority", {"cert": server.authority})
         add_secret(own_site, "rook-vault-token", {"token": server.add_engine("rook", version=2)})
         yield server
@@ -60,7 +60,7 @@ def vault(own_site: Site, tmp_path_factory: pytest.TempPathFactory) -> Iterator[
 
 @pytest.fixture(scope="module")
 def kmip(own_site: Site, tmp_path_factory: pytest.TempPathFactory) -> Iterator[key_stores.Kmip]:
-    with key_stores.kmip(tmp_path_factory.mktemp("kmip"), str(MADE.subnet()[1])) as server:
+    with key_stores.kmip(tmp_path_factory.mktemp("kmip"), str(LAB_CLUSTER.subnet()[1])) as server:
         add_secret(own_site, "kmip-credentials", server.secret)
         yield server
 
@@ -120,7 +120,8 @@ def claims_of_set(site: Site, name: str) -> list[dict[str, Any]]:
 def volume_files(site: Site, name: str) -> list[Path]:
     """Return the files behind the volumes of a set. The data volume is the first."""
     return [
-        volumes.image(MADE.lab, claim["spec"]["volumeName"]) for claim in claims_of_set(site, name)
+        volumes.image(LAB_CLUSTER.lab, claim["spec"]["volumeName"])
+        for claim in claims_of_set(site, name)
     ]
 
 
@@ -244,7 +245,7 @@ def test_an_osd_logs_in_to_vault_with_its_account(own_site: Site, vault: key_sto
     own_site.kubectl("create", "serviceaccount", "vault")
     reviewer = ("--clusterrole=system:auth-delegator", f"--serviceaccount={demo.NAMESPACE}:vault")
     own_site.kubectl("create", "clusterrolebinding", "vault", *reviewer)
-    api = MADE.plane(MADE.subnet()).where
+    api = LAB_CLUSTER.plane(LAB_CLUSTER.subnet()).where
     vault.ask("sys/auth/kubernetes", {"type": "kubernetes"})
     server = {"kubernetes_host": api.url, "kubernetes_ca_cert": (api.pki / "ca.crt").read_text()}
     token = own_site.kubectl("create", "token", "vault", "--duration=5h").strip()
@@ -301,9 +302,9 @@ def test_all_keys_are_rotated_while_the_osds_run(own_site: Site, vault: key_stor
 def test_all_osds_come_back_after_a_power_cut_and_one_on_a_larger_volume(own_site: Site) -> None:
     before = osd_boot_epochs(own_site)
 
-    hosts.kill(MADE.lab, guest_node.NAME)
+    hosts.kill(LAB_CLUSTER.lab, guest_node.NAME)
     os.truncate(volume_files(own_site, "in-secret")[0], 12 << 30)
-    guest_node.start(MADE)
+    guest_node.start(LAB_CLUSTER)
 
     wait_until(
         lambda: min(osd_boot_epochs(own_site)) > max(before),

@@ -20,8 +20,8 @@ pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 NODE = "node-2"
 BY_ID = "/dev/disk/by-id/lab-disk-{}"
-TOLD = "configmap/local-device-{}"
-NOTED = "configmap/ceph-orchestrator-devices-{}"
+DISCOVERY_CONFIG_MAP = "configmap/local-device-{}"
+SCAN_CONFIG_MAP = "configmap/ceph-orchestrator-devices-{}"
 
 
 @pytest.fixture(scope="module")
@@ -42,7 +42,9 @@ def next_letters(made: Cluster) -> str:
 
 def reported_devices(site: Site, node: str) -> list[dict[str, Any]]:
     """Return the devices that the discovery pod of a node has reported."""
-    devices: list[dict[str, Any]] = json.loads(site.get(TOLD.format(node))["data"]["devices"])
+    devices: list[dict[str, Any]] = json.loads(
+        site.get(DISCOVERY_CONFIG_MAP.format(node))["data"]["devices"]
+    )
     return devices
 
 
@@ -88,7 +90,7 @@ def test_a_disk_that_is_plugged_in_becomes_an_osd(
 
 def scan_results(site: Site, made: Cluster) -> dict[str, str]:
     """Return the result of each node's last disk scan."""
-    return {node: site.get(NOTED.format(node))["data"]["report"] for node in made.nodes}
+    return {node: site.get(SCAN_CONFIG_MAP.format(node))["data"]["report"] for node in made.nodes}
 
 
 def daemon_pod_uids(site: Site) -> dict[str, str]:

@@ -33,7 +33,7 @@ pytestmark = [
 RECEIVER, CERTIFICATE = "pod/event-receiver", "certificate-of-buckets"
 TENANT = ("--namespace", "default")
 ZONE = [f"--rgw-{part}=buckets" for part in ("realm", "zonegroup", "zone")]
-OURS = ("cephbt/hook", "cephbt/stream", "cephbn/changes", "cephbn/pictures")
+OUR_RESOURCES = ("cephbt/hook", "cephbt/stream", "cephbn/changes", "cephbn/pictures")
 CREATE_TOPIC = """
 import sys, boto3, botocore.config
 direct = botocore.config.Config(proxies={})
@@ -133,7 +133,7 @@ def notifications_in_ceph(site: Site) -> list[str]:
 
 def statuses(site: Site) -> dict[str, Any]:
     """Return the status of each topic and notification, by name."""
-    resources = site.get(*OURS, *TENANT)["items"]
+    resources = site.get(*OUR_RESOURCES, *TENANT)["items"]
     return {resource["metadata"]["name"]: resource.get("status", {}) for resource in resources}
 
 

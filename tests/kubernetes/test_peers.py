@@ -2,7 +2,8 @@
 
 The manifests are those of docs/mirroring.md and docs/multisite.md. The tests follow each other.
 
-`ceph_site` is the example's healthy cluster. QUICK has Ceph options that speed up replication.
+`ceph_site` is the example's healthy cluster. FAST_OPTIONS has Ceph options that speed up
+replication.
 """
 
 import json
@@ -40,7 +41,7 @@ from tests.kubernetes.test_sites import CLEANUP
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 PORT = 8000
-QUICK = mirroring.SHORT_INTERVALS | sites.FAST_SYNC_OPTIONS
+FAST_OPTIONS = mirroring.SHORT_INTERVALS | sites.FAST_SYNC_OPTIONS
 DAEMONS = guides.manifests_in_page("mirroring.md")[:2]
 ON_HOST = [*DAEMONS, POOL, FILESYSTEM, *sites.first_site_manifests()]
 
@@ -78,10 +79,10 @@ def peer_cluster(ceph_site: Site, lab: Cluster) -> Iterator[SmallCluster]:
     with temporary_lab("peer", "--hosts", "1", "--disks", "1") as site:
         cluster = small_clusters.get_or_create(site, "east")
         for side in (cluster, Toolbox(ceph_site)):
-            set_client_options(side, QUICK)
+            set_client_options(side, FAST_OPTIONS)
         cluster.run(ON_HOST)
         yield cluster
-    Toolbox(ceph_site).ssh(*(f"ceph config rm client {name};" for name in QUICK))
+    Toolbox(ceph_site).ssh(*(f"ceph config rm client {name};" for name in FAST_OPTIONS))
     ceph_site.wait_until_healthy()
 
 

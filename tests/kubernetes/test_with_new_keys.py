@@ -29,7 +29,7 @@ def digest(key: bytes) -> str:
     return hashlib.sha256(key).hexdigest()
 
 
-def keys(site: Site) -> dict[str, str]:
+def digests_by_user(site: Site) -> dict[str, str]:
     """Return the digest of each Ceph user's key."""
     users = site.ceph("auth", "ls")["auth_dump"]
     return {user["entity"]: digest(user["key"].encode()) for user in users}
@@ -48,7 +48,7 @@ def is_rotated(status: dict) -> bool:
 
 def test_all_keys_change_and_no_write_is_lost(ceph_site: Site, record_property) -> None:
     shell = partial(ceph_site.toolbox, "bash", "-c")
-    before, old_pods = keys(ceph_site), pod_uids(ceph_site)
+    before, old_pods = digests_by_user(ceph_site), pod_uids(ceph_site)
     mon_key = digest(secret_value(ceph_site, "rook-ceph-mon", "mon-secret"))
     witness.create_pool(shell)
     with witness.verified_writes(shell) as client:
@@ -59,7 +59,7 @@ def test_all_keys_change_and_no_write_is_lost(ceph_site: Site, record_property) 
     ceph_site.restart_toolbox()  # it reads the admin's new key from the Secret
     witness.remove_pool_and_user(shell)
 
-    after = keys(ceph_site)
+    after = digests_by_user(ceph_site)
     assert [
         name for name in before if name.startswith(ROTATED) and after[name] == before[name]
     ] == []
@@ -70,7 +70,7 @@ def test_all_keys_change_and_no_write_is_lost(ceph_site: Site, record_property) 
 
 
 def test_the_old_csi_users_stay_until_the_manifest_gives_them_up(ceph_site: Site) -> None:
-    key_digests = keys(ceph_site)
+    key_digests = digests_by_user(ceph_site)
     assert secret_value(ceph_site, "rook-csi-rbd-node", "userID") == b"csi-rbd-node.2"
     assert (
         digest(secret_value(ceph_site, "rook-csi-rbd-node", "userKey"))
@@ -79,5 +79,8 @@ def test_the_old_csi_users_stay_until_the_manifest_gives_them_up(ceph_site: Site
     assert "client.csi-rbd-node" in key_digests
     ceph_site.patch({"security": {"cephx": {"csi": {"keepPriorKeyCountMax": 0}}}})
     wait_until(
-        lambda: "client.csi-rbd-node" not in keys(ceph_site), 120, "the old user is gone", pause=5
+        lambda: "client.csi-rbd-node" not in digests_by_user(ceph_site),
+        120,
+        "the old user is gone",
+        pause=5,
     )

@@ -15,7 +15,7 @@ from tests.e2e.small_clusters import SmallCluster
 from tests.laws.cases import Document, InvalidEdit, kind_and_name
 
 # Exit codes of `orchestrator`.
-INVALID, BLOCKED, CHANGES_PENDING = 2, 3, 10
+INVALID, EXIT_BLOCKED, CHANGES_PENDING = 2, 3, 10
 WITH_ADDRESS = {"CephObjectStoreUser", "CephObjectStoreAccount", "ObjectBucketClaim", "CephNFS"}
 UNITS = {"rgw": "ceph-radosgw", "fs-mirror": "cephfs-mirror"}
 
@@ -87,7 +87,7 @@ class HostsPlatform:
         assert_succeeded(self._command("host maintenance", self._cluster.host, "--force"))
         self._manifests = manifests
         done = self._command("run", "--timeout", "0")
-        assert done.code == BLOCKED, done.text
+        assert done.code == EXIT_BLOCKED, done.text
 
     def release(self, manifests: Sequence[Document], _daemon: str, /) -> None:
         self._manifests = manifests

@@ -115,7 +115,7 @@ def collections_path(collection_tarball: Path, tmp_path_factory: pytest.TempPath
     return path
 
 
-HERE = """\
+LOCAL_INVENTORY = """\
 all:
   hosts:
     127.0.0.1:
@@ -130,5 +130,5 @@ all:
 def localhost_inventory(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return an inventory that contains only this machine."""
     path = tmp_path_factory.mktemp("inventory") / "hosts.yml"
-    path.write_text(HERE)
+    path.write_text(LOCAL_INVENTORY)
     return path

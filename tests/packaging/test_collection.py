@@ -24,7 +24,7 @@ from tests.packaging.conftest import (
 pytestmark = [pytest.mark.packaging, pytest.mark.timeout(400)]
 
 TOO_OLD = "2.15.*"
-CARRIED = {
+PACKED_PATHS = {
     *("plugins", "roles", "playbooks", "meta", "docs", "examples", "inventory", "molecule", "tests")
 }
 
@@ -35,7 +35,7 @@ def tarball_paths(collection_tarball: Path) -> list[str]:
         return [member.name for member in archive.getmembers() if member.isfile()]
 
 
-def documents(collections_path: Path, kind: str) -> dict[str, Any]:
+def read_plugin_docs(collections_path: Path, kind: str) -> dict[str, Any]:
     """Return the documentation of all plugins of one type, as ansible-doc shows it."""
     env = {"ANSIBLE_COLLECTIONS_PATH": str(collections_path)}
     doc = (VENV_BIN / "ansible-doc", "-t", kind, "-j")
@@ -53,7 +53,7 @@ def documents(collections_path: Path, kind: str) -> dict[str, Any]:
 def test_it_carries_the_content_and_nothing_made_by_tools(collection_tarball: Path) -> None:
     file_names = tarball_paths(collection_tarball)
     folders = {name.partition("/")[0] for name in file_names if "/" in name}
-    assert {"plugins", "roles", "playbooks", "meta"} <= folders <= CARRIED
+    assert {"plugins", "roles", "playbooks", "meta"} <= folders <= PACKED_PATHS
     assert {name.rpartition("/")[0] for name in file_names if name.startswith("tests/")} == {
         "tests/sanity"
     }
@@ -72,7 +72,7 @@ def test_nothing_in_it_needs_the_python_package() -> None:
 
 @pytest.mark.parametrize("kind", ["module", "filter"])
 def test_ansible_doc_shows_everything(collections_path: Path, kind: str) -> None:
-    plugin_docs = documents(collections_path, kind)
+    plugin_docs = read_plugin_docs(collections_path, kind)
     assert len(plugin_docs) >= 9
     for name, entry in plugin_docs.items():
         assert entry["doc"]["short_description"], name
@@ -84,7 +84,7 @@ def test_ansible_doc_shows_everything(collections_path: Path, kind: str) -> None
 
 
 def test_ansible_doc_shows_every_role(collections_path: Path) -> None:
-    role_docs = documents(collections_path, "role")
+    role_docs = read_plugin_docs(collections_path, "role")
     assert {name.rpartition(".")[2] for name in role_docs} == {
         role.name for role in (ROOT / "roles").iterdir()
     }

@@ -18,7 +18,7 @@ from tests.fakes.machines import Disk, Machines, Unit
 from tests.fakes.stores import FakeSpecs, make_world
 from tests.properties.test_convergence import WAIT_LIMIT, run_until_converged
 
-OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
+FOREIGN_FSID = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 WORDS = {"confirmation": "yes-really-destroy-data"}
 SPEC = {"mon": {"count": 3}, "mgr": {"count": 2}}
 
@@ -34,10 +34,10 @@ def build_cluster() -> tuple[Machines, World]:
     run_until_converged(the_world)
     (fsid,) = machines.fsids
     machines.machines["store-2"].disks.append(
-        Disk("sdx", "ceph_bluestore", {"id": 7, "uuid": "u7", "fsid": OTHER})
+        Disk("sdx", "ceph_bluestore", {"id": 7, "uuid": "u7", "fsid": FOREIGN_FSID})
     )
-    machines.machines["store-2"].units["osd.7"] = Unit("osd", "7", OTHER, enabled=False)
-    machines.machines["store-4"].put_aside.append({"type": "mon", "id": "x", "fsid": OTHER})
+    machines.machines["store-2"].units["osd.7"] = Unit("osd", "7", FOREIGN_FSID, enabled=False)
+    machines.machines["store-4"].put_aside.append({"type": "mon", "id": "x", "fsid": FOREIGN_FSID})
     machines.machines["store-4"].put_aside.append({"type": "mon", "id": "d", "fsid": fsid})
     machines.machines["store-1"].crash_dumps = 3
     return machines, the_world
@@ -100,7 +100,7 @@ def test_a_confirmed_deletion_leaves_nothing_and_the_next_cluster_is_new(cuts: l
         disk.name for machine in machines.machines.values() for disk in machine.disks if disk.osd
     ]
     assert osd_disks == ["sdx"]
-    assert [mon["fsid"] for mon in machines.machines["store-4"].put_aside] == [OTHER]
+    assert [mon["fsid"] for mon in machines.machines["store-4"].put_aside] == [FOREIGN_FSID]
     assert machines.machines["store-1"].crash_dumps == 0
     assert foreign_disk_and_osd(machines) == other
 

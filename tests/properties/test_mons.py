@@ -21,7 +21,7 @@ from tests.fakes.machines import Machines
 from tests.fakes.plans import plan_for
 from tests.fakes.stores import NOW, make_world
 
-PATIENCE = WaitLimit(seconds=2, sleep=lambda _seconds: None)
+WAIT_LIMIT = WaitLimit(seconds=2, sleep=lambda _seconds: None)
 HOSTS = 6
 NAMES = st.sampled_from([f"store-{number}" for number in range(1, HOSTS + 1)])
 
@@ -43,7 +43,7 @@ class Room:
     def run(self) -> Result:
         """Make one pass with new facts."""
         self.world.cache.facts.clear()
-        return converge(self.world.specs.cluster.key, self.world, PATIENCE)  # type: ignore[attr-defined]
+        return converge(self.world.specs.cluster.key, self.world, WAIT_LIMIT)  # type: ignore[attr-defined]
 
     def settled(self) -> Result:
         """Repeat the pass until it does not fail."""

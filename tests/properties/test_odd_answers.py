@@ -109,11 +109,11 @@ CEPH_ANSWERS = {
 }
 WORDS = {"confirmation": "yes-really-destroy-data"}
 # The paths that get an odd value. The `ESSENTIALS` stay valid.
-KEPT = [path for path in all_paths(CEPH_ANSWERS) if path and path[0] not in ESSENTIALS]
+ANSWER_PATHS = [path for path in all_paths(CEPH_ANSWERS) if path and path[0] not in ESSENTIALS]
 
 
 @settings(max_examples=300)
-@given(path=st.sampled_from(KEPT), odd=JSON)
+@given(path=st.sampled_from(ANSWER_PATHS), odd=JSON)
 def test_status_and_plan_survive_any_odd_value(path: tuple[Any, ...], odd: Any) -> None:
     parsed_cluster = answers.parse_cluster(put(CEPH_ANSWERS, path, odd))
     assert parsed_cluster is not None
@@ -195,4 +195,4 @@ def test_a_run_with_odd_reports_gives_no_view_of_a_cluster(report: Any, other: A
 
 
 def test_many_values_are_tried() -> None:
-    assert (len(PLACES) > 60, len(KEPT) > 30) == (True, True)
+    assert (len(PLACES) > 60, len(ANSWER_PATHS) > 30) == (True, True)

@@ -17,7 +17,7 @@ from tests.fakes.plans import plan_for
 from tests.fakes.stores import make_world
 
 KEY = ClusterKey("rook-ceph", "test")
-PATIENCE = WaitLimit(seconds=4, sleep=lambda _seconds: None)
+WAIT_LIMIT = WaitLimit(seconds=4, sleep=lambda _seconds: None)
 HOSTS, DISKS = 4, 3
 
 OPTIONS = st.dictionaries(
@@ -81,7 +81,7 @@ def test_a_run_does_what_the_plan_lists_and_nothing_else(specs: list[dict[str, A
         done: list[Step] = []
         the_world.on_step = lambda _plan, step, done=done: done.append(step)  # type: ignore[misc]
         the_world.cache.facts.clear()
-        result = converge(KEY, the_world, PATIENCE)
+        result = converge(KEY, the_world, WAIT_LIMIT)
         assert not result.failed
         assert change_rows(tuple(done)) == change_rows(announced.steps)
         assert current_plan(the_world).steps == ()

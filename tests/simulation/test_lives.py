@@ -18,7 +18,7 @@ from tests.simulation import lives, promises
 THREE_HOSTS, FOUR_HOSTS, THROTTLED = (3, 2, 3, False), (4, 1, 3, False), (3, 2, 3, True)
 NODES = (*THREE_HOSTS, "nodes")
 WITH_CLIENTS, ERASURE_CODED = (3, 1, 3, False, "clients"), (5, 1, 3, False, "erasure")
-KNOWN = {
+KNOWN_SCENARIOS = {
     "a mon's restart meets a maintenance": (THREE_HOSTS, "maintenance:2 restart_mon:0 run"),
     "a mon fails after the look": (THREE_HOSTS, "edit_mons host_fails_after_look:2 run"),
     "a mon fails before another is upgraded": (THREE_HOSTS, "upgrade host_fails_after_look:2 run"),
@@ -61,7 +61,7 @@ KNOWN = {
         "add_host killed_run:14 undo_move run run host_fails:2 drain_host:2 run hours_pass",
     ),
 }
-FULL = {
+FULL_SCENARIOS = {
     "an edit and an upgrade meet a gateway that has crashed": (
         WITH_CLIENTS,
         "server_crashes:4 edit_servers:1 upgrade waiting_run",
@@ -91,15 +91,15 @@ FULL = {
 }
 
 
-@pytest.mark.parametrize("name", KNOWN)
+@pytest.mark.parametrize("name", KNOWN_SCENARIOS)
 def test_a_life_that_went_wrong(name):
-    shape, text = KNOWN[name]
+    shape, text = KNOWN_SCENARIOS[name]
     lives.play_scenario(shape, lives.parse_events(text))
 
 
-@pytest.mark.parametrize("name", FULL)
+@pytest.mark.parametrize("name", FULL_SCENARIOS)
 def test_a_life_with_clients_or_shards(name):
-    shape, text = FULL[name]
+    shape, text = FULL_SCENARIOS[name]
     lives.play_scenario(shape, lives.parse_events(text))
 
 

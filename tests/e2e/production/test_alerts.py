@@ -24,7 +24,7 @@ from tests.waiting import eventually
 
 pytestmark = pytest.mark.long
 
-OURS = {rule["alert"] for rule in alerts.rules()}
+OUR_ALERTS = {rule["alert"] for rule in alerts.rules()}
 WEBHOOK = """
 import http.server
 class Hook(http.server.BaseHTTPRequestHandler):
@@ -148,7 +148,9 @@ def test_stopped_servers_raise_alerts(admin):
             admin.site.ssh(host, "systemctl kill --signal=CONT 'ceph-mds@*' 'ceph*@mds.*'")
         admin("run")
     wait_until_all_serve(admin)
-    ours = (alert for alert in delivered_alerts(admin) if alert["labels"]["alertname"] in OURS)
+    ours = (
+        alert for alert in delivered_alerts(admin) if alert["labels"]["alertname"] in OUR_ALERTS
+    )
     assert all(alert["annotations"]["runbook_url"].startswith(alerts.PAGE) for alert in ours)
 
 

@@ -275,13 +275,13 @@ _PROGRAMS += (*facts.CEPH_PROGRAMS, "ceph", "rbd", "ceph-crash", "ceph-exporter"
 _SECRET = dict.fromkeys(("some", "token", "cert", "key", "tls.crt", "tls.key"), "sha256:0")
 
 
-def _with_hosts(seen: Facts, platform: Platform, **fields: object) -> Facts:
+def _with_hosts(cluster_facts: Facts, platform: Platform, **fields: object) -> Facts:
     """Return the facts with Ceph, the Secret `some` and these fields on every host."""
     fields |= {"binaries": _PROGRAMS, "ceph_version": "20.2.4", "secrets": {"some": _SECRET}}
     is_node = platform is Platform.KUBERNETES
     fields |= {"claims": ()} if is_node else {}
-    hosts = (replace(host, pods=is_node, **fields) for host in seen.hosts.values())
-    return facts.with_changes(seen, *hosts)
+    hosts = (replace(host, pods=is_node, **fields) for host in cluster_facts.hosts.values())
+    return facts.with_changes(cluster_facts, *hosts)
 
 
 @cache

@@ -34,7 +34,7 @@ ON_TWO_HOSTS = make_objects("", **{HOSTS: "store-a, store-c"})
 RGW_A, RGW_B = "rgw.s3.a=http://store-a:8080", "rgw.s3.b=http://store-b:8080"
 
 
-def targets(objects, state, earlier=""):
+def probe_target_texts(objects, state, earlier=""):
     """Return the probe targets as strings. `earlier` has the targets of the last run."""
     return probe_targets.to_text(probe_targets.find(objects, state, [earlier])).split()
 
@@ -71,25 +71,28 @@ def rgw_port(port, address=""):
 )
 def test_an_rgw_is_probed_where_it_listens_or_last_listened(held_ports, earlier, expected):
     state = with_host(with_gateways(facts.healthy_cluster(), "a"), "store-a", held_ports=held_ports)
-    assert targets(make_objects(""), state, earlier) == expected
+    assert probe_target_texts(make_objects(""), state, earlier) == expected
 
 
 def test_an_rgw_of_a_dead_host_stays_a_target_and_a_removed_one_does_not():
     state, earlier = with_gateways(facts.healthy_cluster(), "a"), f"{RGW_A} {RGW_B}"
-    assert targets(
+    assert probe_target_texts(
         make_objects(""), facts.with_changes(state, facts.unreachable_host("store-b")), earlier
     ) == [*(RGW_A, RGW_B)]
-    assert targets(make_objects(""), state, earlier) == [RGW_A]
+    assert probe_target_texts(make_objects(""), state, earlier) == [RGW_A]
 
 
 def test_a_store_that_has_lost_all_rgws_is_watched_until_it_leaves_the_manifest():
-    assert targets(make_objects(""), facts.healthy_cluster(), RGW_A) == [RGW_A]
-    assert targets(replace(make_objects(""), children=()), facts.healthy_cluster(), RGW_A) == []
+    assert probe_target_texts(make_objects(""), facts.healthy_cluster(), RGW_A) == [RGW_A]
+    assert (
+        probe_target_texts(replace(make_objects(""), children=()), facts.healthy_cluster(), RGW_A)
+        == []
+    )
 
 
 def test_a_virtual_ip_is_probed_where_it_is_installed():
     assert (
-        targets(make_objects("192.0.2.101"), converged_facts(make_objects()))[-1]
+        probe_target_texts(make_objects("192.0.2.101"), converged_facts(make_objects()))[-1]
         == f"http://{VIRTUAL_IP}:80"
     )
 
@@ -108,7 +111,7 @@ def test_a_failover_of_nfs_changes_no_target(active):
         server = facts.daemon(DaemonType.NFS, f"n.{letter}")
         state = with_host(state, f"store-{letter}", daemons=(server,), held_ports=(port,))
     objects = replace(ON_TWO_HOSTS, children=(ceph_nfs({addon_requests.ADDRESS: VIRTUAL_IP}),))
-    assert targets(objects, state) == [f"nfs.n.active={url}", url]
+    assert probe_target_texts(objects, state) == [f"nfs.n.active={url}", url]
 
 
 def test_nfs_servers_and_mdss_reach_the_exporter():

@@ -37,19 +37,19 @@ def make_objects(address=VIRTUAL_IP, port=8080, **annotations):
     return Objects(cluster=replace(make_ceph_cluster(), annotations=annotations), children=(store,))
 
 
-def with_gateways(seen, letters):
+def with_gateways(cluster_facts, letters):
     """Return the facts with an RGW on each of these hosts: "ab" means store-a and store-b."""
-    for host in (seen.hosts[f"store-{letter}"] for letter in letters):
+    for host in (cluster_facts.hosts[f"store-{letter}"] for letter in letters):
         daemons = (*host.daemons, facts.daemon(DaemonType.RGW, f"s3.{host.name[-1]}"))
-        seen = facts.with_changes(
-            seen, replace(host, daemons=daemons, interfaces={host.addresses[0]: "eth0"})
+        cluster_facts = facts.with_changes(
+            cluster_facts, replace(host, daemons=daemons, interfaces={host.addresses[0]: "eth0"})
         )
-    return seen
+    return cluster_facts
 
 
-def plan_addons(objects, seen):
+def plan_addons(objects, cluster_facts):
     return plan_of_planner(
-        planning.propose, objects, seen, Layout(admin_host="store-a", fsid=facts.OUR_FSID)
+        planning.propose, objects, cluster_facts, Layout(admin_host="store-a", fsid=facts.OUR_FSID)
     )
 
 
@@ -209,9 +209,11 @@ def test_a_muted_check_gives_no_alert():
     assert ("ceph_health_detail;MON_DISK_LOW" in text, "OSD_DOWN" in text) == (True, False)
 
 
-def on_all(seen, **values):
+def on_all(cluster_facts, **values):
     """Return the facts with these values set on every host."""
-    return facts.with_changes(seen, *(replace(host, **values) for host in seen.hosts.values()))
+    return facts.with_changes(
+        cluster_facts, *(replace(host, **values) for host in cluster_facts.hosts.values())
+    )
 
 
 def test_needrestart_is_told_to_leave_packaged_daemons_alone():

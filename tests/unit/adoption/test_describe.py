@@ -44,10 +44,12 @@ def specs_by_name(seen, **options):
     return {document["metadata"]["name"]: document["spec"] for document in documents}
 
 
-def first_plan(seen, edit=lambda text: text):
+def first_plan(cluster_facts, edit=lambda text: text):
     """Return the plan for the generated manifests, after `edit` has changed their text."""
-    manifest = parse_manifest(edit(describe_cluster(seen).manifests), source="", kinds=CHILDREN)
-    return plan_for(manifest.cluster.spec, seen, children=manifest.children)
+    manifest = parse_manifest(
+        edit(describe_cluster(cluster_facts).manifests), source="", kinds=CHILDREN
+    )
+    return plan_for(manifest.cluster.spec, cluster_facts, children=manifest.children)
 
 
 def make_pool(name, application="rbd", rule="plain", **values):
@@ -265,7 +267,7 @@ def kept_by(keeper):
 
 PORT = model.Listener(address="192.0.2.1", port=3300, program="ceph-mon")
 V1 = tuple(replace(mon, addrs=mon.addrs[1:]) for mon in facts.ceph_state().mons)
-TWO = {"overall": {"ceph version 18.2.7 (a)": 1, "ceph version 20.2.4 (b)": 1}}
+TWO_VERSIONS = {"overall": {"ceph version 18.2.7 (a)": 1, "ceph version 20.2.4 (b)": 1}}
 # A part of each refusal's message, with the facts that cause it.
 REFUSED = {
     "stopped or not the only one": kept_by("cephadm"),
@@ -281,7 +283,7 @@ REFUSED = {
     "mon.c, osd.2: part of the cluster": with_host_fields(facts_before_adoption(), "c", daemons=()),
     "mon.c is out of quorum": facts_before_adoption(quorum_names=("a", "b")),
     "enable-msgr2": facts_before_adoption(mons=V1),
-    "finish the upgrade": facts_before_adoption(versions=TWO),
+    "finish the upgrade": facts_before_adoption(versions=TWO_VERSIONS),
     "did not answer": facts_before_adoption(pools=None),
     "FileStore": with_host_fields(facts_before_adoption(), "a", devices=()),
     "cephx is off": with_conf_line(

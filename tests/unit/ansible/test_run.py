@@ -25,10 +25,10 @@ def make_runner(path):
     )
 
 
-THEIRS = Lock(owner="root@there", id="theirs", seconds_left=250.0)
+FOREIGN_LOCK = Lock(owner="root@there", id="theirs", seconds_left=250.0)
 
 
-@pytest.mark.parametrize("holder", [THEIRS, None], ids=["taken over", "still ours"])
+@pytest.mark.parametrize("holder", [FOREIGN_LOCK, None], ids=["taken over", "still ours"])
 def test_a_step_whose_lock_was_taken_over_is_cut_off(tmp_path, monkeypatch, holder):
     renewals = threading.Semaphore(0)
 
@@ -56,7 +56,7 @@ def test_a_finished_step_does_not_fail_if_its_lock_is_taken_over(tmp_path, monke
     def ran(_self, order, _callbacks):
         if order.playbook == "lock.yml":
             renewal_tried.set()
-            return Outcome(ok=False, run="2", playbook="lock.yml", holder=THEIRS)
+            return Outcome(ok=False, run="2", playbook="lock.yml", holder=FOREIGN_LOCK)
         assert renewal_tried.wait(10)
         return Outcome(ok=True, run="1", playbook=order.playbook)
 

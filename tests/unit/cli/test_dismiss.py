@@ -1,8 +1,8 @@
 """`dismiss` removes notes and unreadable requests, and nothing else.
 
 `intents` is what the mons store of requests and notes, by key; None means that it could not be
-read. In `STORED`, store-a has a valid request, store-b one with an unknown goal, and `lost/a/b` is
-the note behind the code NewAndEmpty.
+read. In `STORED_REQUESTS`, store-a has a valid request, store-b one with an unknown goal, and
+`lost/a/b` is the note behind the code NewAndEmpty.
 """
 
 import pytest
@@ -11,7 +11,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
 from orchestrator.workstation.procedures import BlockedError, dismissal
 from tests.fakes.retirement import three_host_facts, with_ceph_state
 
-STORED = {
+STORED_REQUESTS = {
     "host/store-a": {"goal": "maintenance", "host": "store-a"},
     "host/store-b": {"goal": "z"},
     "lost/a/b": {},
@@ -25,11 +25,11 @@ def dismissed_keys(name, **state):
 
 
 def test_notes_and_unreadable_requests_go():
-    assert dismissed_keys("NewAndEmpty", intents=STORED) == ["lost/a/b"]
-    assert dismissed_keys("host/store-b", intents=STORED) == ["host/store-b"]
+    assert dismissed_keys("NewAndEmpty", intents=STORED_REQUESTS) == ["lost/a/b"]
+    assert dismissed_keys("host/store-b", intents=STORED_REQUESTS) == ["host/store-b"]
 
 
-@pytest.mark.parametrize("stored", [STORED, None])
+@pytest.mark.parametrize("stored", [STORED_REQUESTS, None])
 def test_a_request_that_may_be_in_use_stays(stored):
     with pytest.raises(BlockedError):
         dismissed_keys("host/store-a", intents=stored)

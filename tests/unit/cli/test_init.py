@@ -22,10 +22,12 @@ def render_checks(monkeypatch):
     Its `answer` is what store-b prints when it probes the mons: the addresses it cannot reach.
     """
 
-    def lines(seen, *topics, answer=""):
+    def lines(cluster_facts, *topics, answer=""):
         monkeypatch.setattr(checks, "_clocks", lambda *_: ())
         monkeypatch.setattr(checks.shells, "outputs", lambda *_: ({"store-b": answer}, {}))
-        all_checks = checks.check_hosts_and_plan(plan_for(facts.make_spec(), seen), seen, None)
+        all_checks = checks.check_hosts_and_plan(
+            plan_for(facts.make_spec(), cluster_facts), cluster_facts, None
+        )
         return [f"{check.verdict} {check.text}" for check in all_checks if check.topic in topics]
 
     return lines

@@ -31,7 +31,7 @@ from tests.fakes.retirement import (
 )
 
 MOVING = with_osd2_out(with_osd2_request("remove"), "7 placement groups left")
-REMOVED = with_osd2_purged(with_osd2_request("remove"))
+FACTS_AFTER_REMOVAL = with_osd2_purged(with_osd2_request("remove"))
 
 
 class Script:
@@ -139,14 +139,17 @@ def test_other_pending_changes_are_shown_before_the_question(run_command, script
 
 
 def test_without_wait_it_says_who_continues(run_command, scripted_cluster):
-    done = run_command("osd remove 2 -y", MOVING, REMOVED)
+    done = run_command("osd remove 2 -y", MOVING, FACTS_AFTER_REMOVAL)
     assert (done.exit_code, scripted_cluster.now) == (0, 0)
     assert "the request is stored in the cluster" in done.stderr
 
 
 def test_a_repeated_command_stores_nothing(run_command, scripted_cluster):
     scripted_cluster.states = [MOVING]
-    assert (run_command("osd remove 2 -y --wait", REMOVED).exit_code, scripted_cluster.stored) == (
+    assert (
+        run_command("osd remove 2 -y --wait", FACTS_AFTER_REMOVAL).exit_code,
+        scripted_cluster.stored,
+    ) == (
         0,
         [],
     )
@@ -157,7 +160,7 @@ def test_wait_shows_the_progress_also_if_another_run_does_the_work(
     run_command, scripted_cluster, busy
 ):
     scripted_cluster.busy = busy
-    done = run_command("osd remove 2 -y --wait", MOVING, MOVING, REMOVED)
+    done = run_command("osd remove 2 -y --wait", MOVING, MOVING, FACTS_AFTER_REMOVAL)
     assert (done.exit_code, done.stderr.splitlines()[-1]) == (0, "done")
     assert done.stdout.count("waiting: OsdDraining: osd.2: 7 placement groups left") == 1
 
@@ -216,7 +219,7 @@ def test_a_host_without_noout_is_kept_on(run_command, scripted_cluster):
 
 
 def test_with_json_standard_output_has_nothing_else(run_command):
-    done = run_command("osd remove 2 -y --wait -o json", MOVING, REMOVED)
+    done = run_command("osd remove 2 -y --wait -o json", MOVING, FACTS_AFTER_REMOVAL)
     waiting, _result = map(json.loads, done.stdout.splitlines())
     assert "OsdDraining" in str(waiting)
 

@@ -12,7 +12,7 @@ atexit.register(lambda: print(*sys.modules, file=sys.stderr))
 from orchestrator.cli import main
 main()
 """
-SLOW = {"pydantic", "rich", "yaml", "jinja2", "ansible", "ansible_runner", "kubernetes"}
+SLOW_IMPORTS = {"pydantic", "rich", "yaml", "jinja2", "ansible", "ansible_runner", "kubernetes"}
 
 
 def output_and_imports(*words, **environment):
@@ -32,7 +32,7 @@ def test_help_needs_no_library_but_click(words):
     printed, loaded = output_and_imports(*words.split())
 
     assert "Usage: orchestrator" in printed
-    assert loaded & {"click", *SLOW} == {"click"}
+    assert loaded & {"click", *SLOW_IMPORTS} == {"click"}
 
 
 def test_completion_needs_no_library_but_click():
@@ -41,4 +41,4 @@ def test_completion_needs_no_library_but_click():
     )
 
     assert "--timeout" in printed
-    assert loaded & {"click", *SLOW} == {"click"}
+    assert loaded & {"click", *SLOW_IMPORTS} == {"click"}

@@ -1,7 +1,7 @@
 """Test the output of the device list, for people and for scripts.
 
-`FOUND` says for each disk of store-a whether `useAllDevices` selects it. In a `Listing`, `aside`
-has the hosts that were left out, and `unmatched` the manifest's entries that match nothing.
+`DISK_DECISIONS` says for each disk of store-a whether `useAllDevices` selects it. In a `Listing`,
+`aside` has the hosts that were left out, and `unmatched` the manifest's entries that match nothing.
 """
 
 import io
@@ -14,14 +14,14 @@ from orchestrator.model.plan import Reason
 from tests.fakes import facts
 from tests.fakes.selecting import USE_ALL_DEVICES, decide_disks
 
-FOUND = decide_disks(
+DISK_DECISIONS = decide_disks(
     USE_ALL_DEVICES,
     facts.osd_disk("sdb", osd_id=3),
     facts.disk("sdc", model="ST4000"),
     facts.disk("sdd", filesystem="ext4", model="odd [bold]name"),
 )
 LISTING = Listing(
-    devices=FOUND,
+    devices=DISK_DECISIONS,
     aside=(Reason(code="HostUnreachable", host="store-b", message="nothing is done: timed out"),),
     unmatched=(
         Reason(code="NodeNotFound", message="storage.nodes names store-x"),

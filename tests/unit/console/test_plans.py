@@ -24,13 +24,13 @@ MGR = MgrStep(
     modules=(),
     **BASE,
 )
-SILENT = Reason(code="HostUnreachable", host="store-c", message="timed out")
+HOST_UNREACHABLE = Reason(code="HostUnreachable", host="store-c", message="timed out")
 HELP = "docs/troubleshooting.md"
 NOTE = Reason(code="MonSurplus", message="3 mons exist")
 
 
 def test_changes_are_in_columns_below_their_run():
-    assert plan_text(KEY, Plan(steps=(MON, MGR), blocked=(SILENT,), notices=(NOTE,))) == (
+    assert plan_text(KEY, Plan(steps=(MON, MGR), blocked=(HOST_UNREACHABLE,), notices=(NOTE,))) == (
         "rook-ceph/test: 3 changes in 2 steps\n"
         "\n"
         "step 1: mons\n"
@@ -58,7 +58,7 @@ def test_nothing_to_do_is_one_line():
 
 
 def test_a_blocked_plan_says_that_nothing_can_be_done():
-    assert plan_text(KEY, Plan(blocked=(SILENT,))) == (
+    assert plan_text(KEY, Plan(blocked=(HOST_UNREACHABLE,))) == (
         "rook-ceph/test: nothing can be done now\n\n"
         "blocked: HostUnreachable: store-c: timed out\n\n"
         f"help: {HELP}#hostunreachable"
@@ -72,6 +72,6 @@ def test_a_reason_has_its_code_first():
 def test_before_a_takeover_the_obstacles_come_first():
     step = replace(MON, changes=(replace(MON.changes[0], takes_over=True),))
 
-    text = plan_text(KEY, Plan(steps=(step,), blocked=(SILENT,)))
+    text = plan_text(KEY, Plan(steps=(step,), blocked=(HOST_UNREACHABLE,)))
 
     assert text.index("blocked:") < text.index("step 1:")

@@ -14,10 +14,10 @@ from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, OsdStep, Plan
 from tests.fakes.facts import MONS, OUR_FSID
 
-FOUR = [f"prepare osd {n} on store-{n}" for n in range(4)]
+FOUR_CHANGES = [f"prepare osd {n} on store-{n}" for n in range(4)]
 
 
-def step(count):
+def prepare_step(count):
     """Return a step that prepares `count` OSDs, each on its own host."""
     changes = tuple(
         Change(action=Action.PREPARE, subject=f"osd {n}", host=f"store-{n}", reason="r")
@@ -41,12 +41,12 @@ def progress_event(kind, **values):
         (
             6,
             3,
-            f"OSDs: {', '.join(FOUR)} and 2 more; 2 more steps planned",
+            f"OSDs: {', '.join(FOUR_CHANGES)} and 2 more; 2 more steps planned",
         ),
     ],
 )
 def test_a_step_is_one_line(changes, steps, expected):
-    osd_step = step(changes)
+    osd_step = prepare_step(changes)
 
     assert progress.step_line(Plan(steps=(osd_step,) * steps), osd_step) == expected
 
@@ -85,7 +85,7 @@ def test_programs_get_one_json_object_a_line():
     view = progress.Json(printed.append)
 
     with view.showing():
-        view.on_step(Plan(), step(1))
+        view.on_step(Plan(), prepare_step(1))
         view.on_progress(progress_event("ok", host="store-1"))
 
     assert [json.loads(line)["event"] for line in printed] == ["change", "progress"]
@@ -103,7 +103,7 @@ def test_a_failure_is_told_once_for_each_step():
     view, out = terminal_view()
 
     for _ in range(2):
-        view.on_step(Plan(), step(1))
+        view.on_step(Plan(), prepare_step(1))
         view.on_progress(progress_event("failed", host="store-2", message="busy"))
         view.on_progress(progress_event("failed", host="store-2", message="busy"))
 
@@ -128,7 +128,7 @@ def test_a_terminal_shows_the_step_and_what_failed():
     view, out = terminal_view()
 
     with view.showing():
-        view.on_step(Plan(), step(1))
+        view.on_step(Plan(), prepare_step(1))
         view.on_progress(progress_event("task"))
         view.on_progress(progress_event("ok", host="store-1", changed=True, seconds=2.0))
         view.on_progress(progress_event("failed", host="[red]b[/red]", message="busy"))
@@ -149,5 +149,5 @@ def test_a_terminal_says_what_is_waited_for():
     view.on_progress(progress_event("ok", host="store-1"))
 
     assert view.live_line() == "looking at the hosts, 3 s; waiting for store-2"
-    view.on_step(Plan(steps=(step(1), step(3))), step(1))
+    view.on_step(Plan(steps=(prepare_step(1), prepare_step(3))), prepare_step(1))
     assert view.live_line() == "0 of 3 done, 3 s; waiting for osd 0 on store-0"

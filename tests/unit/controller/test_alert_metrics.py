@@ -12,16 +12,16 @@ from orchestrator.model.names import ClusterKey
 
 RECIPIENT = "age1wrewf4h2ex4s728ve2x9ll76676z79fgzpjf463g0y4zdu0cduesrk3rk3"
 CLUSTER = {"metadata": {"namespace": "ns", "name": "c"}, "status": {"ceph": {"fsid": "1"}}}
-ON = {destination.FOLDER: ".", destination.RECIPIENTS: RECIPIENT}
+BACKUPS_ENABLED = {destination.FOLDER: ".", destination.RECIPIENTS: RECIPIENT}
 
 
 @pytest.mark.parametrize(
     ("environment", "answer", "value"),
     [
         ({}, {}, None),
-        (ON, {"file": "new.age"}, 1),
-        (ON, {"file": ""}, 1),
-        (ON, OSError("disk full"), 0),
+        (BACKUPS_ENABLED, {"file": "new.age"}, 1),
+        (BACKUPS_ENABLED, {"file": ""}, 1),
+        (BACKUPS_ENABLED, OSError("disk full"), 0),
         ({destination.RECIPIENTS: RECIPIENT}, {}, 0),
     ],
 )

@@ -9,19 +9,19 @@ from orchestrator.controller.background.csi_drivers import DriverWatch
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.drivers import CEPH_CONNECTION, CLIENT_PROFILE, Drivers
 
-BOTH = (CEPH_CONNECTION, CLIENT_PROFILE)
+BOTH_KINDS = (CEPH_CONNECTION, CLIENT_PROFILE)
 READY = {"status": {"availableReplicas": 1, "numberAvailable": 1}}
-OWN = [{"metadata": {"name": "own.rbd.csi.ceph.com"}}]
+OWN_DRIVERS = [{"metadata": {"name": "own.rbd.csi.ceph.com"}}]
 
 
-def make_driver_watch(*clusters, creates=False, listed=OWN, lacking=""):
+def make_driver_watch(*clusters, creates=False, listed=OWN_DRIVERS, lacking=""):
     """Return a DriverWatch on a fake API server that serves both CRDs of ceph-csi-operator.
 
     `listed` are the existing Drivers. Objects of the kind `lacking` do not exist, and all others
     are ready. With `creates`, the watch creates missing Drivers.
     """
     connection = Mock(
-        served=Mock(return_value=BOTH),
+        served=Mock(return_value=BOTH_KINDS),
         list=lambda *_: listed,
         get=lambda kind, *_: None if kind.name == lacking else READY,
     )
@@ -37,10 +37,10 @@ def make_driver_watch(*clusters, creates=False, listed=OWN, lacking=""):
 @pytest.mark.parametrize(
     ("answers", "calls"),
     [
-        ([BOTH, StoreError("no answer"), BOTH], 0),
-        ([(), BOTH[:1]], 0),
-        ([(), StoreError("no answer"), BOTH, BOTH], 1),
-        ([(), BOTH, (), BOTH], 2),
+        ([BOTH_KINDS, StoreError("no answer"), BOTH_KINDS], 0),
+        ([(), BOTH_KINDS[:1]], 0),
+        ([(), StoreError("no answer"), BOTH_KINDS, BOTH_KINDS], 1),
+        ([(), BOTH_KINDS, (), BOTH_KINDS], 2),
     ],
 )
 def test_each_installation_is_told_once(answers, calls):

@@ -42,7 +42,7 @@ def watch_event(kind, found):
     return {"type": kind, "object": found}
 
 
-GONE = watch_event(
+EXPIRED_EVENT = watch_event(
     "ERROR", {"code": 410, "reason": "Expired", "message": "too old resource version"}
 )
 
@@ -139,7 +139,7 @@ def test_missed_deletions_are_reported_and_a_new_uid_is_a_new_cluster():
     changes, asked, _ = told_by(
         [
             list_response("95", make_object("c1", "u1", "90"), make_object("c2", "u2", "50")),
-            Answer(events=(GONE,)),
+            Answer(events=(EXPIRED_EVENT,)),
             list_response("300", make_object("c1", "u9", "210")),
         ]
     )
@@ -155,7 +155,7 @@ def test_a_server_that_refuses_each_version_is_asked_for_lists_ever_more_slowly(
     monkeypatch.setattr(
         informers, "_backoff_seconds", lambda count: failure_counts.append(count) or 0.0
     )
-    refused = [list_response("95"), Answer(events=(GONE,))] * 3
+    refused = [list_response("95"), Answer(events=(EXPIRED_EVENT,))] * 3
     _, asked, _ = told_by([*refused, list_response("95")])
 
     assert [kind for kind, _ in asked] == ["list", "watch"] * 4
@@ -184,7 +184,7 @@ def test_after_a_failed_list_no_object_counts_as_deleted(monkeypatch):
     changes, asked, failures = told_by(
         [
             list_response("95", make_object("c1", "u1", "90")),
-            Answer(events=(GONE,)),
+            Answer(events=(EXPIRED_EVENT,)),
             ApiException(status=500, reason="etcd is away"),
             MaxRetryError(pool=None, url="/", reason=OSError("refused")),
             list_response("300", make_object("c1", "u1", "90")),
@@ -206,7 +206,7 @@ def test_a_list_that_is_null_is_an_empty_one(null):
     changes, asked, failures = told_by(
         [
             list_response("95", make_object("c1", "u1", "90")),
-            Answer(events=(GONE,)),
+            Answer(events=(EXPIRED_EVENT,)),
             list_response("300", null=null),
         ]
     )

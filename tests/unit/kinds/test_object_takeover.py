@@ -29,7 +29,7 @@ from tests.unit.kinds.pools import test_pool_planning as pools
 
 KINDS = {kind.name: kind for kind in CHILDREN}
 CONSENT = {"ceph-orchestrator/take-over": "yes-change-its-settings"}
-TWO = {"replicated": {"size": 2}}
+TWO_REPLICAS = {"replicated": {"size": 2}}
 
 
 def make_pool(**spec):
@@ -43,10 +43,10 @@ def with_ceph_state(found, **view):
     return replace(found, cluster=replace(found.cluster, **view))
 
 
-def with_owner_tags(found, owner=""):
-    """Return the facts `found` with this owner tag on every pool, and without our markers."""
-    tagged_pools = tuple(replace(pool, owner=owner) for pool in found.cluster.pools or ())
-    return with_ceph_state(found, pools=tagged_pools, made={})
+def with_owner_tags(cluster_facts, owner=""):
+    """Return the facts with this owner tag on every pool, and without our markers."""
+    tagged_pools = tuple(replace(pool, owner=owner) for pool in cluster_facts.cluster.pools or ())
+    return with_ceph_state(cluster_facts, pools=tagged_pools, made={})
 
 
 def plan_resource(child, found, *others):
@@ -67,12 +67,12 @@ FILES = with_owner_tags(files.facts_with_filesystem(*files.BOTH_MDS))
 STORE = with_owner_tags(stores.store_facts(*stores.STORE_POOLS))
 CLIENT = with_owner_tags(clients.facts_with_users(clients.GLANCE_USER, owned=()))
 DIFFERING = {
-    "2 replicas instead of 3": (make_pool(**TWO), POOL),
+    "2 replicas instead of 3": (make_pool(**TWO_REPLICAS), POOL),
     "failure domain host": (make_pool(failureDomain="osd"), POOL),
     "max_mds": (files.make_filesystem(metadataServer={"activeCount": 2}), FILES),
-    "size of pool files-data0": (files.make_filesystem(dataPools=[TWO]), FILES),
+    "size of pool files-data0": (files.make_filesystem(dataPools=[TWO_REPLICAS]), FILES),
     "buckets.data": (
-        stores.make_store("objects", {**stores.MINIMAL_STORE_SPEC, "dataPool": TWO}),
+        stores.make_store("objects", {**stores.MINIMAL_STORE_SPEC, "dataPool": TWO_REPLICAS}),
         STORE,
     ),
     "mon allow r instead of profile rbd": (clients.make_client(caps={"mon": "allow r"}), CLIENT),
@@ -104,7 +104,7 @@ def test_a_pool_that_agrees_is_taken_over_and_later_edits_apply():
     assert entry["owner"] == "CephBlockPool=images=taken"
     taken = with_owner_tags(POOL, entry["owner"])
     assert (plan_resource(make_pool(), taken).changes, leaving.created_resources(taken)) == ((), ())
-    (edit,) = plan_resource(make_pool(**TWO), taken).roles["pools"]["pools_wanted"]
+    (edit,) = plan_resource(make_pool(**TWO_REPLICAS), taken).roles["pools"]["pools_wanted"]
     assert (edit["size"], edit["owner"]) == (2, entry["owner"])
 
 
@@ -112,14 +112,14 @@ def test_the_pools_of_ceph_itself_need_no_takeover():
     cluster_facts = with_owner_tags(
         pools.pool_facts(replace(pools.IMAGES_POOL, name=".mgr", applications=("mgr",)))
     )
-    assert files.change_lines(plan_resource(make_pool(name=".mgr", **TWO), cluster_facts)) == [
-        "set size of pool .mgr"
-    ]
+    assert files.change_lines(
+        plan_resource(make_pool(name=".mgr", **TWO_REPLICAS), cluster_facts)
+    ) == ["set size of pool .mgr"]
 
 
 def test_an_interrupted_creation_is_ours_and_is_finished():
     cluster_facts = with_ceph_state(POOL, made={"NewPool/images": "CephBlockPool=images"})
-    for child in (make_pool(), make_pool(**TWO)):
+    for child in (make_pool(), make_pool(**TWO_REPLICAS)):
         (entry,) = plan_resource(child, cluster_facts).roles["pools"]["pools_wanted"]
         assert entry["owner"] == "CephBlockPool=images"
     assert len(leaving.created_resources(cluster_facts)) == 1
@@ -197,7 +197,7 @@ def test_without_its_list_of_buckets_a_store_keeps_the_data_of_others():
 @pytest.mark.parametrize(
     ("child", "found", "checks"),
     [
-        (make_pool(**TWO), POOL, {}),
+        (make_pool(**TWO_REPLICAS), POOL, {}),
         (
             files.make_filesystem(),
             FILES,

@@ -29,10 +29,12 @@ OPTIONAL = {"name": "mine", "key": "k", "optional": True}
 POOLS = {name: {"replicated": {"size": 3}} for name in ("metadataPool", "dataPool")}
 
 
-def with_unreadable(seen, name, cause=FAILS):
-    """Return the facts `seen`, in which every host reports the Secret `name` as unreadable."""
-    hosts = (replace(host, unreadable_secrets={name: cause}) for host in seen.hosts.values())
-    return facts.with_changes(seen, *hosts)
+def with_unreadable(cluster_facts, name, cause=FAILS):
+    """Return the facts, in which every host reports the Secret `name` as unreadable."""
+    hosts = (
+        replace(host, unreadable_secrets={name: cause}) for host in cluster_facts.hosts.values()
+    )
+    return facts.with_changes(cluster_facts, *hosts)
 
 
 def make_manifest(kind, name, **spec):

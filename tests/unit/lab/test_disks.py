@@ -7,7 +7,7 @@ files. `disks.show` writes the folders that replace /sys/block and /sys/class/bl
 from lab import disks
 from lab.settings import Lab
 
-LISTED = """{"loopdevices": [
+LOSETUP_OUTPUT = """{"loopdevices": [
   {"name": "/dev/loop0", "back-file": "/x/.lab/disks/ceph-1-a.img"},
   {"name": "/dev/loop12", "back-file": "/x/.lab/disks/ceph-1-b.img (deleted)"},
   {"name": "/dev/loop3", "back-file": null}
@@ -15,7 +15,7 @@ LISTED = """{"loopdevices": [
 
 
 def test_losetup_list_is_parsed():
-    first, deleted, empty = disks.parse(LISTED)
+    first, deleted, empty = disks.parse(LOSETUP_OUTPUT)
 
     assert first == disks.Loop(name="loop0", file="/x/.lab/disks/ceph-1-a.img", deleted=False)
     assert deleted == disks.Loop(name="loop12", file="/x/.lab/disks/ceph-1-b.img", deleted=True)
@@ -27,7 +27,7 @@ def test_no_loop_device_at_all_is_an_empty_answer():
 
 
 def test_only_this_labs_devices_are_found(monkeypatch):
-    monkeypatch.setattr(disks.proc, "run", lambda _command: LISTED)
+    monkeypatch.setattr(disks.proc, "run", lambda _command: LOSETUP_OUTPUT)
 
     assert [loop.name for loop in disks.attached(Lab.at("/x/.lab"))] == ["loop0", "loop12"]
     assert disks.attached(Lab.at("/x/.la")) == []
@@ -36,7 +36,7 @@ def test_only_this_labs_devices_are_found(monkeypatch):
 def test_a_device_of_a_removed_file_is_not_used_again(monkeypatch, tmp_path):
     lab = Lab.at(tmp_path)
     disks.ensure(lab, "ceph-1", 2, "1M")
-    listed = LISTED.replace("/x/.lab", str(tmp_path))
+    listed = LOSETUP_OUTPUT.replace("/x/.lab", str(tmp_path))
     answers = {"--list": listed, "--find": "/dev/loop7\n"}
     monkeypatch.setattr(disks.proc, "run", lambda command: answers[command[1]])
 

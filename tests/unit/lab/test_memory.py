@@ -10,15 +10,18 @@ import pytest
 
 from lab import memory
 
-GONE, KEPT = "11111111-2222-4333-8444-555555555555", "99999999-2222-4333-8444-555555555555"
+GONE_FSID, KEPT_FSID = (
+    "11111111-2222-4333-8444-555555555555",
+    "99999999-2222-4333-8444-555555555555",
+)
 
 
 @pytest.fixture
 def state_dir(tmp_path):
     """Return a state folder with three clusters: `gone`, `kept` and `damaged`."""
     for name, text in (
-        ("gone", json.dumps({"fsid": GONE, "established": True})),
-        ("kept", json.dumps({"fsid": KEPT})),
+        ("gone", json.dumps({"fsid": GONE_FSID, "established": True})),
+        ("kept", json.dumps({"fsid": KEPT_FSID})),
         ("damaged", "{"),
     ):
         folder = tmp_path / "orchestrator" / "rook-ceph" / name
@@ -39,7 +42,7 @@ def forget_cluster(state_dir, monkeypatch, conf):
 
 def test_the_cluster_of_the_hosts_is_forgotten(state_dir, monkeypatch):
     # This imitates the tar archive that `podman cp` prints.
-    conf = f"ceph.conf\0\0[global]\n  fsid = {GONE}\nmon_host = x\n\0\0"
+    conf = f"ceph.conf\0\0[global]\n  fsid = {GONE_FSID}\nmon_host = x\n\0\0"
 
     assert forget_cluster(state_dir, monkeypatch, conf) == ["damaged", "kept"]
 
@@ -49,6 +52,6 @@ def test_hosts_without_a_cluster_make_nothing_forgotten(state_dir, monkeypatch):
 
 
 def test_no_state_at_all_is_fine(tmp_path, monkeypatch):
-    monkeypatch.setattr(memory, "_fsid", lambda _name: GONE)
+    monkeypatch.setattr(memory, "_fsid", lambda _name: GONE_FSID)
 
     memory.forget_clusters(["lab-ceph-1"], {"XDG_STATE_HOME": str(tmp_path)})

@@ -41,16 +41,16 @@ def tls_secret_data(*names, subject="CN=ceph"):
     return pem.make_tls_secret(30, *names, subject=subject)
 
 
-def with_secret(seen, *names, **more):
-    """Return the facts `seen`, with a certificate for `names` in the Secret `web`."""
+def with_secret(cluster_facts, *names, **more):
+    """Return the facts, with a certificate for `names` in the Secret `web`."""
     secret_facts = Secrets({"web": tls_secret_data(*names)}).facts()
     parsed = {"web": certificates.read(tls_secret_data(*names)["tls.crt"])}
     assert list(parsed["web"].names) == secret_facts["certificates"]["web"]["names"]
     hosts = (
         replace(host, secrets=secret_facts["secrets"], certificates=parsed, **more)
-        for host in seen.hosts.values()
+        for host in cluster_facts.hosts.values()
     )
-    return facts.with_changes(seen, *hosts)
+    return facts.with_changes(cluster_facts, *hosts)
 
 
 @pytest.mark.parametrize(

@@ -41,7 +41,7 @@ MAINTENANCE = HostRequest(
     noout=True,
 )
 REBOOT = {"names": ["a"], "hooks": ["before"]}
-BEGUN = {**REBOOT, "boot": "x 1", "daemons": ["osd.3"]}
+STARTED_REBOOT = {**REBOOT, "boot": "x 1", "daemons": ["osd.3"]}
 REBOOTING = requests.RebootRequest(names=("a",), hooks=("before",), boot="x 1", daemons=("osd.3",))
 MOVE = {"share": 0.2, "hours": "22:00-06:00", "known": "f", "weights": {"3": 0.0098}}
 MOVE |= {"replaced": [3], "sent": {}, "refused": {}, "options": {"osd/x": None}, "most_bytes": 0}
@@ -85,8 +85,8 @@ SAMPLES = [
     ("restarts", "restart/osd.3", {}, requests.RestartRequest()),
     ("restarts", "restart/osd.3", LIFETIME, requests.RestartRequest()),
     ("reboots", "reboot/a", REBOOT | LIFETIME, replace(REBOOTING, boot="", daemons=())),
-    ("reboots", "reboot/a", BEGUN, replace(REBOOTING, marks_maintenance=False)),
-    ("reboots", "reboot/a", {**BEGUN, "marks": True}, REBOOTING),
+    ("reboots", "reboot/a", STARTED_REBOOT, replace(REBOOTING, marks_maintenance=False)),
+    ("reboots", "reboot/a", {**STARTED_REBOOT, "marks": True}, REBOOTING),
     ("move", "move/current", MOVE, MOVING),
     ("move", "move/current", {**MOVE, "entering": {}, "entered": {}, "has_flag": True}, MOVING),
     ("move_request", "move/wish", {"wish": "undo"}, requests.MoveRequest(state="undo")),
@@ -186,7 +186,7 @@ def test_a_row_opens_what_a_release_has_stored(name, key, document, expected, ex
         ("osds", "osd/3/u", OSD),
         ("hosts", "host/a", {**HOST, "for_reboot": True}),
         ("reboots", "reboot/a", REBOOT),
-        ("reboots", "reboot/a", {**BEGUN, "marks": True}),
+        ("reboots", "reboot/a", {**STARTED_REBOOT, "marks": True}),
         ("last_reboot", "reboots/last", {"seconds": 80}),
         ("adoption", "adoption/cluster", ADOPTION),
     ],

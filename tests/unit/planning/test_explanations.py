@@ -12,16 +12,16 @@ from orchestrator.planning import explain
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
-ALL = {"useAllNodes": True, "useAllDevices": True}
+USE_ALL_DEVICES = {"useAllNodes": True, "useAllDevices": True}
 
 
-def explanations_by_pair(found, **spec):
+def explanations_by_pair(cluster_facts, **spec):
     """Return the explanation for each pair of daemon type and host name."""
-    wanted = facts.make_spec(**{"mgr": {"count": 2}, "storage": ALL, **spec})
-    plan = plan_for(wanted, found)
+    wanted = facts.make_spec(**{"mgr": {"count": 2}, "storage": USE_ALL_DEVICES, **spec})
+    plan = plan_for(wanted, cluster_facts)
     return {
         (str(verdict.daemon), str(verdict.host)): verdict
-        for verdict in explain(wanted, found, plan)
+        for verdict in explain(wanted, cluster_facts, plan)
     }
 
 

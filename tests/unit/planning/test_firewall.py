@@ -8,19 +8,21 @@ from orchestrator.ansible.arguments import host_variables
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
-ALL = ("3300/tcp", "6789/tcp", "6800-7568/tcp")
+ALL_PORTS = ("3300/tcp", "6789/tcp", "6800-7568/tcp")
 
 
-def closed_port_messages(found, **spec):
+def closed_port_messages(cluster_facts, **spec):
     """Return the message of the notice `PortsClosed` for each host that has one."""
-    plan = plan_for(facts.make_spec(**{"mgr": {"count": 2}, **spec}), found)
+    plan = plan_for(facts.make_spec(**{"mgr": {"count": 2}, **spec}), cluster_facts)
     return {notice.host: notice.message for notice in plan.notices if notice.code == "PortsClosed"}
 
 
 def test_a_host_with_a_mon_and_osds_needs_all_ports():
     cluster_facts = facts.healthy_cluster()
     name = next(iter(cluster_facts.hosts))
-    closed = facts.with_changes(cluster_facts, replace(cluster_facts.hosts[name], closed_ports=ALL))
+    closed = facts.with_changes(
+        cluster_facts, replace(cluster_facts.hosts[name], closed_ports=ALL_PORTS)
+    )
     assert closed_port_messages(cluster_facts) == {}
     assert list(closed_port_messages(closed)) == [name]
     assert (
@@ -31,7 +33,7 @@ def test_a_host_with_a_mon_and_osds_needs_all_ports():
 
 def test_a_host_without_daemons_needs_no_port():
     cluster_facts = facts.with_changes(
-        facts.healthy_cluster(), facts.host("store-x", closed_ports=ALL)
+        facts.healthy_cluster(), facts.host("store-x", closed_ports=ALL_PORTS)
     )
     assert closed_port_messages(cluster_facts) == {}
 

@@ -40,15 +40,15 @@ def in_maintenance(found, host="store-c"):
     return host_requests.maintenance(found, host).predict_facts(found)
 
 
-def with_store_c_cordoned(found):
+def with_store_c_cordoned(cluster_facts):
     """Return the facts with store-c cordoned."""
-    return with_store_c(found, taints=(Taint(key=CORDON, effect="NoSchedule"),))
+    return with_store_c(cluster_facts, taints=(Taint(key=CORDON, effect="NoSchedule"),))
 
 
-def with_mons(found, members, quorum):
+def with_mons(cluster_facts, members, quorum):
     """Return the facts with this monmap and quorum. Each letter is the name of a mon."""
-    mons = tuple(replace(found.cluster.mons[0], name=name) for name in members)
-    return with_ceph_state(found, mons=mons, quorum_names=tuple(quorum))
+    mons = tuple(replace(cluster_facts.cluster.mons[0], name=name) for name in members)
+    return with_ceph_state(cluster_facts, mons=mons, quorum_names=tuple(quorum))
 
 
 def stop_refusal_code(found, name, **given):
@@ -179,11 +179,13 @@ def test_a_requested_restart_passes_the_gate_too(found, why, name, mode):
     assert message.endswith("To give up: orchestrator restart --cancel") == (name in message)
 
 
-def with_store_c_drained(found):
+def with_store_c_drained(cluster_facts):
     """Return the facts after store-c was cordoned and the pod of osd.2 was evicted."""
-    found = with_store_c(with_store_c_cordoned(found), pods=True)
-    found = facts.with_daemon_fields(found, "store-c", DaemonType.OSD, running_seconds=-1.0)
-    return with_osd2(found, up=False)
+    cluster_facts = with_store_c(with_store_c_cordoned(cluster_facts), pods=True)
+    cluster_facts = facts.with_daemon_fields(
+        cluster_facts, "store-c", DaemonType.OSD, running_seconds=-1.0
+    )
+    return with_osd2(cluster_facts, up=False)
 
 
 def test_no_osd_restarts_until_a_drain_has_ended():
@@ -216,9 +218,9 @@ def test_a_wrong_ceph_conf_waits_until_the_host_is_back(active):
 
 
 def test_the_mgr_outside_a_maintenance_is_not_removed():
-    def removals(found):
+    def removals(cluster_facts):
         """Return the daemons that a plan for one mgr removes, and the codes of its obstacles."""
-        planned = plan_for(facts.make_spec(**{**BASE_SPEC, "mgr": {"count": 1}}), found)
+        planned = plan_for(facts.make_spec(**{**BASE_SPEC, "mgr": {"count": 1}}), cluster_facts)
         return [change.subject for change in planned.changes if change.ends], [
             reason.code for reason in planned.blocked
         ]

@@ -51,7 +51,7 @@ NEW_KEYS = {"cephx": {"daemon": {"keyRotationPolicy": "KeyGeneration", "keyGener
 TOLERANT = {"all": {"tolerations": [{"operator": "Exists"}]}}
 DEGRADED = set_pg_states("active+undersized+degraded")
 EVICTED = (run_as_pods, cordon("c"), osd_down(2), set_daemon_fields("osd.2", running_seconds=-1.0))
-FOUR, FIVE = make_facts("abcd"), make_facts("abcde", mons="abcde")
+FOUR_HOSTS, FIVE = make_facts("abcd"), make_facts("abcde", mons="abcde")
 THREE_MGRS = make_facts(mgrs="abc")
 
 
@@ -149,7 +149,7 @@ MONMAP = {
     "an addition does not overtake that removal": Case(
         [mons_belong_on("cd"), start_maintenance("c")],
         waits="mon.b, mon.a: HostInMaintenance",
-        seen=FOUR,
+        seen=FOUR_HOSTS,
         spec={"mon": {"count": 2}},
     ),
     "other work does overtake it": Case(
@@ -166,13 +166,15 @@ MONMAP = {
         spec={"mon": {"count": 2}},
     ),
     "a mon that is added first counts for the removal": Case(
-        [mons_belong_on("acd"), start_maintenance("c")], now="create mon.d, remove mon.b", seen=FOUR
+        [mons_belong_on("acd"), start_maintenance("c")],
+        now="create mon.d, remove mon.b",
+        seen=FOUR_HOSTS,
     ),
     "an addition overtakes a restart that waits": Case(
         [mons_belong_on("acd"), start_maintenance("c"), make_outdated("mon.a")],
         now="create mon.d, remove mon.b",
         waits="mon.a: HostInMaintenance",
-        seen=FOUR,
+        seen=FOUR_HOSTS,
     ),
     "a quorum that depends on a maintenance already may lose a mon that is out": Case(
         [start_maintenance("c")],
@@ -472,7 +474,9 @@ def test_what_the_gate_admits(case):
 
 
 def test_changes_of_the_monmap_that_wait_keep_their_order():
-    planned = make_plan(mons_belong_on("cd"), start_maintenance("c"), seen=FOUR, mon={"count": 2})
+    planned = make_plan(
+        mons_belong_on("cd"), start_maintenance("c"), seen=FOUR_HOSTS, mon={"count": 2}
+    )
     assert daemon_changes_text(planned.later) == "remove mon.b, create mon.d, remove mon.a"
 
 

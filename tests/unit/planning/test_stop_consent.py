@@ -16,7 +16,7 @@ from tests.fakes import facts
 
 
 def make_pgmap(total, **states):
-    """Return the `make_pgmap` of `ceph status`, with a count of placement groups for each state."""
+    """Return the `pgmap` of `ceph status`, with a count of placement groups for each state."""
     listed = [{"state_name": name, "count": count} for name, count in states.items()]
     return {"num_pgs": total, "pgs_by_state": listed}
 
@@ -104,7 +104,7 @@ def test_the_reason_names_the_states():
 
 
 WHY = "pg 11.3 would become inactive"
-ASK = RestartPolicy(max_parallel=20)
+PARALLEL_POLICY = RestartPolicy(max_parallel=20)
 
 
 def not_ok_to_stop(osd):
@@ -112,24 +112,28 @@ def not_ok_to_stop(osd):
     return StopAnswer(osd=osd, ok=False, reason=WHY)
 
 
-def yes(osd, *others):
+def stop_allowed(osd, *others):
     """Return Ceph's answer that the OSD may stop, together with the `others`."""
     return StopAnswer(osd=osd, ok=True, osds=(osd, *others))
 
 
 def test_ceph_is_asked_before_any_osd_stops():
-    for answers in (None, (), (yes(99),)):
-        assert ok_to_stop.next_batch((26, 27), answers, ASK) == Batch(needs_ok_to_stop=True)
+    for answers in (None, (), (stop_allowed(99),)):
+        assert ok_to_stop.next_batch((26, 27), answers, PARALLEL_POLICY) == Batch(
+            needs_ok_to_stop=True
+        )
 
 
 def test_an_osd_that_may_not_stop_does_not_delay_others():
-    batch = ok_to_stop.next_batch((27, 26, 28), (not_ok_to_stop(27), yes(26)), ASK)
+    batch = ok_to_stop.next_batch(
+        (27, 26, 28), (not_ok_to_stop(27), stop_allowed(26)), PARALLEL_POLICY
+    )
 
     assert batch == Batch(osds=(26,), passed_ok_to_stop=True, refusals={27: WHY})
 
 
 def test_osds_that_were_refused_are_asked_about_last():
-    assert ok_to_stop.sort_for_ok_to_stop((26, 27, 28), (not_ok_to_stop(26), yes(27))) == [
+    assert ok_to_stop.sort_for_ok_to_stop((26, 27, 28), (not_ok_to_stop(26), stop_allowed(27))) == [
         27,
         28,
         26,
@@ -146,7 +150,9 @@ def test_osds_that_were_refused_earlier_do_not_jump_the_queue():
 
 
 def test_if_no_osd_may_stop_none_is_stopped():
-    batch = ok_to_stop.next_batch((26, 27, 28), [not_ok_to_stop(osd) for osd in (26, 27, 28)], ASK)
+    batch = ok_to_stop.next_batch(
+        (26, 27, 28), [not_ok_to_stop(osd) for osd in (26, 27, 28)], PARALLEL_POLICY
+    )
 
     assert (batch.osds, batch.needs_ok_to_stop) == ((), False)
     assert batch.refusals == dict.fromkeys((26, 27, 28), WHY)
@@ -158,9 +164,9 @@ def test_a_restart_without_consent_takes_one_osd_and_says_so():
     assert ok_to_stop.next_batch(
         (27, 26), (not_ok_to_stop(27), not_ok_to_stop(26)), regardless, 600
     ) == Batch(osds=(27,), passed_ok_to_stop=False, refusals={27: WHY, 26: WHY})
-    assert ok_to_stop.next_batch((27, 26), (not_ok_to_stop(27), yes(26)), regardless, 600).osds == (
-        26,
-    )
+    assert ok_to_stop.next_batch(
+        (27, 26), (not_ok_to_stop(27), stop_allowed(26)), regardless, 600
+    ).osds == (26,)
 
 
 def test_a_restart_without_consent_comes_after_the_time_in_the_manifest():
@@ -177,9 +183,9 @@ def test_a_restart_without_consent_comes_after_the_time_in_the_manifest():
 
 
 def test_never_more_osds_than_asked_about_and_never_others_may_stop():
-    answers = (yes(1, 3, 4, 9),)
+    answers = (stop_allowed(1, 3, 4, 9),)
 
-    assert ok_to_stop.next_batch((1, 2, 3, 4), answers, ASK).osds == (1, 3, 4)
+    assert ok_to_stop.next_batch((1, 2, 3, 4), answers, PARALLEL_POLICY).osds == (1, 3, 4)
     assert ok_to_stop.next_batch((1, 2, 3, 4), answers, RestartPolicy(max_parallel=2)).osds == (
         1,
         3,
@@ -188,7 +194,7 @@ def test_never_more_osds_than_asked_about_and_never_others_may_stop():
 
 def test_without_checks_osds_restart_one_at_a_time_without_a_question():
     assert ok_to_stop.next_batch((1, 2), None, RestartPolicy(asked=False)) == Batch(osds=(1,))
-    assert ok_to_stop.next_batch((), None, ASK) == Batch()
+    assert ok_to_stop.next_batch((), None, PARALLEL_POLICY) == Batch()
 
 
 @pytest.mark.parametrize(

@@ -112,9 +112,9 @@ def facts_with_mons_and_osds(osd_zones="yyzz", **view):
     return cluster_facts
 
 
-def plan_stretch(found):
+def plan_stretch(cluster_facts):
     """Return the plan for a stretch cluster with three mons."""
-    return plan_for(stretch_spec(3, mgr={"count": 2}), found)
+    return plan_for(stretch_spec(3, mgr={"count": 2}), cluster_facts)
 
 
 def test_stretch_mode_is_turned_on_when_both_sites_have_osds():

@@ -23,11 +23,11 @@ def facts_with_foreign_setup(name="store-a", **conf):
     )
 
 
-def takeover_notices(found):
+def takeover_notices(cluster_facts):
     """Return the code, host and message of each notice about a takeover."""
     return [
         (notice.code, notice.host, notice.message)
-        for notice in takeover.notices(facts.planner_context(found), found)
+        for notice in takeover.notices(facts.planner_context(cluster_facts), cluster_facts)
     ]
 
 

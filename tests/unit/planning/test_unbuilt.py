@@ -20,7 +20,7 @@ def in_pods():
     )
 
 
-ASKED = [
+CASES = [
     ({"storage": {"volumeClaimTemplates": [CLAIM]}}, "spec.storage.volumeClaimTemplates"),
     (
         {"storage": {"nodes": [{"name": "x", "volumeClaimTemplates": [CLAIM]}]}},
@@ -33,7 +33,7 @@ ASKED = [
 ]
 
 
-@pytest.mark.parametrize(("asked", "field"), ASKED)
+@pytest.mark.parametrize(("asked", "field"), CASES)
 def test_nothing_is_done_if_a_field_would_be_replaced_by_something_else(asked, field):
     plan = plan_for(facts.make_spec(**asked), in_pods())
 
@@ -42,7 +42,7 @@ def test_nothing_is_done_if_a_field_would_be_replaced_by_something_else(asked, f
     assert reason.message.startswith(f"{field} has no effect yet, so nothing is done: ")
 
 
-@pytest.mark.parametrize(("asked", "_field"), ASKED)
+@pytest.mark.parametrize(("asked", "_field"), CASES)
 def test_on_bare_hosts_such_a_field_only_causes_a_warning(asked, _field):
     assert (
         list(unsupported_fields.blocking_reasons(facts.make_spec(**asked), facts.healthy_cluster()))

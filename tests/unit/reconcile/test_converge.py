@@ -273,11 +273,11 @@ def test_a_failure_that_comes_again_with_the_next_step_ends_the_run(world, machi
     assert [failure.message for failure in result.outcome.failures] == ["no answer", "no answer"]
 
 
-THEIRS = {"owner": "root@there", "id": "theirs", "seconds_left": 250.0}
+FOREIGN_LOCK = {"owner": "root@there", "id": "theirs", "seconds_left": 250.0}
 
 
 def test_the_lock_of_another_is_waited_for(world, machines):
-    machines.lock = dict(THEIRS)
+    machines.lock = dict(FOREIGN_LOCK)
     waited = []
     world.on_wait = lambda reason: waited.append(reason.code)
 
@@ -293,7 +293,7 @@ def test_the_lock_of_another_is_waited_for(world, machines):
 
 
 def test_a_lock_that_does_not_end_is_a_refusal_with_its_owners_name(world, machines):
-    machines.lock = dict(THEIRS)
+    machines.lock = dict(FOREIGN_LOCK)
 
     result = converge(KEY, world, Naps(seconds=2.0).patience)
 
@@ -305,7 +305,7 @@ def test_a_lock_that_does_not_end_is_a_refusal_with_its_owners_name(world, machi
 
 def test_slow_looks_count_as_waiting(world, machines):
     """The clock advances 30 s at each reading, so the 120 s end after four pauses of 2 s."""
-    machines.lock = dict(THEIRS)
+    machines.lock = dict(FOREIGN_LOCK)
     clock = iter(range(0, 1000, 30))
     naps = Naps(seconds=120.0)
 
@@ -315,7 +315,7 @@ def test_slow_looks_count_as_waiting(world, machines):
 
 
 def test_a_lock_taken_between_look_and_run_is_waited_for(world, machines):
-    world.on_step = lambda _plan, _step: setattr(machines, "lock", dict(THEIRS))
+    world.on_step = lambda _plan, _step: setattr(machines, "lock", dict(FOREIGN_LOCK))
     naps = Naps(seconds=2.0)
 
     result = converge(KEY, world, naps.patience)
@@ -330,12 +330,12 @@ def test_a_lock_taken_between_look_and_run_is_waited_for(world, machines):
 
 def test_a_run_whose_lock_was_taken_over_waits_and_keeps_the_identity(world, machines, monkeypatch):
     apply = type(machines).apply
-    other = Lock(**THEIRS)
+    other = Lock(**FOREIGN_LOCK)
 
     def taken_over(self, found):
         self.cut_after = 2
         outcome = apply(self, found)
-        self.lock = dict(THEIRS)
+        self.lock = dict(FOREIGN_LOCK)
         return replace(outcome, ok=False, canceled=True, holder=other)
 
     monkeypatch.setattr(type(machines), "apply", taken_over)
@@ -343,7 +343,7 @@ def test_a_run_whose_lock_was_taken_over_waits_and_keeps_the_identity(world, mac
     monkeypatch.undo()
 
     assert [reason.code for reason in result.plan.blocked] == ["Locked"]
-    assert machines.lock == THEIRS
+    assert machines.lock == FOREIGN_LOCK
     assert world.identities.stored is not None  # hosts may have its fsid already
     machines.lock = None
     assert converge(KEY, world, Naps().patience).plan.converged

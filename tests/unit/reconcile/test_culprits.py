@@ -1,7 +1,7 @@
 """A resource that makes a planner raise is left out of the plan, and the others are planned.
 
-`BAD` has no spec, so its planner raises. The mode `planner.Resources` plans only child resources;
-its argument lists those to remove.
+`INVALID_POOL` has no spec, so its planner raises. The mode `planner.Resources` plans only child
+resources; its argument lists those to remove.
 """
 
 from dataclasses import replace
@@ -17,7 +17,7 @@ from tests.fakes.clusters import make_ceph_cluster
 from tests.unit.kinds.filesystems.test_filesystem_planning import mds_host_facts
 from tests.unit.kinds.test_states import make_pool
 
-GOOD, BAD = make_pool("good"), replace(make_pool("bad"), spec=None)
+VALID_POOL, INVALID_POOL = make_pool("good"), replace(make_pool("bad"), spec=None)
 
 
 @pytest.mark.parametrize("mode", [None, planner.Resources()])
@@ -26,11 +26,11 @@ def test_the_others_get_the_plan_that_they_would_have_alone(mode):
         objects = Objects(cluster=make_ceph_cluster(), children=children)
         return planner.plan(objects, mds_host_facts(), planner.Memory(mode=mode))
 
-    both, alone = plan(BAD, GOOD), plan(GOOD)
+    both, alone = plan(INVALID_POOL, VALID_POOL), plan(VALID_POOL)
     (reason,) = set(both.blocked) - set(alone.blocked)
     assert alone.steps
     assert both.steps == alone.steps
-    assert (reason.code, reason.object) == ("ObjectNotReady", BAD.key)
+    assert (reason.code, reason.object) == ("ObjectNotReady", INVALID_POOL.key)
     assert "AttributeError in " in reason.message
 
 
@@ -38,9 +38,9 @@ def test_a_removal_that_raises_holds_up_no_new_pool(monkeypatch):
     monkeypatch.setattr(all_resources, "CHILDREN", [replace(BLOCK_POOL, remove=lambda *_: 1 / 0)])
     memory = planner.Memory(mode=planner.Resources((make_pool("deleted"),)))
     plan = planner.plan(
-        Objects(cluster=make_ceph_cluster(), children=(GOOD,)), mds_host_facts(), memory
+        Objects(cluster=make_ceph_cluster(), children=(VALID_POOL,)), mds_host_facts(), memory
     )
-    assert plan.resources[GOOD.key].changes
+    assert plan.resources[VALID_POOL.key].changes
     assert [reason.object.name for reason in plan.blocked] == ["deleted"]
 
 

@@ -28,7 +28,7 @@ from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
 from tests.fakes.stores import NOW, make_world
 
 KEY = ClusterKey("rook-ceph", "test")
-THREE = {"mon": {"count": 3}, "mgr": {"count": 2}}
+THREE_MONS_SPEC = {"mon": {"count": 3}, "mgr": {"count": 2}}
 DASHBOARD = {"dashboard": {"enabled": True}}
 """The dashboard needs an active mgr, so a second Ansible run sets it up.
 
@@ -45,7 +45,7 @@ def machines():
 @pytest.fixture
 def world(machines):
     """Return a world whose manifest asks for three mons and two mgrs."""
-    return make_world(make_ceph_cluster(**THREE), machines)
+    return make_world(make_ceph_cluster(**THREE_MONS_SPEC), machines)
 
 
 def reconcile_times(world, count):
@@ -61,7 +61,7 @@ def written_phases(the_world):
 @pytest.fixture
 def with_dashboard(machines):
     """Return a world like `world`, whose manifest also enables the dashboard."""
-    return make_world(make_ceph_cluster(**THREE, **DASHBOARD), machines)
+    return make_world(make_ceph_cluster(**THREE_MONS_SPEC, **DASHBOARD), machines)
 
 
 def test_a_pass_runs_one_step_and_plans_again(with_dashboard, machines):
@@ -114,7 +114,7 @@ def test_an_identity_is_made_for_a_new_cluster_and_established_by_its_quorum(wor
 
 def test_an_empty_workstation_reads_the_identity_back_from_the_hosts(world, machines):
     reconcile_times(world, 4)
-    new_workstation = make_world(make_ceph_cluster(**THREE), machines)
+    new_workstation = make_world(make_ceph_cluster(**THREE_MONS_SPEC), machines)
 
     result = reconcile(KEY, new_workstation)
 
@@ -125,7 +125,7 @@ def test_an_empty_workstation_reads_the_identity_back_from_the_hosts(world, mach
 
 def test_another_clusters_stored_identity_is_not_written_over(world, machines):
     reconcile_times(world, 4)
-    new_workstation = make_world(make_ceph_cluster(**THREE), machines)
+    new_workstation = make_world(make_ceph_cluster(**THREE_MONS_SPEC), machines)
     new_workstation.identities.stored = StoredIdentity(fsid="ffffffff", established=False)
 
     result = reconcile(KEY, new_workstation)
@@ -279,7 +279,7 @@ def test_a_rehearsal_checks_each_step_and_remembers_nothing(with_dashboard, mach
 )
 def test_sizes_of_osds_are_asked_for_only_where_the_manifest_needs_them(machines, storage, asked):
     ceph_cluster = make_ceph_cluster(
-        **THREE, storage={"useAllNodes": True, "useAllDevices": True, **storage}
+        **THREE_MONS_SPEC, storage={"useAllNodes": True, "useAllDevices": True, **storage}
     )
     refresh_status(KEY, make_world(ceph_cluster, machines))
     # `machines.asked` has the extra variables of the last playbook.

@@ -20,7 +20,7 @@ from tests.fakes.machines import Disk
 from tests.fakes.stores import NOW, make_world
 
 KEY = ClusterKey("rook-ceph", "test")
-THREE = {"mon": {"count": 3}, "mgr": {"count": 2}}
+THREE_MONS_SPEC = {"mon": {"count": 3}, "mgr": {"count": 2}}
 
 
 @pytest.fixture
@@ -45,7 +45,7 @@ def make_outdated(machines, *osds):
 @pytest.fixture
 def outdated_world(machines):
     """Build a complete cluster whose OSDs all run with outdated settings."""
-    the_world = make_world(make_ceph_cluster(**THREE), machines)
+    the_world = make_world(make_ceph_cluster(**THREE_MONS_SPEC), machines)
     reconcile_times(the_world, 4)
     make_outdated(machines, 0, 1, 2)
     the_world.cache.facts.clear()
@@ -93,7 +93,7 @@ def test_it_is_tried_again_later_and_asked_with_the_look(outdated_world, machine
 def going_on(outdated_world):
     """Edit the manifest so that an OSD restarts anyway after ten minutes of refusals."""
     outdated_world.specs.cluster = make_ceph_cluster(
-        **THREE, continueUpgradeAfterChecksEvenIfNotHealthy=True
+        **THREE_MONS_SPEC, continueUpgradeAfterChecksEvenIfNotHealthy=True
     )
 
 

@@ -17,7 +17,7 @@ from orchestrator.report import page as pages
 from orchestrator.report import tasks
 from tests.fakes import reports
 
-MADE = datetime(2030, 1, 2, 4, tzinfo=UTC)
+RENDER_TIME = datetime(2030, 1, 2, 4, tzinfo=UTC)
 NAMES = ["store-1", "store-2"]
 VOID = {"meta", "rect"}
 CSS = (Path(pages.__file__).parent / "page.css").read_text()
@@ -62,7 +62,7 @@ def render_report(tmp_path, names=NAMES, word="plain", record=None, status=None)
         reports.write_events(tmp_path, run.run, reports.task_events(names, word))
     tasks_by_run = {run.run: tasks.read(tmp_path, run.run, run.playbook) for run in record.runs}
     status = reports.cluster_status(names, word) if status is None else status
-    return pages.page(record, tasks_by_run, status, MADE)
+    return pages.page(record, tasks_by_run, status, RENDER_TIME)
 
 
 def contrast(one, other):
@@ -239,8 +239,10 @@ def test_a_large_cluster_stays_a_page(tmp_path):
 
 
 def test_a_running_run_looks_different_from_a_killed_one():
-    assert "still goes on" in pages.page(reports.make_run_record(), {}, {}, MADE, running=True)
-    assert "still goes on" not in pages.page(
-        reports.full_run_record(NAMES), {}, {}, MADE, running=True
+    assert "still goes on" in pages.page(
+        reports.make_run_record(), {}, {}, RENDER_TIME, running=True
     )
-    assert "No playbook ran." in pages.page(reports.make_run_record(), {}, {}, MADE)
+    assert "still goes on" not in pages.page(
+        reports.full_run_record(NAMES), {}, {}, RENDER_TIME, running=True
+    )
+    assert "No playbook ran." in pages.page(reports.make_run_record(), {}, {}, RENDER_TIME)

@@ -1,8 +1,8 @@
 """An OSD is found by its uuid, even if the kernel has renamed its device.
 
-`FOUR` and `FIVE` are the uuids of two OSDs, and `OTHER` is the fsid of another cluster. The "hint"
-is the device on which the OSD was last seen. `script.ceph` returns the uid and gid of the user
-ceph; the tests replace them with -1, which makes chown change nothing.
+`UUID_4` and `FIVE` are the uuids of two OSDs, and `FOREIGN_FSID` is the fsid of another cluster.
+The "hint" is the device on which the OSD was last seen. `script.ceph` returns the uid and gid of
+the user ceph; the tests replace them with -1, which makes chown change nothing.
 """
 
 import hashlib
@@ -15,8 +15,8 @@ from types import ModuleType
 import pytest
 
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
-OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
-FOUR = "44444444-0000-4000-8000-000000000004"
+FOREIGN_FSID = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
+UUID_4 = "44444444-0000-4000-8000-000000000004"
 FIVE = "55555555-0000-4000-8000-000000000005"
 KEY = "AQBvbmUAAAAAEAB0aGUga2V5IG9mIG9zZC40"
 DIGEST = "sha256:" + hashlib.sha256(KEY.encode()).hexdigest()
@@ -52,34 +52,36 @@ def devices_dir(script: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPa
 
 
 def test_the_last_device_is_used_if_it_has_the_osd(script: ModuleType, devices_dir: Path) -> None:
-    path = write_labelled_disk(devices_dir, "sde", FOUR)
-    assert script.find(FOUR, FSID, path) == path
+    path = write_labelled_disk(devices_dir, "sde", UUID_4)
+    assert script.find(UUID_4, FSID, path) == path
 
 
 def test_after_a_renaming_the_osd_is_found_by_its_label(
     script: ModuleType, devices_dir: Path
 ) -> None:
     hint = write_labelled_disk(devices_dir, "sde", FIVE)
-    path = write_labelled_disk(devices_dir, "sdd", FOUR)
-    assert script.find(FOUR, FSID, hint) == path
+    path = write_labelled_disk(devices_dir, "sdd", UUID_4)
+    assert script.find(UUID_4, FSID, hint) == path
 
 
 def test_an_osd_of_another_cluster_is_not_used(script: ModuleType, devices_dir: Path) -> None:
-    hint = write_labelled_disk(devices_dir, "sde", FOUR, OTHER)
-    with pytest.raises(SystemExit, match=f"{hint} holds the OSD {FOUR} of the cluster {OTHER}"):
-        script.find(FOUR, FSID, hint)
+    hint = write_labelled_disk(devices_dir, "sde", UUID_4, FOREIGN_FSID)
+    with pytest.raises(
+        SystemExit, match=f"{hint} holds the OSD {UUID_4} of the cluster {FOREIGN_FSID}"
+    ):
+        script.find(UUID_4, FSID, hint)
 
 
 def test_two_devices_with_one_osd_are_refused(script: ModuleType, devices_dir: Path) -> None:
-    write_labelled_disk(devices_dir, "sdd", FOUR)
-    write_labelled_disk(devices_dir, "sde", FOUR)
+    write_labelled_disk(devices_dir, "sdd", UUID_4)
+    write_labelled_disk(devices_dir, "sde", UUID_4)
     with pytest.raises(SystemExit, match="several devices"):
-        script.find(FOUR, FSID, "")
+        script.find(UUID_4, FSID, "")
 
 
 def test_a_missing_device_is_reported(script: ModuleType, devices_dir: Path) -> None:
-    with pytest.raises(SystemExit, match=f"no device holds the OSD {FOUR}"):
-        script.find(FOUR, FSID, str(devices_dir / "gone"))
+    with pytest.raises(SystemExit, match=f"no device holds the OSD {UUID_4}"):
+        script.find(UUID_4, FSID, str(devices_dir / "gone"))
 
 
 def test_a_disk_below_another_device_is_skipped(
@@ -104,7 +106,7 @@ def volumes(script: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch)
     dm_uuid.write_text("LVM-abc\n")
     monkeypatch.setattr(script, "SYS", tmp_path / "sys")
     monkeypatch.setattr(script, "OSDS", tmp_path / "osd")
-    tags = {"ceph.osd_fsid": FOUR, "ceph.cluster_fsid": FSID}
+    tags = {"ceph.osd_fsid": UUID_4, "ceph.cluster_fsid": FSID}
     warning = "/usr/lib/x.py:3: DeprecationWarning: {pkg_resources}\n"
     listed = (warning + json.dumps({"4": [{"tags": tags}], "oops": []}, indent=4)).encode()
     commands: list[str] = []
@@ -118,8 +120,8 @@ def volumes(script: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch)
 
 
 def test_an_osd_on_volumes_is_found_by_its_tags(script: ModuleType, volumes: list[str]) -> None:
-    assert script.on_volumes(FOUR, FSID)
-    assert not script.on_volumes(FOUR, OTHER)
+    assert script.on_volumes(UUID_4, FSID)
+    assert not script.on_volumes(UUID_4, FOREIGN_FSID)
     assert not script.on_volumes(FIVE, FSID)
 
 
@@ -129,7 +131,7 @@ def test_an_empty_answer_of_ceph_volume_is_an_error(
     empty_answer = subprocess.CompletedProcess([], 0, stdout=b"")
     monkeypatch.setattr(subprocess, "run", lambda _command, **_options: empty_answer)
     with pytest.raises(SystemExit, match="ceph-volume lvm list gave no list: nothing"):
-        script.on_volumes(FOUR, FSID)
+        script.on_volumes(UUID_4, FSID)
     assert volumes == []
 
 
@@ -137,8 +139,8 @@ def test_volumes_are_not_read_for_an_osd_on_a_disk(
     script: ModuleType, volumes: list[str], devices_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     # `prime` would fill the OSD's folder from the label of the device.
-    path, primed = write_labelled_disk(devices_dir, "sde", FOUR), []
-    arguments = ["activate", "--id=4", f"--uuid={FOUR}", f"--fsid={FSID}", f"--hint={path}"]
+    path, primed = write_labelled_disk(devices_dir, "sde", UUID_4), []
+    arguments = ["activate", "--id=4", f"--uuid={UUID_4}", f"--fsid={FSID}", f"--hint={path}"]
     monkeypatch.setattr(script.sys, "argv", arguments)
     monkeypatch.setattr(script, "prime", lambda device, _folder: primed.append(device))
     script.main()
@@ -151,7 +153,7 @@ def test_a_key_that_was_changed_in_ceph_replaces_that_of_the_label(
     monkeypatch.setattr(script, "ceph", lambda: (-1, -1))
     (tmp_path / "keyring").write_text("of the label")
     (tmp_path / f"keyring.{FIVE}").write_text("of another OSD")
-    script.rekey(tmp_path, "4", FOUR)
+    script.rekey(tmp_path, "4", UUID_4)
     assert (tmp_path / "keyring").read_text() == "of the label"
     script.rekey(tmp_path, "4", FIVE)
     assert (tmp_path / "keyring").read_text() == "of another OSD"
@@ -168,9 +170,9 @@ def test_in_a_pod_ceph_is_asked_for_the_key_but_need_not_answer(
     done = subprocess.CompletedProcess([], code, stdout=b"of Ceph")
     monkeypatch.setattr(subprocess, "run", lambda _command, **_options: done)
     (tmp_path / "keyring").write_bytes(b"of the label")
-    script.rekey(tmp_path, "4", FOUR)
+    script.rekey(tmp_path, "4", UUID_4)
     assert (tmp_path / "keyring").read_bytes() == key
-    assert all(path.stat().st_mode & 0o77 == 0 for path in tmp_path.glob(f"keyring.{FOUR}"))
+    assert all(path.stat().st_mode & 0o77 == 0 for path in tmp_path.glob(f"keyring.{UUID_4}"))
 
 
 @pytest.mark.parametrize(("pod", "told"), [(True, DIGEST), (False, "")])
@@ -194,17 +196,17 @@ def test_without_volumes_ceph_volume_is_not_asked(
     script: ModuleType, volumes: list[str], tmp_path: Path
 ) -> None:
     (tmp_path / "sys" / "dm-0" / "dm" / "uuid").write_text("CRYPT-LUKS2-abc\n")
-    assert not script.on_volumes(FOUR, FSID)
+    assert not script.on_volumes(UUID_4, FSID)
     assert volumes == []
 
 
 def test_ceph_volume_activates_an_osd_on_volumes(
     script: ModuleType, volumes: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    arguments = ["activate", "--id=4", f"--uuid={FOUR}", f"--fsid={FSID}"]
+    arguments = ["activate", "--id=4", f"--uuid={UUID_4}", f"--fsid={FSID}"]
     monkeypatch.setattr(script.sys, "argv", arguments)
     script.main()
-    activate = f"ceph-volume lvm activate --bluestore --no-systemd --no-tmpfs 4 {FOUR}"
+    activate = f"ceph-volume lvm activate --bluestore --no-systemd --no-tmpfs 4 {UUID_4}"
     assert volumes[-1] == activate
 
 
@@ -232,7 +234,7 @@ def test_files_that_ceph_volume_makes_in_memory_are_copied(
             memory.rename(folder)
 
     monkeypatch.setattr(subprocess, "run", run)
-    script.activate("4", FOUR, folder)
+    script.activate("4", UUID_4, folder)
     assert programs == ["ceph-volume", "umount"]
     assert (below / "keyring").read_text() == "the key"
     assert (below / "block").readlink() == Path("/dev/mapper/abc")

@@ -45,7 +45,7 @@ class Credential:
         return self.key.private_bytes(PEM, form, encryption)
 
 
-OURS, OTHER = Credential(), Credential()
+OUR_CREDENTIAL, OTHER_CREDENTIAL = Credential(), Credential()
 
 
 @pytest.fixture
@@ -58,8 +58,10 @@ def tls_pair(tmp_path, monkeypatch):
 
 @pytest.fixture
 def vault(tls_pair, monkeypatch):
-    """Yield a fake Azure Key Vault that accepts the login with `OURS`."""
-    with key_clouds.serving(key_clouds.FakeAzureVault(OURS.certificate), tls_pair) as cloud:
+    """Yield a fake Azure Key Vault that accepts the login with `OUR_CREDENTIAL`."""
+    with key_clouds.serving(
+        key_clouds.FakeAzureVault(OUR_CREDENTIAL.certificate), tls_pair
+    ) as cloud:
         monkeypatch.setattr(azure, "LOGIN_SERVERS", {"azurepubliccloud": cloud.url})
         yield cloud
 
@@ -72,8 +74,10 @@ def ibm(tls_pair):
 
 
 def in_azure(vault, credential=None, **details):
-    """Return a key store that has logged in to the fake vault, by default with `OURS`."""
-    secrets = FakeSecrets(login={"CLIENT_CERT": credential or OURS.private() + OURS.public})
+    """Return a key store that has logged in to the fake vault, by default with `OUR_CREDENTIAL`."""
+    secrets = FakeSecrets(
+        login={"CLIENT_CERT": credential or OUR_CREDENTIAL.private() + OUR_CREDENTIAL.public}
+    )
     details = {
         "AZURE_VAULT_URL": f"{vault.url}/",
         "AZURE_TENANT_ID": key_clouds.TENANT,
@@ -127,10 +131,16 @@ def test_a_secret_of_another_form_is_no_missing_key(vault, value):
 @pytest.mark.parametrize(
     "credential",
     [
-        OURS.public + OURS.private(serialization.PrivateFormat.TraditionalOpenSSL),
-        (OURS.private() + OURS.public).replace(b"\n", b"\r\n"),
-        b"Bag Attributes\n" + OTHER.public + OURS.public + OURS.private(),
-        pkcs12.serialize_key_and_certificates(b"", OURS.key, OURS.certificate, None, OPEN),
+        OUR_CREDENTIAL.public
+        + OUR_CREDENTIAL.private(serialization.PrivateFormat.TraditionalOpenSSL),
+        (OUR_CREDENTIAL.private() + OUR_CREDENTIAL.public).replace(b"\n", b"\r\n"),
+        b"Bag Attributes\n"
+        + OTHER_CREDENTIAL.public
+        + OUR_CREDENTIAL.public
+        + OUR_CREDENTIAL.private(),
+        pkcs12.serialize_key_and_certificates(
+            b"", OUR_CREDENTIAL.key, OUR_CREDENTIAL.certificate, None, OPEN
+        ),
     ],
     ids=["key last", "from Windows", "a chain", "PKCS#12"],
 )
@@ -141,10 +151,11 @@ def test_azure_takes_a_certificate_in_the_usual_forms(vault, credential):
 @pytest.mark.parametrize(
     "credential",
     [
-        OURS.public,
-        OURS.private(),
-        OTHER.public + OURS.private(),
-        OURS.public + OURS.private(encryption=serialization.BestAvailableEncryption(b"word")),
+        OUR_CREDENTIAL.public,
+        OUR_CREDENTIAL.private(),
+        OTHER_CREDENTIAL.public + OUR_CREDENTIAL.private(),
+        OUR_CREDENTIAL.public
+        + OUR_CREDENTIAL.private(encryption=serialization.BestAvailableEncryption(b"word")),
         b"precious",
     ],
     ids=["no key", "no certificate", "another certificate", "a password", "a text"],
@@ -155,7 +166,9 @@ def test_an_unusable_certificate_is_named_before_the_login(vault, credential):
 
 
 def test_a_refusal_of_azure_is_no_missing_key(vault):
-    assert "401" in store_error_text(lambda: in_azure(vault, OTHER.public + OTHER.private()))
+    assert "401" in store_error_text(
+        lambda: in_azure(vault, OTHER_CREDENTIAL.public + OTHER_CREDENTIAL.private())
+    )
 
 
 def test_the_token_is_for_the_cloud_of_the_vault(vault, monkeypatch):
@@ -165,7 +178,7 @@ def test_the_token_is_for_the_cloud_of_the_vault(vault, monkeypatch):
 
 
 def test_an_image_without_the_library_is_named(vault, monkeypatch):
-    credential = OURS.private() + OURS.public
+    credential = OUR_CREDENTIAL.private() + OUR_CREDENTIAL.public
     monkeypatch.setitem(sys.modules, "cryptography", None)
     assert "needs python3-cryptography" in store_error_text(lambda: in_azure(vault, credential))
 

@@ -336,7 +336,7 @@ def test_other_statuses_of_a_killed_run_stay(found):
 
 DELETING = replace(make_ceph_cluster(), deleting=True)
 # The condition at the end of a deletion that nothing blocks.
-GONE = status.end_of_pass_condition(Plan(), None, deleting=True)
+DELETED_CONDITION = status.end_of_pass_condition(Plan(), None, deleting=True)
 
 
 def test_deleting_is_final():
@@ -375,7 +375,7 @@ def test_a_blocked_deletion_says_why():
 
     assert blocked.message == "Deleting the CephCluster: store-c: nothing is done: timed out"
     assert failed.message == "Deleting the CephCluster: store-a: EIO"
-    assert GONE.message == "Deleting the CephCluster"
+    assert DELETED_CONDITION.message == "Deleting the CephCluster"
 
 
 @pytest.mark.parametrize(

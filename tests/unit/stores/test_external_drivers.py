@@ -9,7 +9,7 @@ from orchestrator.stores.kubernetes import external_drivers
 from tests.fakes import facts
 
 # The addresses of a mon with both protocols, and of one with only msgr2.
-BOTH = ("v2:192.0.2.2:3300/0", "v1:192.0.2.2:6789/0")
+BOTH_ADDRESSES = ("v2:192.0.2.2:3300/0", "v1:192.0.2.2:6789/0")
 NEW = ("v2:[2001:db8::1]:3300/0",)
 MSGR2 = {"network": {"connections": {"requireMsgr2": True}}}
 ENCRYPTED = {"network": {"connections": {"encryption": {"enabled": True}}}}
@@ -28,12 +28,12 @@ def external_report(*mons, version="20.2.4"):
 @pytest.mark.parametrize(
     ("spec", "mons", "addresses", "options"),
     [
-        ({}, [BOTH, NEW], ["[2001:db8::1]:3300", "192.0.2.2:6789"], None),
+        ({}, [BOTH_ADDRESSES, NEW], ["[2001:db8::1]:3300", "192.0.2.2:6789"], None),
         ({}, [NEW], ["[2001:db8::1]:3300"], {"ms_mode": "prefer-crc"}),
-        (ENCRYPTED, [BOTH], ["192.0.2.2:3300"], {"ms_mode": "secure"}),
+        (ENCRYPTED, [BOTH_ADDRESSES], ["192.0.2.2:3300"], {"ms_mode": "secure"}),
         (
             {"csi": {"cephfs": {"kernelMountOptions": "ms_mode=crc, noatime"}}},
-            [BOTH],
+            [BOTH_ADDRESSES],
             ["192.0.2.2:6789"],
             {"ms_mode": "crc"},
         ),
@@ -59,7 +59,7 @@ def test_drivers_read_nearby_unless_data_could_be_lost(labels, version, expected
     asked = {"enabled": True, "crushLocationLabels": labels}
     cluster = facts.make_ceph_cluster(csi={"readAffinity": asked})
     read_affinity = external_drivers.ceph_connection_spec(
-        cluster, external_report(BOTH, version=version)
+        cluster, external_report(BOTH_ADDRESSES, version=version)
     )["readAffinity"]
     assert (read_affinity and read_affinity["crushLocationLabels"][:2]) == expected
 
@@ -76,7 +76,7 @@ def test_drivers_read_nearby_unless_data_could_be_lost(labels, version, expected
 )
 def test_msgr2_without_a_mode_for_rbd_gets_a_warning(spec, section, unanswered, expected):
     option = Setting(section=section, name="rbd_default_map_options", value="ms_mode=crc")
-    ceph_state = replace(external_report(BOTH), config=(option,), unanswered=unanswered)
+    ceph_state = replace(external_report(BOTH_ADDRESSES), config=(option,), unanswered=unanswered)
     assert [
         warning.message
         for warning in external_drivers.map_warnings(facts.make_spec(**spec), ceph_state)

@@ -13,11 +13,11 @@ from orchestrator.model.names import ClusterKey, Fsid
 from orchestrator.stores.kubernetes.identities import IdentityObjects
 
 KEY = ClusterKey("rook-ceph", "store")
-OURS = Fsid("0a1b2c3d-1111-4222-8333-444455556666")
-OTHER = Fsid("9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff")
-SECRET = {"data": {"fsid": base64.b64encode(OURS.encode()).decode()}}
+OUR_FSID = Fsid("0a1b2c3d-1111-4222-8333-444455556666")
+FOREIGN_FSID = Fsid("9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff")
+SECRET = {"data": {"fsid": base64.b64encode(OUR_FSID.encode()).decode()}}
 # A CephCluster whose status has an fsid.
-REPORTED = {"metadata": {}, "status": {"ceph": {"fsid": OTHER}}}
+REPORTED = {"metadata": {}, "status": {"ceph": {"fsid": FOREIGN_FSID}}}
 
 
 class Objects:
@@ -35,12 +35,12 @@ class Objects:
     [
         ({}, None),
         ({"CephCluster": {"metadata": {}}}, None),
-        ({"Secret": SECRET}, StoredIdentity(fsid=OURS, established=False)),
+        ({"Secret": SECRET}, StoredIdentity(fsid=OUR_FSID, established=False)),
         (
             {"Secret": SECRET, "CephCluster": REPORTED},
-            StoredIdentity(fsid=OURS, established=False),
+            StoredIdentity(fsid=OUR_FSID, established=False),
         ),
-        ({"CephCluster": REPORTED}, StoredIdentity(fsid=OTHER, established=True)),
+        ({"CephCluster": REPORTED}, StoredIdentity(fsid=FOREIGN_FSID, established=True)),
         ({"CephCluster": {**REPORTED, "metadata": {"deletionTimestamp": "now"}}}, None),
     ],
     ids=["nothing", "new", "begun", "begun anew", "secret lost", "deleted"],
@@ -52,6 +52,6 @@ def test_a_lost_secret_leaves_the_cluster_of_the_status(found, expected):
 def test_a_new_cluster_never_gets_the_fsid_of_a_lost_one():
     identities = IdentityObjects(Objects(CephCluster=REPORTED))
 
-    assert identities.begin(KEY, None) != OTHER
-    assert identities.begin(KEY, OURS) == OURS
-    assert IdentityObjects(Objects(Secret=SECRET)).begin(KEY, None) == OURS
+    assert identities.begin(KEY, None) != FOREIGN_FSID
+    assert identities.begin(KEY, OUR_FSID) == OUR_FSID
+    assert IdentityObjects(Objects(Secret=SECRET)).begin(KEY, None) == OUR_FSID

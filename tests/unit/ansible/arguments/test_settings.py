@@ -17,7 +17,7 @@ from orchestrator.model.plan import (
 )
 
 BASE = {"changes": (), "fsid": None, "mons": (), "admin_host": "store-a"}
-PLAIN = ConfigSetting(section="osd", name="x", value="1")
+PLAIN_SETTING = ConfigSetting(section="osd", name="x", value="1")
 
 
 def test_a_step_without_settings_gives_no_more_variables():
@@ -38,7 +38,9 @@ def test_secrets_go_where_nothing_is_shown():
     )
     plain_password = ConfigSetting(section="client", name="smtp_password", value="hunter2")
     variables = settings.config_variables(
-        ConfigStep(phase=Phase.SETTINGS, **BASE, settings=(PLAIN, from_secret, plain_password))
+        ConfigStep(
+            phase=Phase.SETTINGS, **BASE, settings=(PLAIN_SETTING, from_secret, plain_password)
+        )
     )
 
     assert variables["config_settings"] == [{"section": "osd", "name": "x", "value": "1"}]
@@ -89,7 +91,7 @@ def test_settings_that_we_do_not_own_come_first_in_a_new_cluster():
         **BASE,
         targets=(),
         new_cluster=True,
-        settings=(default, PLAIN),
+        settings=(default, PLAIN_SETTING),
         mutes=("OSD_DOWN",),
         full_ratios={"full": 0.96},
     )

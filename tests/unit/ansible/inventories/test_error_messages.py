@@ -17,7 +17,7 @@ Origin: <inventory plugin 'yaml' with source '/i/a.yml'>
 
 [ERROR]: Completely failed to parse inventory source /i/a.yml
 """
-BROKEN = """\
+INVENTORY_PARSE_ERROR = """\
 [WARNING]: Failed to parse inventory with 'auto' plugin: YAML parsing failed: Tabs are invalid.
 
 <<< caused by >>>
@@ -53,7 +53,7 @@ VAULT = (
     [
         (YAML, f'/i/a.yml: is no inventory: Invalid "hosts" entry for "all" group; {REMEDY}'),
         (
-            BROKEN,
+            INVENTORY_PARSE_ERROR,
             f"/i/a.yml:2: is no inventory: YAML parsing failed: Tabs are invalid; {REMEDY}",
         ),
         (INI, f"/i/hosts: is no inventory: No value: x; {REMEDY}"),
@@ -94,7 +94,10 @@ def test_keys_that_ansible_skips_are_named_with_their_group() -> None:
     ],
 )
 def test_text_copied_from_a_web_page_is_named_as_the_cause(line, expected):
-    assert error_messages.inventory_error_message(BROKEN, lambda _: ["all:", line]) == expected
+    assert (
+        error_messages.inventory_error_message(INVENTORY_PARSE_ERROR, lambda _: ["all:", line])
+        == expected
+    )
 
 
 @pytest.mark.parametrize(

@@ -20,7 +20,7 @@ from tests.fakes.runners import make_cluster_runner
 
 NAMES = ("a", "b", "c", "d")
 SPEC = {"dataDirHostPath": "/data/", "mon": {"count": 3}}
-THEIRS = (Folder(mon="a", fsid=facts.FOREIGN_FSID, key="0" * 64),)
+FOREIGN_FOLDERS = (Folder(mon="a", fsid=facts.FOREIGN_FSID, key="0" * 64),)
 READY = {"conditions": [{"type": "Ready", "status": "True"}]}
 
 
@@ -41,7 +41,7 @@ class Cluster:
         metadata["annotations"] = {"ceph-orchestrator/new-cluster-despite": despite}
         raw = {"metadata": metadata, "spec": SPEC, "status": {"ceph": {"fsid": fsid}}}
         self.runner = make_cluster_runner(tmp_path, lambda: raw)
-        self.mons = {"a": THEIRS, "b": (), "c": ()}
+        self.mons = {"a": FOREIGN_FOLDERS, "b": (), "c": ()}
         self.looks = []
         self.searching = threading.Event()
         self.secret = None
@@ -109,7 +109,9 @@ def test_no_pod_starts_for_a_cluster_that_lost_its_identity_until_it_is_given_up
 
 @pytest.mark.parametrize(("answered", "looks"), [("abc", 0), ("ab", 1), ("abd", 1)])
 def test_an_early_search_counts_only_if_it_has_the_nodes_of_all_mons(cluster, answered, looks):
-    other_mons = foreign_mons_by_node(cluster.seen({**dict.fromkeys(answered, ()), "a": THEIRS}))
+    other_mons = foreign_mons_by_node(
+        cluster.seen({**dict.fromkeys(answered, ()), "a": FOREIGN_FOLDERS})
+    )
     assert (len(other_mons["a"]), other_mons["c"], len(cluster.looks)) == (1, [], looks)
 
 

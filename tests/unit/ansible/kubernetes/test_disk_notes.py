@@ -11,7 +11,7 @@ from orchestrator.ansible.kubernetes.disk_notes import CachedScan, NodeState
 from orchestrator.model.outcome import Outcome
 from tests.fakes import facts
 
-NOTHING = Outcome(ok=True, run="", playbook="facts.yml", reports={})
+EMPTY_OUTCOME = Outcome(ok=True, run="", playbook="facts.yml", reports={})
 NODES = nodes.read(
     [{"metadata": {"name": name, "labels": {"kubernetes.io/hostname": name}}} for name in "ab"]
 )
@@ -32,7 +32,9 @@ def scanned_nodes(raw, *, asked):
     """Return the names of the nodes whose disks are scanned for the CephCluster `raw`."""
     return [
         host.name
-        for host in disk_notes.possible_osd_nodes(raw, NODES, NOTHING, ceph_has_answered=asked)
+        for host in disk_notes.possible_osd_nodes(
+            raw, NODES, EMPTY_OUTCOME, ceph_has_answered=asked
+        )
     ]
 
 

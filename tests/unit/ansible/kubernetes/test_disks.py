@@ -17,7 +17,7 @@ from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Failure
 from tests.fakes.runners import make_cluster_runner
 
-ONE, TWO = HostName("node-1"), HostName("node-2")
+NODE_1, NODE_2 = HostName("node-1"), HostName("node-2")
 CLUSTER = {"metadata": {"name": "c", "namespace": "rook-ceph", "uid": "u-1"}, "spec": {}}
 NO_POD = "no pod came up to look into the disks; see the events of the node's Job"
 
@@ -87,7 +87,7 @@ class Server:
 def pods_by_node(server):
     """Return the pods that a step on both nodes gets, by node."""
     disk_access = disks.Disks(lambda: server, lambda: CLUSTER, lambda: False)
-    with disk_access.access_pods([ONE, TWO]) as pods:
+    with disk_access.access_pods([NODE_1, NODE_2]) as pods:
         return dict(pods)
 
 
@@ -125,13 +125,15 @@ def make_step(*names):
 
 
 def test_a_node_without_a_pod_fails_by_its_own_name(tmp_path):
-    outcome = runner_with_pods(tmp_path, {ONE: "pod-node-1"}).apply(make_step(ONE, TWO))
+    outcome = runner_with_pods(tmp_path, {NODE_1: "pod-node-1"}).apply(make_step(NODE_1, NODE_2))
     assert (outcome.ok, outcome.canceled) == (False, False)
-    assert outcome.failures == (Failure(host=TWO, task=reports.DISK_ACCESS_TASK, message=NO_POD),)
+    assert outcome.failures == (
+        Failure(host=NODE_2, task=reports.DISK_ACCESS_TASK, message=NO_POD),
+    )
 
 
 def test_pods_that_a_canceled_run_did_not_wait_for_are_no_failure_of_their_nodes(tmp_path):
-    assert runner_with_pods(tmp_path, {}, canceled=True).apply(make_step(ONE)).canceled
+    assert runner_with_pods(tmp_path, {}, canceled=True).apply(make_step(NODE_1)).canceled
 
 
 @pytest.fixture
@@ -153,16 +155,16 @@ def scan_pods(disks_under_test, *names):
 
 
 def test_the_pods_of_a_look_are_gone_after_it(server, disks_under_test):
-    assert scan_pods(disks_under_test, ONE) == {ONE: "pod-node-1"}
+    assert scan_pods(disks_under_test, NODE_1) == {NODE_1: "pod-node-1"}
     assert server.jobs_ == {}
 
 
 def test_while_steps_follow_one_another_they_work_in_the_pods_of_the_look(server, disks_under_test):
     with disks_under_test.keeping_pods():
-        scan_pods(disks_under_test, ONE, TWO)
+        scan_pods(disks_under_test, NODE_1, NODE_2)
         begun = dict(server.jobs_)
-        with disks_under_test.access_pods([ONE]) as pods:
-            assert (pods, server.jobs_) == ({ONE: "pod-node-1"}, begun)
+        with disks_under_test.access_pods([NODE_1]) as pods:
+            assert (pods, server.jobs_) == ({NODE_1: "pod-node-1"}, begun)
             assert server.made == 2
         assert server.jobs_ == {}
 
@@ -170,7 +172,7 @@ def test_while_steps_follow_one_another_they_work_in_the_pods_of_the_look(server
 def test_no_pod_of_a_look_outlives_the_steps_whatever_ends_them(server, disks_under_test):
     def cut_off():
         with disks_under_test.keeping_pods():
-            scan_pods(disks_under_test, ONE)
+            scan_pods(disks_under_test, NODE_1)
             assert server.jobs_
             raise RuntimeError
 
@@ -182,10 +184,10 @@ def test_no_pod_of_a_look_outlives_the_steps_whatever_ends_them(server, disks_un
 @pytest.mark.parametrize("purpose", [disks.jobs.PREPARE, disks.jobs.CLEANUP])
 def test_new_pods_are_made_if_those_of_the_look_do_not_fit(server, disks_under_test, purpose):
     with disks_under_test.keeping_pods():
-        scan_pods(disks_under_test, ONE)
+        scan_pods(disks_under_test, NODE_1)
         if purpose is disks.jobs.PREPARE:
             server.going = True
-        with disks_under_test.access_pods([ONE], purpose):
+        with disks_under_test.access_pods([NODE_1], purpose):
             assert server.made == 2
 
 
@@ -201,12 +203,15 @@ def test_osds_that_could_not_be_listed_stay_unknown_in_the_note():
 
 def test_a_look_for_mons_leaves_its_pods_to_the_look_into_disks(server, disks_under_test):
     with disks_under_test.keeping_pods():
-        with disks_under_test.scan_pods([ONE], disks.jobs.MON_SEARCH) as pods:
-            assert pods == {ONE: "pod-node-1"}
-        assert scan_pods(disks_under_test, ONE, TWO) == {ONE: "pod-node-1", TWO: "pod-node-2"}
+        with disks_under_test.scan_pods([NODE_1], disks.jobs.MON_SEARCH) as pods:
+            assert pods == {NODE_1: "pod-node-1"}
+        assert scan_pods(disks_under_test, NODE_1, NODE_2) == {
+            NODE_1: "pod-node-1",
+            NODE_2: "pod-node-2",
+        }
         assert server.made == 2
         server.going = True
-        assert scan_pods(disks_under_test, ONE) == {ONE: "pod-node-1"}
+        assert scan_pods(disks_under_test, NODE_1) == {NODE_1: "pod-node-1"}
         assert server.made == 3
     assert server.jobs_ == {}
 
@@ -214,7 +219,7 @@ def test_a_look_for_mons_leaves_its_pods_to_the_look_into_disks(server, disks_un
 def test_every_look_for_mons_is_a_new_one(server, disks_under_test):
     with disks_under_test.keeping_pods():
         for made in (1, 2):
-            with disks_under_test.scan_pods([ONE], disks.jobs.MON_SEARCH):
+            with disks_under_test.scan_pods([NODE_1], disks.jobs.MON_SEARCH):
                 assert server.made == made
 
 
@@ -234,7 +239,7 @@ def test_the_first_pod_on_a_node_is_waited_for_while_its_image_comes(
     monkeypatch.setattr(disks.time, "sleep", lambda _seconds: clock.__setitem__(0, clock[0] + 10))
     server = Server({"node-1": "True"}, ("node-1",), state={"waiting": {"reason": reason}})
     disk_access = disks.Disks(lambda: server, lambda: CLUSTER, lambda: False)
-    with disk_access.scan_pods([ONE], purpose) as pods:
+    with disk_access.scan_pods([NODE_1], purpose) as pods:
         assert (pods, clock[0]) == ({}, waited)
 
 
@@ -242,8 +247,8 @@ def test_what_the_first_step_told_is_read_for_all_nodes_at_once(server, disks_un
     """The mon folders come from the init containers' messages. Without one, a node is left out."""
     state = {"terminated": {"message": "done"}}
     server.steps = [{"name": disks.mon_folders.STEP, "state": state}]
-    with disks_under_test.scan_pods([ONE, TWO], disks.jobs.MON_SEARCH) as pods:
-        assert disks_under_test.read_mon_folders(pods) == {ONE: (), TWO: ()}
+    with disks_under_test.scan_pods([NODE_1, NODE_2], disks.jobs.MON_SEARCH) as pods:
+        assert disks_under_test.read_mon_folders(pods) == {NODE_1: (), NODE_2: ()}
         server.steps = []
         assert disks_under_test.read_mon_folders(pods) == {}
 
@@ -264,8 +269,8 @@ def test_the_search_for_mons_ends_before_its_pod_runs_and_the_scan_waits_for_tha
     server.state = {"waiting": {"reason": "PodInitializing"}}
     server.steps = [{"name": disks.mon_folders.STEP, "state": {"terminated": {"message": "done"}}}]
     with disks_under_test.keeping_pods():
-        with disks_under_test.scan_pods([ONE], disks.jobs.MON_SEARCH) as pods:
-            assert (disks_under_test.read_mon_folders(pods), clock[0]) == ({ONE: ()}, 0)
+        with disks_under_test.scan_pods([NODE_1], disks.jobs.MON_SEARCH) as pods:
+            assert (disks_under_test.read_mon_folders(pods), clock[0]) == ({NODE_1: ()}, 0)
         server.steps = []
-        assert scan_pods(disks_under_test, ONE) == {ONE: "pod-node-1"}
+        assert scan_pods(disks_under_test, NODE_1) == {NODE_1: "pod-node-1"}
         assert (clock[0], server.made) == (starts_after, jobs_made)

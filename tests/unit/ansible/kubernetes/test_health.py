@@ -12,7 +12,7 @@ from tests.fakes.runners import make_cluster_runner
 SECRET = {"data": {"fsid": "eA==", "ceph-secret": "eA=="}}
 OLDER = {"data": {"fsid": "eA==", "admin-secret": "YWRtaW4tc2VjcmV0"}}
 # The mons' endpoints: after the first quorum, before it, and of an external cluster.
-FORMED = {"data": {"maxMonId": "2", "data": "a=10.0.0.1:6789"}}
+MON_ENDPOINTS = {"data": {"maxMonId": "2", "data": "a=10.0.0.1:6789"}}
 NOT_YET = {"data": {"maxMonId": "-1"}}
 FOREIGN = {"data": {"data": "a=10.9.0.1:3300"}}
 
@@ -50,14 +50,14 @@ def make_runner(monkeypatch, tmp_path, secret, endpoints, cluster=None):
 
 
 def test_only_addresses_and_keys_are_handed_over(monkeypatch, tmp_path):
-    checker = make_runner(monkeypatch, tmp_path, SECRET, FORMED, {"fsid": "x"})
+    checker = make_runner(monkeypatch, tmp_path, SECRET, MON_ENDPOINTS, {"fsid": "x"})
 
     assert checker.health() == {"fsid": "x"}
     assert checker._looker.asked == [
         {
             "stored": {
                 "Secret/rook-ceph-mon": SECRET,
-                "ConfigMap/rook-ceph-mon-endpoints": FORMED,
+                "ConfigMap/rook-ceph-mon-endpoints": MON_ENDPOINTS,
             },
             "timeout": 15,
             "only_claims": (),
@@ -74,7 +74,9 @@ def test_the_user_of_an_older_import_is_handed_over_too(monkeypatch, tmp_path):
     assert asked["stored"]["Secret/rook-ceph-operator-creds"] == {"data": {"userKey": "eA=="}}
 
 
-@pytest.mark.parametrize(("secret", "endpoints"), [(None, None), (SECRET, None), (None, FORMED)])
+@pytest.mark.parametrize(
+    ("secret", "endpoints"), [(None, None), (SECRET, None), (None, MON_ENDPOINTS)]
+)
 def test_without_an_identity_nobody_is_asked(monkeypatch, tmp_path, secret, endpoints):
     checker = make_runner(monkeypatch, tmp_path, secret, endpoints)
 
@@ -84,7 +86,7 @@ def test_without_an_identity_nobody_is_asked(monkeypatch, tmp_path, secret, endp
 
 def test_mons_that_once_had_a_quorum_and_are_silent_are_an_error(monkeypatch, tmp_path):
     with pytest.raises(FactsError, match="no mon in quorum answered"):
-        make_runner(monkeypatch, tmp_path, SECRET, FORMED).health()
+        make_runner(monkeypatch, tmp_path, SECRET, MON_ENDPOINTS).health()
 
 
 @pytest.mark.parametrize("endpoints", [NOT_YET, FOREIGN])

@@ -13,7 +13,7 @@ def terminated_pod_status(message):
     return {"containerStatuses": [{"state": {"terminated": {"message": message}}}]}
 
 
-GOOD = terminated_pod_status("ceph version 20.2.5 (0123) tentacle (stable)")
+SUCCESSFUL_POD = terminated_pod_status("ceph version 20.2.5 (0123) tentacle (stable)")
 
 
 class Nodes:
@@ -23,7 +23,7 @@ class Nodes:
     `created` all that were created, and `cached` the images whose result was stored.
     """
 
-    def __init__(self, second=GOOD):
+    def __init__(self, second=SUCCESSFUL_POD):
         self.second, self.present, self.created, self.cached = second, {}, [], []
 
     def nodes(self):
@@ -44,7 +44,7 @@ class Nodes:
             {
                 "metadata": {"name": name, "ownerReferences": [{"uid": name}]},
                 "spec": {"nodeName": "node-2"},
-                "status": self.second if name.endswith("node-2") else GOOD,
+                "status": self.second if name.endswith("node-2") else SUCCESSFUL_POD,
             }
             for name in names
         ]

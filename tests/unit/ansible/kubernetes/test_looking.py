@@ -18,7 +18,7 @@ from tests.fakes.runners import make_cluster_runner
 # Bodies for the function `answer(asked)`, which stands in for the fact gathering.
 ECHO = "time.sleep(0.3); return {'got': asked}"
 BULKY = "return {'a': 'x' * 10**6}"
-SILENT = "time.sleep(600)"
+HANGING_SCRIPT = "time.sleep(600)"
 PIDS = "return {'own': os.getpid(), 'server': os.getppid(), 'conf': os.getenv('CEPH_CONF')}"
 
 
@@ -104,7 +104,7 @@ def test_a_cancel_ends_it_at_once(make_facts_reader):
     asked = []
     began = time.monotonic()
     with pytest.raises(FactsError, match="cancelled"):
-        make_facts_reader(SILENT).look({}, lambda: bool(asked.append(1)) or len(asked) > 3)
+        make_facts_reader(HANGING_SCRIPT).look({}, lambda: bool(asked.append(1)) or len(asked) > 3)
 
     assert time.monotonic() - began < 30
 
@@ -112,7 +112,7 @@ def test_a_cancel_ends_it_at_once(make_facts_reader):
 def test_it_is_waited_for_no_longer_than_its_limits_say(make_facts_reader, monkeypatch):
     monkeypatch.setattr(fact_gathering, "GRACE_SECONDS", 0.1)
     with pytest.raises(FactsError, match="did not answer within"):
-        make_facts_reader(SILENT).look({"timeout": 0.01})
+        make_facts_reader(HANGING_SCRIPT).look({"timeout": 0.01})
 
 
 @pytest.mark.parametrize("canceled", [True, False])

@@ -113,7 +113,7 @@ def cluster_secret(fsid: str, key: str) -> dict:
     return {"data": {name: text.decode() for name, text in coded.items()}}
 
 
-FOUND = (
+FOUND_FOLDERS = (
     Folder(mon="a", fsid=FOREIGN_FSID, key=digest("k")),
     Folder(mon="b", fsid="", key=digest("")),
 )
@@ -131,6 +131,6 @@ FOUND = (
     ],
 )
 def test_what_an_interrupted_creation_left_is_our_own(own: dict | None, names: list[str]) -> None:
-    others = mon_folders.from_other_clusters(FOUND, own, "/data")
+    others = mon_folders.from_other_clusters(FOUND_FOLDERS, own, "/data")
     assert [mon["id"] for mon in others] == names
     assert others[-1] == {"id": "b", "fsid": "", "path": "/data/mon-b"}

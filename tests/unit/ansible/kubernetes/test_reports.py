@@ -9,39 +9,39 @@ from orchestrator.ansible.kubernetes import reports
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Failure, Outcome
 
-ONE, TWO = HostName("node-1"), HostName("node-2")
+NODE_1, NODE_2 = HostName("node-1"), HostName("node-2")
 # A failure of one node, and a failure of the whole playbook.
-TOLD = Failure(host=ONE, task="Look at the host", message="lvs failed")
-WHOLE = Failure(host=HostName("localhost"), task="", message="no such playbook")
+HOST_FAILURE = Failure(host=NODE_1, task="Look at the host", message="lvs failed")
+PLAYBOOK_FAILURE = Failure(host=HostName("localhost"), task="", message="no such playbook")
 
 
 @pytest.mark.parametrize(
     ("failures", "seen", "wanted"),
     [
-        ((TOLD,), {TWO: {}}, {ONE: "lvs failed"}),
-        ((WHOLE,), {}, {ONE: "no such playbook", TWO: "no such playbook"}),
-        ((), {ONE: {}}, {TWO: "unreachable"}),
-        ((), {ONE: {}, TWO: {}}, {}),
+        ((HOST_FAILURE,), {NODE_2: {}}, {NODE_1: "lvs failed"}),
+        ((PLAYBOOK_FAILURE,), {}, {NODE_1: "no such playbook", NODE_2: "no such playbook"}),
+        ((), {NODE_1: {}}, {NODE_2: "unreachable"}),
+        ((), {NODE_1: {}, NODE_2: {}}, {}),
     ],
 )
 def test_a_node_without_a_report_has_a_failure(failures, seen, wanted):
     outcome = Outcome(ok=False, run="", playbook="facts.yml", failures=failures, reports=seen)
-    node_failures = reports.missing_report_failures([ONE, TWO], outcome)
+    node_failures = reports.missing_report_failures([NODE_1, NODE_2], outcome)
     assert {failure.host: failure.message for failure in node_failures} == wanted
 
 
 def test_a_node_whose_disks_were_not_seen_is_left_alone_and_not_taken_for_empty():
     node_reports = {
-        ONE: {"host": {"daemons": ["mon.a"]}, "cluster": {"fsid": "x"}},
-        TWO: {"host": {}},
+        NODE_1: {"host": {"daemons": ["mon.a"]}, "cluster": {"fsid": "x"}},
+        NODE_2: {"host": {}},
     }
     outcome = Outcome(ok=True, run="", playbook="facts.yml", reports=node_reports)
 
-    marked = reports.mark_failed_scans(outcome, (TOLD,))
+    marked = reports.mark_failed_scans(outcome, (HOST_FAILURE,))
 
-    assert (marked.ok, marked.failures) == (False, (TOLD,))
+    assert (marked.ok, marked.failures) == (False, (HOST_FAILURE,))
     assert marked.reports == {
-        ONE: {
+        NODE_1: {
             "host": {
                 "daemons": ["mon.a"],
                 "reachable": False,
@@ -50,11 +50,11 @@ def test_a_node_whose_disks_were_not_seen_is_left_alone_and_not_taken_for_empty(
             },
             "cluster": {"fsid": "x"},
         },
-        TWO: {"host": {}},
+        NODE_2: {"host": {}},
     }
 
 
 def test_a_complete_look_is_not_changed():
-    outcome = Outcome(ok=True, run="", playbook="facts.yml", reports={ONE: {"host": {}}})
+    outcome = Outcome(ok=True, run="", playbook="facts.yml", reports={NODE_1: {"host": {}}})
 
     assert reports.mark_failed_scans(outcome, ()) == outcome

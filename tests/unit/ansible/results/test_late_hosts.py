@@ -9,7 +9,7 @@ from orchestrator.model.outcome import TOO_LATE, Cause, Failure, Outcome
 HUNG = Failure(
     host="a", task="", message="", causes=(Cause("host", TOO_LATE, ""),), unreachable=True
 )
-OFF = Failure(host="b", task="", message="Connection timed out", unreachable=True)
+UNREACHABLE_FAILURE = Failure(host="b", task="", message="Connection timed out", unreachable=True)
 
 
 def outcome_with_failures(*failures, reports=()):
@@ -20,7 +20,7 @@ def outcome_with_failures(*failures, reports=()):
 
 def test_a_host_that_hung_is_late_until_it_answers():
     late = LateHosts()
-    late.note(outcome_with_failures(HUNG, OFF))
+    late.note(outcome_with_failures(HUNG, UNREACHABLE_FAILURE))
     assert late.variables() == {"facts_late_hosts": ["a"]}
     late.note(outcome_with_failures(reports=["a"]))
     assert late.variables() == {}

@@ -7,18 +7,18 @@ from orchestrator.ansible.results.facts import Member, build_facts
 from tests.properties.test_odd_answers import CEPH_ANSWERS, HOST_REPORT
 
 MODULE = "ceph_orchestrator.ceph.ceph_host_info"
-ODD = {"host": {**HOST_REPORT, "hostname": "odd", "fqdn": "odd"}}
+ODD_HOST_REPORT = {"host": {**HOST_REPORT, "hostname": "odd", "fqdn": "odd"}}
 UNKNOWN = {
     "no result": ("ok", {}),
     "text": ("ok", "garbage"),
     "host is a list": ("ok", {"host": [1]}),
     "empty host": ("ok", {"host": {}}),
     "no daemons": ("ok", {"host": {"hostname": "odd", "conf": {}, "devices": []}}),
-    "wrong type": ("ok", {"host": {**ODD["host"], "daemons": 7}}),
+    "wrong type": ("ok", {"host": {**ODD_HOST_REPORT["host"], "daemons": 7}}),
     "huge name": ("ok", {"host": {**HOST_REPORT, "hostname": "x" * 10**6, "fqdn": ""}}),
-    "huge key": ("ok", {"host": {**ODD["host"], "interfaces": {"x" * 10**6: 1}}}),
-    "odd facts": ("ok", {**ODD, "ansible_facts": [1]}),
-    "odd failures": ("ok", {**ODD, "failures": [{"object": "a"}]}),
+    "huge key": ("ok", {"host": {**ODD_HOST_REPORT["host"], "interfaces": {"x" * 10**6: 1}}}),
+    "odd facts": ("ok", {**ODD_HOST_REPORT, "ansible_facts": [1]}),
+    "odd failures": ("ok", {**ODD_HOST_REPORT, "failures": [{"object": "a"}]}),
     "odd loop": ("failed", {"results": 7}),
     "crash": ("failed", {"msg": "MODULE FAILURE", "module_stdout": "\udcff" * 10**6}),
 }
@@ -50,5 +50,6 @@ def test_the_host_is_unknown_with_a_short_reason(case):
 def test_its_odd_word_on_the_cluster_hides_no_other(cluster):
     """One host's invalid answer about the cluster does not hide another host's valid one."""
     assert (
-        facts_with_odd_host("ok", {**ODD, "cluster": cluster}).cluster.fsid == CEPH_ANSWERS["fsid"]
+        facts_with_odd_host("ok", {**ODD_HOST_REPORT, "cluster": cluster}).cluster.fsid
+        == CEPH_ANSWERS["fsid"]
     )

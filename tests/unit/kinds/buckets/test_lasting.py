@@ -29,7 +29,7 @@ from tests.unit.kinds.object_stores.test_object_store_planning import MINIMAL_ST
 
 ALLOWED = {"ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS": ",".join(additional_config.KEYS)}
 LOCK = {"bucketObjectLock": "Enabled"}
-KEPT = LOCK | {"bucketDefaultRetention": "COMPLIANCE 30d"}
+LOCK_WITH_RETENTION = LOCK | {"bucketDefaultRetention": "COMPLIANCE 30d"}
 LOCKED = {"versioning": "Enabled", "object_lock": True}
 LAYOUT = {
     "metadata": "objects.rgw.meta:root",
@@ -91,7 +91,7 @@ def test_a_tenant_needs_the_operators_consent():
 
 
 def test_the_plan_says_what_cannot_be_undone():
-    new_plan = plan_claim_among(fresh(bucketName="new", additionalConfig=KEPT))
+    new_plan = plan_claim_among(fresh(bucketName="new", additionalConfig=LOCK_WITH_RETENTION))
     assert new_plan.changes[0].reason == (
         "it gets bucket new in objects; object lock can never be turned off; "
         "no S3 user can delete a new version for 30d"
@@ -103,7 +103,9 @@ def test_the_plan_says_what_cannot_be_undone():
 
 
 def test_a_removed_key_does_not_promise_an_unlocked_bucket():
-    assert plan_claim_among(bound_claim_objects(KEPT, {}), **LOCKED).changes[0].reason == (
+    assert plan_claim_among(bound_claim_objects(LOCK_WITH_RETENTION, {}), **LOCKED).changes[
+        0
+    ].reason == (
         "bucketDefaultRetention, bucketObjectLock changed; "
         "without bucketObjectLock the bucket stays as it is; locked versions stay locked"
     )
@@ -113,7 +115,9 @@ def test_only_what_the_claim_names_is_put_back():
     """A setting that differs in Ceph is restored only if the claim sets it."""
     assert (
         plan_claim_among(
-            bound_claim_objects(KEPT, KEPT), retention="COMPLIANCE 30d", **LOCKED
+            bound_claim_objects(LOCK_WITH_RETENTION, LOCK_WITH_RETENTION),
+            retention="COMPLIANCE 30d",
+            **LOCKED,
         ).changes
         == ()
     )
@@ -124,7 +128,9 @@ def test_only_what_the_claim_names_is_put_back():
         == ()
     )
     (change,) = plan_claim_among(
-        bound_claim_objects(KEPT, KEPT), retention="GOVERNANCE 1y", **LOCKED
+        bound_claim_objects(LOCK_WITH_RETENTION, LOCK_WITH_RETENTION),
+        retention="GOVERNANCE 1y",
+        **LOCKED,
     ).changes
     assert change.reason == "Ceph differs in bucketDefaultRetention"
     versioned = {"bucketVersioning": "Enabled"}

@@ -1,8 +1,8 @@
 """In Kubernetes a CephClient has a Secret with the key of its user.
 
-The facts have only digests of a Secret's values: GOOD has the right ones. A Secret is `intact` if
-nobody changed it since we wrote it. In the role's entry for a Secret, `texts` has literal values,
-and `keys` names the Ceph user whose key is the value.
+The facts have only digests of a Secret's values: CURRENT_DIGESTS has the right ones. A Secret is
+`intact` if nobody changed it since we wrote it. In the role's entry for a Secret, `texts` has
+literal values, and `keys` names the Ceph user whose key is the value.
 """
 
 import hashlib
@@ -20,7 +20,7 @@ from tests.unit.kinds.clients.test_client_planning import GLANCE_USER, facts_wit
 NAME = "rook-ceph-client-glance"
 OWNER = {"kind": "CephClient", "name": "glance", "uid": "u-2"}
 ID = f"sha256:{hashlib.sha256(b'glance').hexdigest()}"
-GOOD = {"glance": "sha256:1", "userID": ID, "userKey": "sha256:1"}
+CURRENT_DIGESTS = {"glance": "sha256:1", "userID": ID, "userKey": "sha256:1"}
 
 
 def facts_with_secrets(*held, users=(GLANCE_USER,)):
@@ -31,7 +31,7 @@ def facts_with_secrets(*held, users=(GLANCE_USER,)):
 
 def secret_facts(owner="u-2", name=NAME, **values):
     """Return the facts of a Secret. `owner` is the uid of the resource that owns it."""
-    return UserSecret(name=name, owner=owner, values={**GOOD, **values})
+    return UserSecret(name=name, owner=owner, values={**CURRENT_DIGESTS, **values})
 
 
 def owning_client(**spec):

@@ -4,9 +4,9 @@ A set is the daemons of one resource, here named `s`. `facts_without_nfs()` retu
 three hosts without such daemons. `with_host_fields` replaces facts of one host, and
 `with_ceph_state` what Ceph reports. `plan_of_planner` runs a single planner.
 
-A daemon's `record` is the hash of its applied configuration, so OLD needs a restart. SILENT runs
-but does not answer. STUCK failed to start and did not exit. `left_alone` means that we must not
-touch it. A Directive says what an upgrade asks of a daemon. `plan.first` is the next step,
+A daemon's `record` is the hash of its applied configuration, so OLD needs a restart. NOT_ANSWERING
+runs but does not answer. STUCK failed to start and did not exit. `left_alone` means that we must
+not touch it. A Directive says what an upgrade asks of a daemon. `plan.first` is the next step,
 `plan.later` has postponed changes, and `plan.blocked` and `plan.notices` have obstacles and
 warnings. A status condition's `lacking` says what does not serve.
 """
@@ -53,7 +53,7 @@ SPECS = {
     "nfs": ("CephNFS", {"server": {"active": 2, "port": 80}}),
     "rbd-mirror": ("CephRBDMirror", {"count": 2}),
 }
-OLD, SILENT = {"record": "old"}, {"not_serving": "no answer"}
+OLD, NOT_ANSWERING = {"record": "old"}, {"not_serving": "no answer"}
 STUCK = {"not_serving": "no port", "stuck": True}
 PAIRS = pytest.mark.parametrize(
     ("kind", "pods"), [*((kind, False) for kind in SPECS), ("mds", True), ("nfs", True)]
@@ -61,15 +61,17 @@ PAIRS = pytest.mark.parametrize(
 WITH_PORTS = pytest.mark.parametrize("kind", ["rgw", "nfs"])
 
 
-def plan_resource(kind, seen, **fields):
-    """Plan the resource for this daemon type against the facts `seen`, with more spec `fields`."""
+def plan_resource(kind, cluster_facts, **fields):
+    """Plan the resource for this daemon type against these facts, with more spec `fields`."""
     resource_kind, spec = SPECS[kind]
     model = next(row.spec for row in CHILDREN if row.name == resource_kind)
     child = Child(
         key=ObjectKey(resource_kind, "rook-ceph", "s"), spec=model.model_validate(spec | fields)
     )
     wanted = Objects(cluster=clusters.make_ceph_cluster(), children=(child,))
-    return plan_of_planner(all_resources.propose, wanted, seen, Layout(admin_host="store-a"))
+    return plan_of_planner(
+        all_resources.propose, wanted, cluster_facts, Layout(admin_host="store-a")
+    )
 
 
 def facts_with_daemons(kind, *states, pods=False):
@@ -121,7 +123,7 @@ def test_the_next_daemon_is_listed_and_waits_until_the_last_one_serves(kind, pod
         "a",
         "b",
     )
-    waiting = plan_resource(kind, facts_with_daemons(kind, SILENT, due, pods=pods))
+    waiting = plan_resource(kind, facts_with_daemons(kind, NOT_ANSWERING, due, pods=pods))
     assert (now_and_later(waiting), blocker_codes(waiting)) == (
         ("", "b"),
         ["NotServing", "RestartWaits"],
@@ -136,10 +138,12 @@ def test_the_next_daemon_is_listed_and_waits_until_the_last_one_serves(kind, pod
 def test_daemons_that_may_only_be_busy_restart_first_but_not_together(kind, pods):
     """An outdated daemon that does not answer restarts before one that does, and alone."""
     assert now_and_later(
-        plan_resource(kind, facts_with_daemons(kind, OLD, OLD | SILENT, pods=pods))
+        plan_resource(kind, facts_with_daemons(kind, OLD, OLD | NOT_ANSWERING, pods=pods))
     ) == ("b", "a")
     assert now_and_later(
-        plan_resource(kind, facts_with_daemons(kind, OLD | SILENT, OLD | SILENT, pods=pods))
+        plan_resource(
+            kind, facts_with_daemons(kind, OLD | NOT_ANSWERING, OLD | NOT_ANSWERING, pods=pods)
+        )
     ) == (
         "a",
         "b",
@@ -157,7 +161,7 @@ def test_the_last_daemon_that_serves_waits_for_the_end_of_a_maintenance(kind, po
 @pytest.mark.parametrize("kind", SPECS)
 def test_plan_status_and_key_rotation_know_a_daemon_that_does_not_serve(kind, pods):
     assert blocker_codes(plan_resource(kind, facts_with_daemons(kind, {}, {}, pods=pods))) == []
-    cluster_facts = facts_with_daemons(kind, SILENT, {}, pods=pods)
+    cluster_facts = facts_with_daemons(kind, NOT_ANSWERING, {}, pods=pods)
     plan = plan_resource(kind, cluster_facts)
     condition = status.end_of_pass_condition(plan, None)
     assert blocker_codes(plan) == ["NotServing"]
@@ -210,7 +214,9 @@ def test_a_lower_count_removes_the_stuck_gateway_and_never_the_last_that_serves(
         "a",
         "",
     )
-    assert now_and_later(plan_resource("rgw", facts_with_daemons("rgw", SILENT, {}), **fewer)) == (
+    assert now_and_later(
+        plan_resource("rgw", facts_with_daemons("rgw", NOT_ANSWERING, {}), **fewer)
+    ) == (
         "",
         "b",
     )

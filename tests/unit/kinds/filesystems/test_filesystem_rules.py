@@ -14,7 +14,7 @@ from orchestrator.model.manifest.checks import rule
 from tests.fakes.clusters import make_ceph_cluster
 from tests.unit.kinds.filesystems.test_filesystem_planning import FILESYSTEM_SPEC
 
-CODED = {"erasureCoded": {"dataChunks": 2, "codingChunks": 1}}
+ERASURE_CODED = {"erasureCoded": {"dataChunks": 2, "codingChunks": 1}}
 COPIES = {"replicated": {"size": 3}}
 
 
@@ -28,9 +28,9 @@ def invalid_field_paths(kind, rules, spec):
     ("spec", "paths"),
     [
         ({}, []),
-        ({"dataPools": [COPIES, {**CODED, "name": "wide"}]}, []),
-        ({"dataPools": [CODED]}, ["dataPools.0.erasureCoded"]),
-        ({"metadataPool": CODED}, ["metadataPool.erasureCoded"]),
+        ({"dataPools": [COPIES, {**ERASURE_CODED, "name": "wide"}]}, []),
+        ({"dataPools": [ERASURE_CODED]}, ["dataPools.0.erasureCoded"]),
+        ({"metadataPool": ERASURE_CODED}, ["metadataPool.erasureCoded"]),
         ({"dataPools": [{}]}, ["dataPools.0"]),
         ({"metadataPool": {}, "dataPools": []}, []),
         (

@@ -28,7 +28,7 @@ WIDE = Pool(
     applications=("cephfs",),
     owner="CephFilesystem=files",
 )
-TWO = replace(FILESYSTEM_IN_CEPH, data_pools=("files-data0", "files-wide"))
+WITH_TWO_DATA_POOLS = replace(FILESYSTEM_IN_CEPH, data_pools=("files-data0", "files-wide"))
 
 
 @pytest.mark.parametrize(
@@ -41,7 +41,7 @@ TWO = replace(FILESYSTEM_IN_CEPH, data_pools=("files-data0", "files-wide"))
 )
 def test_the_new_name_is_refused_and_both_are_named(pools, name):
     cluster_facts = facts_with_filesystem(
-        *BOTH_MDS, pools=(*FILESYSTEM_POOLS, WIDE), filesystems=(TWO,)
+        *BOTH_MDS, pools=(*FILESYSTEM_POOLS, WIDE), filesystems=(WITH_TWO_DATA_POOLS,)
     )
     plan = plan_filesystem(cluster_facts, dataPools=pools)
     assert (change_lines(plan), reason_codes(plan.blocked)) == ([], ["FilesystemPoolRenamed"])

@@ -21,8 +21,8 @@ from tests.unit.kinds.filesystems.test_filesystem_planning import (
 )
 
 USERS = tuple(AuthEntity(entity=f"mds.{name}", caps={}) for name in ("files-a", "other-a"))
-OURS = tuple(replace(pool, owner="CephFilesystem=files") for pool in FILESYSTEM_POOLS)
-NOTHING = facts_with_filesystem(config=(), filesystems=(), pools=())
+OUR_POOLS = tuple(replace(pool, owner="CephFilesystem=files") for pool in FILESYSTEM_POOLS)
+FACTS_WITHOUT_FILESYSTEM = facts_with_filesystem(config=(), filesystems=(), pools=())
 
 
 def plan_removal(found, **spec):
@@ -32,7 +32,7 @@ def plan_removal(found, **spec):
 
 
 def test_a_filesystem_goes_with_its_pools_and_daemons():
-    subjects, roles = plan_removal(facts_with_filesystem(BOTH_MDS[0], auth=USERS, pools=OURS))
+    subjects, roles = plan_removal(facts_with_filesystem(BOTH_MDS[0], auth=USERS, pools=OUR_POOLS))
     assert subjects == [
         "filesystem files",
         "pool files-metadata",
@@ -48,7 +48,7 @@ def test_a_filesystem_goes_with_its_pools_and_daemons():
 
 
 def test_nothing_is_left_to_do_once_all_of_it_is_gone():
-    assert plan_removal(NOTHING) == ([], {})
+    assert plan_removal(FACTS_WITHOUT_FILESYSTEM) == ([], {})
 
 
 def test_pools_of_others_stay():
@@ -76,14 +76,14 @@ def test_what_ceph_did_not_tell_is_not_taken_for_gone():
 
 
 def test_on_hosts_pools_that_somebody_else_made_stay():
-    theirs = tuple(replace(pool, owner="") for pool in OURS)
+    theirs = tuple(replace(pool, owner="") for pool in OUR_POOLS)
     assert plan_removal(facts_with_filesystem(pools=theirs, config=()))[0] == ["filesystem files"]
 
 
 def test_a_filesystem_that_was_made_here_is_known_by_its_pools():
-    (resource,) = removal.created_filesystems(facts_with_filesystem(pools=OURS))
+    (resource,) = removal.created_filesystems(facts_with_filesystem(pools=OUR_POOLS))
     assert (resource.key.name, resource.spec.preserve_filesystem_on_delete) == ("files", False)
-    staying = tuple(replace(pool, owner=f"{pool.owner}=stays") for pool in OURS)
+    staying = tuple(replace(pool, owner=f"{pool.owner}=stays") for pool in OUR_POOLS)
     assert (
         list(
             removal.created_filesystems(
@@ -95,5 +95,5 @@ def test_a_filesystem_that_was_made_here_is_known_by_its_pools():
 
 
 def test_a_filesystem_of_others_is_not_ours_because_of_one_pool_that_we_added():
-    theirs = (replace(OURS[0], owner=""), *OURS[1:])
+    theirs = (replace(OUR_POOLS[0], owner=""), *OUR_POOLS[1:])
     assert list(removal.created_filesystems(facts_with_filesystem(pools=theirs))) == []

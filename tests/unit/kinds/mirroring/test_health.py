@@ -30,7 +30,7 @@ from tests.unit.kinds.mirroring.test_pool_mirroring import (
 )
 
 EARLY, LATE, NOW = (f"2026-01-01T{time}:00Z" for time in ("10:00", "11:55", "12:00"))
-SENT = ImageGroup(name="disk", here="stopped", there="replaying", copied=LATE)
+SENT_IMAGE = ImageGroup(name="disk", here="stopped", there="replaying", copied=LATE)
 
 
 def facts_with(*groups, problem=""):
@@ -68,15 +68,15 @@ def replication_state(*groups, problem=""):
     ],
 )
 def test_the_health_of_a_pool(here, there, problem, expected):
-    state = replication_state(replace(SENT, here=here, there=there), problem=problem)
+    state = replication_state(replace(SENT_IMAGE, here=here, there=there), problem=problem)
     assert f"{state.health}: {state.why}".startswith(expected)
 
 
 def test_a_pool_is_as_old_as_its_oldest_copy_and_a_new_image_is_no_alarm():
     received = ImageGroup(name="old", here="replaying", there="stopped", copied=EARLY)
-    assert replication_state(SENT, received).last_copy == EARLY
+    assert replication_state(SENT_IMAGE, received).last_copy == EARLY
     assert (
-        replication_state(SENT, ImageGroup(name="new", here="down", there="down")).health
+        replication_state(SENT_IMAGE, ImageGroup(name="new", here="down", there="down")).health
         == "Syncing"
     )
 
@@ -89,7 +89,7 @@ def test_a_pool_without_peer_and_images_is_not_listed():
     ("there", "code"), [("down", "ReplicationStuck"), ("error", "MirroringFails")]
 )
 def test_a_stuck_pool_is_a_note_that_blocks_nothing(there, code):
-    facts = facts_with(replace(SENT, there=there))
+    facts = facts_with(replace(SENT_IMAGE, there=there))
     plan = plan_of_planner(
         all_resources.propose,
         cluster_with_resources(make_pool(IMAGE_MIRRORING)),

@@ -4,8 +4,8 @@ A record is what we store in the mons about the mirroring that we set up (RECORD
 pool's, and `taken` means that the mirroring was on before us. To release something is to forget it
 and leave it in Ceph. A peer that is `kept` is released instead of removed.
 
-HEALTHY_MIRRORING and BUSY are Ceph's mirroring state without and with mirrored images. WEST is a
-Secret with a peer's token.
+HEALTHY_MIRRORING and MIRRORING_WITH_IMAGES are Ceph's mirroring state without and with mirrored
+images. WEST is a Secret with a peer's token.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.
@@ -40,7 +40,7 @@ HOURLY = {"path": "", "interval": "1h", "start": ""}
 RECORD = {"id": 7, "taken": False, "mode": "image", "remote_namespace": "", "schedules": []}
 DIGEST = "sha256:t"
 HEALTHY_MIRRORING = Mirrored(checked="2026-01-01T00:00:00Z", token=DIGEST)
-BUSY = replace(HEALTHY_MIRRORING, summary={"states": {"replaying": 2}})
+MIRRORING_WITH_IMAGES = replace(HEALTHY_MIRRORING, summary={"states": {"replaying": 2}})
 WEST = {"west": {"token": "sha256:a"}}
 USER = AuthEntity(entity="client.rbd-mirror-peer", caps={})
 
@@ -95,7 +95,7 @@ def cluster_with_resources(*children):
 
 
 def plan_mirroring(cluster_facts, *children):
-    """Plan the mirroring of these resources against the facts `cluster_facts`."""
+    """Plan the mirroring of these resources against these facts."""
     return planning.plan(cluster_with_resources(*children), cluster_facts)
 
 
@@ -136,7 +136,10 @@ def test_what_is_set_up_needs_nothing():
 @pytest.mark.parametrize("record", [None, {"id": 6}])
 def test_mirroring_without_our_record_is_left_alone(section, record):
     """A record with the id 6 belongs to an earlier pool of the same name."""
-    assert plan_mirroring(mirroring_facts(record, BUSY), make_pool(section)).roles == {}
+    assert (
+        plan_mirroring(mirroring_facts(record, MIRRORING_WITH_IMAGES), make_pool(section)).roles
+        == {}
+    )
 
 
 @pytest.mark.parametrize(
@@ -151,7 +154,7 @@ def test_a_silent_manifest_ends_only_what_we_have_turned_on(taken, section, stat
 
 @pytest.mark.parametrize("section", [None, {**IMAGE_MIRRORING, "mode": "init-only"}])
 def test_mirroring_stays_while_images_are_mirrored(section):
-    plan = plan_mirroring(mirroring_facts({}, BUSY), make_pool(section))
+    plan = plan_mirroring(mirroring_facts({}, MIRRORING_WITH_IMAGES), make_pool(section))
     assert (plan.changes, blocker_codes(plan)) == ((), ["ImagesStillMirrored"])
 
 

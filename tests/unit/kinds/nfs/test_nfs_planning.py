@@ -46,9 +46,9 @@ def with_ceph_state(found, **values):
     return replace(found, cluster=replace(found.cluster, **values))
 
 
-def with_host_fields(found, name, **values):
-    """Return the facts `found` with other values for the host `name`."""
-    return facts.with_changes(found, replace(found.hosts[name], **values))
+def with_host_fields(cluster_facts, name, **values):
+    """Return the facts with other values for the host `name`."""
+    return facts.with_changes(cluster_facts, replace(cluster_facts.hosts[name], **values))
 
 
 def facts_without_nfs(*, pods=False, programs=("ganesha.nfsd",)):

@@ -26,8 +26,8 @@ from tests.unit.kinds.object_stores.test_object_store_planning import STORE_POOL
 CLUSTER = manifests.cluster_document({}) | {"metadata": {"name": "c", "namespace": "rook-ceph"}}
 META = next(pool for pool in STORE_POOLS if pool.name == "objects.rgw.meta")
 BINDING = {"store": "objects", "bucket": "b", "user": "u", "ready": True}
-CLAIMED = {"ObjectBucketClaim/default/uploads": json.dumps(BINDING)}
-OURS = "notification default/changes of bucket b"
+CLAIM_MARKERS = {"ObjectBucketClaim/default/uploads": json.dumps(BINDING)}
+OUR_NOTIFICATION = "notification default/changes of bucket b"
 
 
 @pytest.fixture
@@ -64,7 +64,7 @@ def make_facts(made):
     return replace(cluster_facts, cluster=replace(cluster_facts.cluster, made=made))
 
 
-def markers_after_run(guide_manifests, made=CLAIMED):
+def markers_after_run(guide_manifests, made=CLAIM_MARKERS):
     """Return what successful runs would store about these topics and notifications."""
     made = dict(made)
     for kind, plan in (("CephBucketTopic", topics.plan), ("CephBucketNotification", planning.plan)):
@@ -85,10 +85,10 @@ def change_lines(plan):
 
 
 def test_the_plan_shows_no_password_and_the_notification_waits_for_the_topic(guide_manifests):
-    (change,) = topics.plan(parse_resources(guide_manifests), make_facts(CLAIMED)).changes
+    (change,) = topics.plan(parse_resources(guide_manifests), make_facts(CLAIM_MARKERS)).changes
     assert change.reason.startswith("events go to http://192.0.2.9:8099;")
     assert events.PASSWORD_IN_URI not in repr(parse_resources(guide_manifests))
-    (reason,) = planning.plan(parse_resources(guide_manifests), make_facts(CLAIMED)).notices
+    (reason,) = planning.plan(parse_resources(guide_manifests), make_facts(CLAIM_MARKERS)).notices
     assert reason.message == "notification default/changes waits for its topic hook"
 
 
@@ -136,7 +136,7 @@ def test_a_label_with_another_value_does_not_count(guide_manifests):
     made = markers_after_run(guide_manifests)
     guide_manifests["uploads"]["metadata"]["labels"]["bucket-notification-changes"] = "yes"
     result = planning.plan(parse_resources(guide_manifests), make_facts(made))
-    assert change_lines(result) == [f"remove {OURS}"]
+    assert change_lines(result) == [f"remove {OUR_NOTIFICATION}"]
     assert [notice.code for notice in result.notices] == ["NotificationLabelIgnored"]
 
 
@@ -146,7 +146,7 @@ def test_a_claim_keeps_its_notification_until_it_is_deleted(guide_manifests):
     assert change_lines(planning.plan(parse_resources(guide_manifests), make_facts(made))) == []
     del made["ObjectBucketClaim/default/uploads"]
     assert change_lines(planning.plan(parse_resources(guide_manifests), make_facts(made))) == [
-        f"remove {OURS}"
+        f"remove {OUR_NOTIFICATION}"
     ]
 
 
@@ -159,8 +159,8 @@ def test_a_notification_leaves_its_topic_only_when_the_next_is_there(guide_manif
     }
     made |= markers_after_run(guide_manifests, {})
     assert change_lines(planning.plan(parse_resources(guide_manifests), make_facts(made))) == [
-        f"remove {OURS}",
-        f"create {OURS}",
+        f"remove {OUR_NOTIFICATION}",
+        f"create {OUR_NOTIFICATION}",
     ]
 
 
@@ -168,7 +168,7 @@ def test_a_deleted_topic_takes_our_notifications_with_it(guide_manifests):
     cluster_facts = make_facts(markers_after_run(guide_manifests))
     (topic,) = removal.created_topics(cluster_facts)
     assert change_lines(removal.plan_topic(topic, cluster_facts)) == [
-        f"remove {OURS}",
+        f"remove {OUR_NOTIFICATION}",
         "remove topic default/hook of object store objects",
     ]
 

@@ -26,12 +26,14 @@ ALICE = Document(kind="CephObjectStoreUser", name="alice", spec={"store": "east"
 REALM = {"rgw_realm": "gold", "rgw_zonegroup": "us"}
 
 
-def with_gateway(seen, letter, name, **values):
-    """Return the facts `seen` with another gateway on store-<letter>, and with its Ceph user."""
+def with_gateway(cluster_facts, letter, name, **values):
+    """Return the facts with another gateway on store-<letter>, and with its Ceph user."""
     gateway = replace(facts.daemon(model.DaemonType.RGW, name), **values)
-    auth = (*seen.cluster.auth, model.AuthEntity(entity=f"client.rgw.{name}", caps={}))
-    seen = replace(seen, cluster=replace(seen.cluster, auth=auth))
-    return with_host_fields(seen, letter, daemons=(*seen.hosts[f"store-{letter}"].daemons, gateway))
+    auth = (*cluster_facts.cluster.auth, model.AuthEntity(entity=f"client.rgw.{name}", caps={}))
+    cluster_facts = replace(cluster_facts, cluster=replace(cluster_facts.cluster, auth=auth))
+    return with_host_fields(
+        cluster_facts, letter, daemons=(*cluster_facts.hosts[f"store-{letter}"].daemons, gateway)
+    )
 
 
 def facts_with_foreign_gateway(**options):

@@ -26,7 +26,10 @@ DETAILS = {
     "VAULT_SECRET_ENGINE": "transit",
 }
 KEYSTONE = {"url": "https://k", "acceptedRoles": ("a",), "serviceUserSecretName": "login"}
-SHARED = {"gateway": {"port": 80}, "sharedPools": {"metadataPoolName": "a", "dataPoolName": "a"}}
+SHARED_POOLS_SPEC = {
+    "gateway": {"port": 80},
+    "sharedPools": {"metadataPoolName": "a", "dataPoolName": "a"},
+}
 POOL = Pool(id=20, name="a")
 
 
@@ -90,5 +93,5 @@ def test_an_option_from_a_secret_is_not_overruled_by_ceph_conf():
     ],
 )
 def test_unfit_shared_pools_are_refused(pools, words):
-    plan = plan_store(store_facts(*pools), SHARED)
+    plan = plan_store(store_facts(*pools), SHARED_POOLS_SPEC)
     assert (plan.changes, words in plan.blocked[0].message) == ((), True)

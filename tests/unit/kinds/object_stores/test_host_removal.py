@@ -15,8 +15,8 @@ from tests.unit.kinds.object_stores.test_object_store_planning import (
     store_facts,
 )
 
-THEIRS = tuple(replace(pool, owner="") for pool in STORE_POOLS)
-OURS = tuple(replace(pool, owner="CephObjectStore=objects") for pool in STORE_POOLS)
+FOREIGN_POOLS = tuple(replace(pool, owner="") for pool in STORE_POOLS)
+OUR_POOLS = tuple(replace(pool, owner="CephObjectStore=objects") for pool in STORE_POOLS)
 USER = AuthEntity(entity="client.rgw.objects.a", caps={})
 
 
@@ -28,7 +28,7 @@ def plan_store_deletion(*pools, **more):
 
 
 def test_a_store_goes_with_its_own_pools_and_its_gateways():
-    plan = plan_store_deletion(*OURS)
+    plan = plan_store_deletion(*OUR_POOLS)
     assert [change.subject for change in plan.changes] == ["object store objects"]
     (entry,) = plan.roles["object_stores"]["object_stores_removed"]
     assert sorted(entry["pools"]) == sorted(zone_pools.pool_names("objects"))
@@ -37,8 +37,8 @@ def test_a_store_goes_with_its_own_pools_and_its_gateways():
 
 def test_pools_stay_if_somebody_else_made_them_or_the_manifest_says_so():
     for plan in (
-        plan_store_deletion(*THEIRS),
-        plan_store_deletion(*OURS, preservePoolsOnDelete=True),
+        plan_store_deletion(*FOREIGN_POOLS),
+        plan_store_deletion(*OUR_POOLS, preservePoolsOnDelete=True),
     ):
         (entry,) = plan.roles["object_stores"]["object_stores_removed"]
         assert entry["pools"] == []
@@ -46,7 +46,7 @@ def test_pools_stay_if_somebody_else_made_them_or_the_manifest_says_so():
 
 
 def test_a_store_that_was_made_here_is_known_by_its_pools():
-    assert [store.key.name for store in host_removal.created_stores(store_facts(*OURS))] == [
+    assert [store.key.name for store in host_removal.created_stores(store_facts(*OUR_POOLS))] == [
         "objects"
     ]
-    assert list(host_removal.created_stores(store_facts(*THEIRS))) == []
+    assert list(host_removal.created_stores(store_facts(*FOREIGN_POOLS))) == []

@@ -1,9 +1,10 @@
 """Test how an application reaches an object store, and the errors if it cannot yet.
 
-`user_alice()` is a CephObjectStoreUser, and MADE is our marker in the mons that it was created.
-`store_facts(*STORE_POOLS, b=[running_gateway(...)])` returns facts with the store's pools and a
-gateway on store-b. In the result of `user_access`, `values` has what the application needs, `asked`
-has the Ansible variables that read the keys, and `problem` says why the user is not usable yet.
+`user_alice()` is a CephObjectStoreUser, and USER_MARKERS is our marker in the mons that it was
+created. `store_facts(*STORE_POOLS, b=[running_gateway(...)])` returns facts with the store's pools
+and a gateway on store-b. In the result of `user_access`, `values` has what the application needs,
+`asked` has the Ansible variables that read the keys, and `problem` says why the user is not usable
+yet.
 """
 
 import json
@@ -28,14 +29,14 @@ from tests.unit.kinds.object_stores.test_object_store_planning import (
 )
 from tests.unit.kinds.object_stores.test_object_users import META_POOL, user_alice
 
-MADE = {
+USER_MARKERS = {
     "CephObjectStoreUser/objects/alice": (
         f"{users.module_input(user_alice())['record']}-{META_POOL.id}"
     )
 }
 
 
-def access_of_alice(store=MINIMAL_STORE_SPEC, made=MADE, active="active"):
+def access_of_alice(store=MINIMAL_STORE_SPEC, made=USER_MARKERS, active="active"):
     """Return alice's access to a store with this spec. `active` is the gateway's unit state."""
     cluster_facts = store_facts(
         *STORE_POOLS, b=[running_gateway("objects.b", store, active=active)]

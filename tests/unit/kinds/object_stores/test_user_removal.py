@@ -11,7 +11,7 @@ from orchestrator.kinds.object_stores.s3_users import user_removal
 from tests.unit.kinds.object_stores.test_object_store_planning import STORE_POOLS, store_facts
 from tests.unit.kinds.object_stores.test_object_users import META_POOL, user_alice
 
-MADE = {"CephObjectStoreUser/objects/alice": f"5e-{META_POOL.id}"}
+USER_MARKERS = {"CephObjectStoreUser/objects/alice": f"5e-{META_POOL.id}"}
 
 
 def plan_user_deletion(*pools, made):
@@ -23,7 +23,7 @@ def plan_user_deletion(*pools, made):
 
 
 def test_a_user_that_was_made_goes():
-    plan = plan_user_deletion(*STORE_POOLS, made=MADE)
+    plan = plan_user_deletion(*STORE_POOLS, made=USER_MARKERS)
     assert [change.subject for change in plan.changes] == ["user alice of object store objects"]
     entry = {"name": "alice", "store": "objects"}
     assert plan.roles == {"object_users": {"object_users_removed": [entry]}}
@@ -31,7 +31,7 @@ def test_a_user_that_was_made_goes():
 
 def test_without_the_user_or_its_store_nothing_is_left():
     assert plan_user_deletion(*STORE_POOLS, made={}).changes == ()
-    assert plan_user_deletion(made=MADE).changes == ()
+    assert plan_user_deletion(made=USER_MARKERS).changes == ()
 
 
 def test_an_unknown_user_is_not_taken_for_gone():

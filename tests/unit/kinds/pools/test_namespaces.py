@@ -21,7 +21,7 @@ from tests.fakes.clusters import make_ceph_cluster
 from tests.unit.kinds.pools.test_pool_planning import pool_facts
 
 IMAGES = Pool(id=7, name="images", rule="images", applications=("rbd",))
-MADE = {"CephBlockPoolRadosNamespace/images/team-a": "7"}
+NAMESPACE_MARKERS = {"CephBlockPoolRadosNamespace/images/team-a": "7"}
 PLACE = {"pool": "images", "name": "team-a"}
 
 
@@ -65,8 +65,8 @@ def test_a_namespace_is_made_in_the_run_that_makes_its_pool():
 
 def test_one_that_was_made_needs_nothing_until_its_pool_is_another_one():
     """A namespace is created again if its pool has a new id."""
-    assert plan_resources(facts_with_markers(IMAGES, made=MADE)).changes == ()
-    assert plan_resources(facts_with_markers(replace(IMAGES, id=8), made=MADE)).changes
+    assert plan_resources(facts_with_markers(IMAGES, made=NAMESPACE_MARKERS)).changes == ()
+    assert plan_resources(facts_with_markers(replace(IMAGES, id=8), made=NAMESPACE_MARKERS)).changes
 
 
 def test_two_objects_for_the_same_namespace_make_it_once():
@@ -106,9 +106,16 @@ def test_one_without_a_usable_pool_is_not_made(parents, code, transient):
 
 
 def test_a_deleted_namespace_goes_unless_the_records_are_unknown():
-    plan = namespaces.plan_removal(make_namespace(), facts_with_markers(IMAGES, made=MADE))
+    plan = namespaces.plan_removal(
+        make_namespace(), facts_with_markers(IMAGES, made=NAMESPACE_MARKERS)
+    )
     assert plan.roles == {"rados_namespaces": {"rados_namespaces_removed": [PLACE]}}
-    assert namespaces.plan_removal(make_namespace(), facts_with_markers(made=MADE)).changes == ()
+    assert (
+        namespaces.plan_removal(
+            make_namespace(), facts_with_markers(made=NAMESPACE_MARKERS)
+        ).changes
+        == ()
+    )
 
     unknown = facts_with_markers(IMAGES)
     unknown = replace(unknown, cluster=replace(unknown.cluster, made=None))

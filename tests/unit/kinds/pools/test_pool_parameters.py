@@ -1,7 +1,7 @@
 """The plan lists a pool's parameter exactly if the module sends it to Ceph.
 
 A change's `differs` lists the settings that it changes. `pool_setup.commands` returns the Ansible
-module's commands to Ceph, and UNCHANGED is the module input that matches IMAGES_POOL.
+module's commands to Ceph, and MATCHING_MODULE_INPUT is the module input that matches IMAGES_POOL.
 """
 
 from dataclasses import asdict, replace
@@ -11,7 +11,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.poo
 
 from tests.unit.kinds.pools.test_pool_planning import IMAGES_POOL, plan_pool, pool_facts
 
-UNCHANGED = {
+MATCHING_MODULE_INPUT = {
     "name": "images",
     "size": 3,
     "data_chunks": 0,
@@ -51,7 +51,9 @@ def test_plan_and_module_agree(name, wanted, current, is_set):
     expected = [(name, wanted)] if is_set else []
 
     plan = plan_pool({"parameters": {name: wanted}}, pool_facts(pool))
-    commands = pool_setup.commands({**UNCHANGED, "parameters": {name: wanted}}, asdict(pool), ())
+    commands = pool_setup.commands(
+        {**MATCHING_MODULE_INPUT, "parameters": {name: wanted}}, asdict(pool), ()
+    )
 
     deltas = [delta for change in plan.changes for delta in change.differs]
     assert [(delta.name, delta.wanted) for delta in deltas] == expected

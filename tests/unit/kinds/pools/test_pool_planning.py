@@ -57,7 +57,7 @@ def pool_facts(*pools, hosts="abc", classes=("hdd",), **ceph_fields):
 
 
 def plan_pool(spec, cluster_facts):
-    """Plan the CephBlockPool `images` with these spec fields against the facts `cluster_facts`."""
+    """Plan the CephBlockPool `images` with these spec fields against these facts."""
     child = Child(
         key=ObjectKey("CephBlockPool", "rook-ceph", "images"),
         spec=BlockPoolSpec.model_validate({"replicated": {"size": 3}, **spec}),
@@ -202,19 +202,19 @@ def test_before_there_is_a_cluster_all_pools_are_to_be_made():
     assert len(plan_pool({}, facts.empty_hosts("store-a")).changes) == 1
 
 
-CODED = {"replicated": {"size": 0}, "erasureCoded": {"dataChunks": 2, "codingChunks": 1}}
+ERASURE_CODED = {"replicated": {"size": 0}, "erasureCoded": {"dataChunks": 2, "codingChunks": 1}}
 
 
 def test_an_erasure_coded_pool_keeps_its_chunks_and_their_places():
     existing_pool = replace(IMAGES_POOL, erasure_coded=True, size=3)
     moving = {"failureDomain": "osd", "enableCrushUpdates": True, "quotas": {"maxObjects": 5}}
-    plan = plan_pool({**CODED, **moving}, pool_facts(existing_pool))
+    plan = plan_pool({**ERASURE_CODED, **moving}, pool_facts(existing_pool))
     (wanted,) = plan.roles["pools"]["pools_wanted"]
     assert "rule" not in wanted
     (notice,) = plan.notices
     assert notice.message.endswith("chunks stay where they are (root default, failure domain host)")
     more = {"erasureCoded": {"dataChunks": 4, "codingChunks": 2}, "failureDomain": "host"}
-    (notice,) = plan_pool({**CODED, **more}, pool_facts(existing_pool)).notices
+    (notice,) = plan_pool({**ERASURE_CODED, **more}, pool_facts(existing_pool)).notices
     assert "it has 3 chunks, and their number never changes" in notice.message
 
 

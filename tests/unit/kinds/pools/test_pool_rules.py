@@ -59,14 +59,17 @@ def test_empty_values_as_rook_stores_them_are_defaults():
     assert (pool.spec.failure_domain, pool.spec.crush_root) == ("host", "")
 
 
-CODED = "erasureCoded: {dataChunks: 2, codingChunks: 1}"
+ERASURE_CODED = "erasureCoded: {dataChunks: 2, codingChunks: 1}"
 REFUSED = [
     ("{}", "spec: says neither how many replicas nor how many chunks there are"),
     (
         "{replicated: {size: 0}}",
         "spec: says neither how many replicas nor how many chunks there are",
     ),
-    (f"{{replicated: {{size: 3}}, {CODED}}}", "spec.erasureCoded: cannot stand beside replicated"),
+    (
+        f"{{replicated: {{size: 3}}, {ERASURE_CODED}}}",
+        "spec.erasureCoded: cannot stand beside replicated",
+    ),
     ("{replicated: {size: -1}}", "spec.replicated.size: -1: must be at least 0"),
     ("{replicated: {}}", "spec.replicated.size: is required"),
     (
@@ -119,7 +122,7 @@ REFUSED = [
         "{erasureCoded: {dataChunks: 2, codingChunks: 1, stripeUnit: 8Ki}}",
         'spec.erasureCoded.stripeUnit: "8Ki": must be one of 4Ki, 16Ki, 64Ki, 256Ki, 1Mi',
     ),
-    (f"{{name: .mgr, {CODED}}}", 'spec.name: ".mgr": is a pool of Ceph\'s own'),
+    (f"{{name: .mgr, {ERASURE_CODED}}}", 'spec.name: ".mgr": is a pool of Ceph\'s own'),
     (
         "{name: images, replicated: {size: 3}}",
         "spec.name: \"images\": must be one of '.rgw.root', '.nfs', '.mgr'",
@@ -182,7 +185,7 @@ def test_a_mistake_is_named_once_with_its_place_and_remedy(spec, problem):
         parse_pool(spec)
 
 
-WARNED = [
+WARNING_CASES = [
     (
         "{replicated: {size: 3}, compressionMode: force, parameters: {compression_mode: none}}",
         'spec.compressionMode: "force": has no effect beside parameters.compression_mode',
@@ -196,7 +199,7 @@ WARNED = [
         "spec.quotas.maxBytes: 5: has no effect beside quotas.maxSize",
     ),
     (
-        f"{{{CODED}, mirroring: {{enabled: true, mode: image}}}}",
+        f"{{{ERASURE_CODED}, mirroring: {{enabled: true, mode: image}}}}",
         "spec.mirroring: has no effect on an erasure coded pool",
     ),
     (
@@ -227,7 +230,7 @@ WARNED = [
 ]
 
 
-@pytest.mark.parametrize(("spec", "warning"), WARNED)
+@pytest.mark.parametrize(("spec", "warning"), WARNING_CASES)
 def test_what_has_no_effect_is_told_and_the_pool_is_one(spec, warning):
     """A field without effect gets one warning, and the pool is still accepted."""
     (message,) = errors_or_warnings(spec)
@@ -240,7 +243,7 @@ def test_what_has_no_effect_is_told_and_the_pool_is_one(spec, warning):
     ("spec", "problem"),
     [
         ("{replicated: {size: 3}}", "spec.replicated.size: 3: must be 4 in a stretch cluster"),
-        (f"{{{CODED}}}", "spec.erasureCoded: is not possible in a stretch cluster"),
+        (f"{{{ERASURE_CODED}}}", "spec.erasureCoded: is not possible in a stretch cluster"),
     ],
 )
 def test_a_stretch_cluster_wants_two_copies_in_each_zone(spec, problem):

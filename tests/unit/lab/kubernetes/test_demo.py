@@ -10,11 +10,11 @@ def cluster_object(generation=2, **status):
     return {"metadata": {"generation": generation}, "status": status}
 
 
-DONE = {"observedGeneration": 2, "phase": "Ready", "ceph": {"health": "HEALTH_OK"}}
+READY_STATUS = {"observedGeneration": 2, "phase": "Ready", "ceph": {"health": "HEALTH_OK"}}
 
 
 def test_it_is_over_when_the_newest_generation_is_ready_and_healthy():
-    assert demo.healthy(cluster_object(**DONE))
+    assert demo.healthy(cluster_object(**READY_STATUS))
 
 
 @pytest.mark.parametrize(
@@ -27,7 +27,7 @@ def test_it_is_over_when_the_newest_generation_is_ready_and_healthy():
     ],
 )
 def test_it_is_not_over_before(change):
-    assert not demo.healthy(cluster_object(**{**DONE, **change}))
+    assert not demo.healthy(cluster_object(**{**READY_STATUS, **change}))
     assert not demo.healthy({"metadata": {"generation": 1}})
 
 

@@ -1,6 +1,6 @@
 """What Ceph has lost is called new and empty, before and after the run that makes it again.
 
-`WANTED` has the CephBlockPool `images`, and `STEP` creates its lost pool again.
+`OBJECTS_WITH_POOL` has the CephBlockPool `images`, and `STEP` creates its lost pool again.
 `pools.facts_with_pools` returns the facts of a cluster with the given pools. Its `intents` are the
 records in the mons' store, or None if they could not be read.
 """
@@ -19,7 +19,7 @@ from tests.fakes import pools
 from tests.fakes.plans import plan_of_planner
 
 NOON = datetime(2026, 1, 1, 12, tzinfo=UTC)
-WANTED = pools.objects_with_pool_settings("CephBlockPool", {})
+OBJECTS_WITH_POOL = pools.objects_with_pool_settings("CephBlockPool", {})
 NOTHING_TO_DO = Plan()
 LAYOUT = Layout(admin_host=next(iter(pools.facts_with_pools().hosts)))
 CREATION = Change(action=Action.CREATE, subject="pool images", reason="3 replicas")
@@ -46,7 +46,7 @@ def after_the_run():
 def cluster_status(facts, plan=NOTHING_TO_DO, previous=None):
     """Return the status of the CephCluster after a pass that ended with these facts and plan."""
     condition = status.end_of_pass_condition(plan, None)
-    return status.build_status(WANTED.cluster, facts, condition, previous or {}, NOON)
+    return status.build_status(OBJECTS_WITH_POOL.cluster, facts, condition, previous or {}, NOON)
 
 
 def new_and_empty_message(any_status):
@@ -65,11 +65,11 @@ def test_the_status_tells_before_the_run_and_only_once_after_a_failed_run():
 
 
 def test_the_plan_tells_after_the_run_while_the_manifest_has_the_resource():
-    plan = plan_of_planner(all_resources.propose, WANTED, after_the_run(), LAYOUT)
+    plan = plan_of_planner(all_resources.propose, OBJECTS_WITH_POOL, after_the_run(), LAYOUT)
     assert plan.converged
     assert [(notice.code, notice.message) for notice in plan.notices] == [("NewAndEmpty", AFTER)]
     assert not plan_of_planner(
-        all_resources.propose, replace(WANTED, children=()), after_the_run(), LAYOUT
+        all_resources.propose, replace(OBJECTS_WITH_POOL, children=()), after_the_run(), LAYOUT
     ).notices
 
 
@@ -88,7 +88,7 @@ def test_the_status_tells_until_the_record_is_known_to_be_gone():
 
 def test_the_resource_has_the_condition_until_the_record_is_gone():
     def ready(facts):
-        return states.ready_state(BLOCK_POOL, WANTED.children[0], facts)
+        return states.ready_state(BLOCK_POOL, OBJECTS_WITH_POOL.children[0], facts)
 
     before = states.build_status(ready(after_the_run()), {}, 1, NOON)
     assert (before["phase"], new_and_empty_message(before)) == ("Ready", AFTER)

@@ -89,7 +89,7 @@ def test_a_text_without_exactly_one_cluster_is_refused(text, problem):
     assert "; remedy: " in refusal
 
 
-TWO = (
+TWO_CLUSTERS = (
     f"{CLUSTER_HEADER}spec: {{mon: {{count: 5}}}}\n---\n"
     f"{CLUSTER_HEADER.replace('my-', 'your-')}spec: {{mon: 1}}\n"
 )
@@ -97,11 +97,11 @@ TWO = (
 
 @pytest.mark.parametrize("name", ["my-cluster", "default/my-cluster"])
 def test_one_of_several_clusters_is_selected_by_name_and_mistakes_in_others_do_not_matter(name):
-    assert parse_text(TWO, name=name).cluster.spec.mon.count == 5
+    assert parse_text(TWO_CLUSTERS, name=name).cluster.spec.mon.count == 5
 
 
 def test_a_name_that_no_cluster_has_is_refused():
-    (refusal,) = error_messages(TWO, name="their-cluster")
+    (refusal,) = error_messages(TWO_CLUSTERS, name="their-cluster")
 
     assert refusal.startswith(
         "f.yaml: holds no CephCluster named their-cluster; remedy: choose one of:"

@@ -4,7 +4,7 @@ import pytest
 
 from orchestrator.model.manifest import SpecError, parse_manifest
 
-BAD = """\
+INVALID_CLUSTER = """\
 apiVersion: ceph.rook.io/v1
 kind: CephCluster
 metadata: {name: bad, namespace: rook-bad}
@@ -17,7 +17,7 @@ spec:
       - name: store-a
         devices: [{name: vdb}]
 """
-GOOD = """\
+VALID_CLUSTER = """\
 apiVersion: ceph.rook.io/v1
 kind: CephCluster
 metadata: {name: good, namespace: rook-ceph}
@@ -29,14 +29,16 @@ spec:
 
 def test_nodes_below_config_are_refused_with_their_path_and_not_replaced():
     with pytest.raises(SpecError) as caught:
-        parse_manifest(BAD, source="f.yaml")
+        parse_manifest(INVALID_CLUSTER, source="f.yaml")
 
     assert "spec.storage.config.nodes" in str(caught.value)
     assert "must be a string" in str(caught.value)
 
 
 @pytest.mark.parametrize(
-    "text", [f"{BAD}---\n{GOOD}", f"{GOOD}---\n{BAD}"], ids=["after", "before"]
+    "text",
+    [f"{INVALID_CLUSTER}---\n{VALID_CLUSTER}", f"{VALID_CLUSTER}---\n{INVALID_CLUSTER}"],
+    ids=["after", "before"],
 )
 def test_a_valid_cluster_is_read_beside_an_invalid_one(text):
     parsed = parse_manifest(text, source="f.yaml", name="good")

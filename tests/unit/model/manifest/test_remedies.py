@@ -29,7 +29,7 @@ def store_yaml(gateway=""):
     return resource_yaml("CephObjectStore", f"gateway: {{port: 80, {gateway}}}")
 
 
-def read(**files):
+def parse_texts(**files):
     """Parse several files together. The argument `a=TEXT` is the file a.yaml."""
     named = {f"{name}.yaml": text for name, text in files.items()}
     return parse_files(named, source="all", kinds=CHILDREN)
@@ -38,14 +38,14 @@ def read(**files):
 def only_error(**files):
     """Return the message of the only error for which these files are refused."""
     with pytest.raises(SpecError) as caught:
-        read(**files)
+        parse_texts(**files)
     (problem,) = caught.value.problems
     return str(problem)
 
 
 def only_warning(**files):
     """Return the message of the only warning about these files."""
-    (problem,) = read(**files).warnings
+    (problem,) = parse_texts(**files).warnings
     return str(problem)
 
 
@@ -147,8 +147,10 @@ def test_a_topic_may_have_dots_if_its_gateways_allow_them():
     on, off = (f"{{rgw relaxed topic names: '{value}'}}" for value in ("true", "false"))
     relaxed = cluster_yaml(f"cephConfig: {{global: {on}}}")
 
-    assert len(read(a=cluster_yaml(), b=store_yaml(f"rgwConfig: {on}"), c=TOPIC).children) == 2
-    assert len(read(a=relaxed, b=store_yaml(), c=TOPIC).children) == 2
+    assert (
+        len(parse_texts(a=cluster_yaml(), b=store_yaml(f"rgwConfig: {on}"), c=TOPIC).children) == 2
+    )
+    assert len(parse_texts(a=relaxed, b=store_yaml(), c=TOPIC).children) == 2
     assert "is refused by Ceph" in only_error(a=relaxed, b=store_yaml(f"rgwConfig: {off}"), c=TOPIC)
 
 
@@ -161,7 +163,7 @@ def test_json_objects_in_a_row_with_free_text(between):
         json.dumps(resource, indent="\t") for resource in (yaml.safe_load(cluster_yaml()), user)
     )
 
-    assert read(a=text).children[0].spec.display_name == name
+    assert parse_texts(a=text).children[0].spec.display_name == name
 
 
 def test_json_objects_keep_their_lines():
@@ -174,6 +176,8 @@ def test_json_objects_keep_their_lines():
 def test_lists_may_be_nested_and_give_their_kind_to_their_items():
     item = {key: yaml.safe_load(POOL)[key] for key in ("metadata", "spec")}
     pools = {"apiVersion": "ceph.rook.io/v1", "kind": "CephBlockPoolList", "items": [item]}
-    (pool,) = read(a=cluster_yaml(), b=json.dumps({"kind": "list", "items": [pools]})).children
+    (pool,) = parse_texts(
+        a=cluster_yaml(), b=json.dumps({"kind": "list", "items": [pools]})
+    ).children
 
     assert (pool.key.kind, pool.source) == ("CephBlockPool", "b.yaml")

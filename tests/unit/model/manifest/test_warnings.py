@@ -115,7 +115,7 @@ def test_a_selection_of_disks_that_another_one_overrides_is_named():
     ]
 
 
-WARNED = [
+WARNING_CASES = [
     ("  mon: {count: 4}\n", "spec.mon.count: 4: is even: 4 mons survive no more failures than 3"),
     (
         "  storage: {useAllNodes: true, devices: [{name: '^sd[b-h]'}]}\n",
@@ -137,7 +137,7 @@ WARNED = [
 ]
 
 
-@pytest.mark.parametrize(("spec", "warning"), WARNED)
+@pytest.mark.parametrize(("spec", "warning"), WARNING_CASES)
 def test_settings_that_work_but_perhaps_not_as_intended_cause_warnings(spec, warning):
     assert any(
         message.startswith(f"f.yaml:5: {warning}")
@@ -170,12 +170,12 @@ def test_selectors_of_devices_are_only_allowed_where_many_devices_are_selected()
     assert not any("spec.storage.config" in warning for warning in warning_messages(text))
 
 
-USED = "    useAllNodes: true\n"
+ALL_NODES_LINE = "    useAllNodes: true\n"
 BACKFILLS = "  cephConfig: {osd: {osd_max_backfills: '3'%s}}\n"
 
 
 def test_a_limit_that_the_osds_scheduler_controls_causes_a_warning():
-    assert warning_messages(UP_TO_STORAGE + USED + BACKFILLS % "") == [
+    assert warning_messages(UP_TO_STORAGE + ALL_NODES_LINE + BACKFILLS % "") == [
         (
             'f.yaml:7: spec.cephConfig.osd.osd_max_backfills: "3": is removed again by OSDs '
             "since Ceph 17, because their scheduler sets it; remedy: also set "
@@ -188,4 +188,4 @@ def test_a_limit_that_the_osds_scheduler_controls_causes_a_warning():
     "more", [", osd_mclock_override_recovery_settings: 'true'", ", osd_op_queue: wpq"]
 )
 def test_a_limit_that_osds_keep_causes_no_warning(more):
-    assert warning_messages(UP_TO_STORAGE + USED + BACKFILLS % more) == []
+    assert warning_messages(UP_TO_STORAGE + ALL_NODES_LINE + BACKFILLS % more) == []

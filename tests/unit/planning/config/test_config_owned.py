@@ -38,9 +38,9 @@ def facts_with_settings(*present, owned=None, secrets=None, **view):
     return facts.with_changes(cluster_facts, with_secrets, cluster=cluster_facts.cluster)
 
 
-def change_lines(found, **spec):
-    """Return "ACTION SUBJECT: REASON" for each option change, given the facts `found`."""
-    steps = config.steps(facts.planner_context(found, **spec))
+def change_lines(cluster_facts, **spec):
+    """Return "ACTION SUBJECT: REASON" for each option change, given these facts."""
+    steps = config.steps(facts.planner_context(cluster_facts, **spec))
     return [
         f"{change.action} {change.subject}: {change.reason}"
         for step in steps

@@ -18,9 +18,9 @@ def facts_with_osd_versions(*versions, **view):
     )
 
 
-def planned_option_names(seen, options):
-    """Return the OSD options that are set, given the facts `seen` and `options` as cephConfig."""
-    steps = config.steps(facts.planner_context(seen, cephConfig=options))
+def planned_option_names(cluster_facts, options):
+    """Return the OSD options that are set, given these facts and `options` as cephConfig."""
+    steps = config.steps(facts.planner_context(cluster_facts, cephConfig=options))
     settings = (setting for step in steps for setting in step.settings)
     return [setting.name for setting in settings if setting.section.startswith("osd")]
 

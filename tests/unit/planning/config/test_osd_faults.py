@@ -33,9 +33,9 @@ def facts_with_version(version, mons="", config=(), disks=("sdx",)):
     return replace(cluster_facts, hosts=hosts, cluster=cluster)
 
 
-def option_changes(found, **spec):
-    """Return (subject, reason) for each planned change of an option, given the facts `found`."""
-    steps = plan_for(facts.make_spec(**spec), found).steps
+def option_changes(cluster_facts, **spec):
+    """Return (subject, reason) for each planned change of an option, given these facts."""
+    steps = plan_for(facts.make_spec(**spec), cluster_facts).steps
     return [
         (change.subject, change.reason)
         for step in steps

@@ -8,7 +8,7 @@ from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
 SCRUBS = {"osd": {"osd_max_scrubs": "3"}}
-DONE = Setting(section="osd", name="osd_max_scrubs", value="3")
+APPLIED_SETTING = Setting(section="osd", name="osd_max_scrubs", value="3")
 
 
 def facts_with_conf_sections(sections, *names, config=()):
@@ -23,15 +23,15 @@ def facts_with_conf_sections(sections, *names, config=()):
     )
 
 
-def blockers(found, wanted):
-    """Return (code, message) of each blocker, given the facts `found` and cephConfig `wanted`."""
-    context = facts.planner_context(found, cephConfig=wanted)
+def blockers(cluster_facts, wanted):
+    """Return (code, message) of each blocker, given these facts and cephConfig `wanted`."""
+    context = facts.planner_context(cluster_facts, cephConfig=wanted)
     return [(reason.code, reason.message) for reason in config.blocking_reasons(context)]
 
 
 def test_the_plan_is_blocked_as_long_as_the_line_is_in_the_file():
     cluster_facts = facts_with_conf_sections(
-        {"osd": {"osd_max_scrubs": "1"}}, "a", "b", config=(DONE,)
+        {"osd": {"osd_max_scrubs": "1"}}, "a", "b", config=(APPLIED_SETTING,)
     )
     text = (
         "ceph.conf on store-a, store-b sets osd_max_scrubs = 1 in [osd], which wins over the "
@@ -43,9 +43,9 @@ def test_the_plan_is_blocked_as_long_as_the_line_is_in_the_file():
     assert ("OverruledByFile", text) in [(reason.code, reason.message) for reason in plan.blocked]
 
 
-def change_reasons(found, wanted):
-    """Return the reason of each change, given the facts `found` and cephConfig `wanted`."""
-    steps = config.steps(facts.planner_context(found, cephConfig=wanted))
+def change_reasons(cluster_facts, wanted):
+    """Return the reason of each change, given these facts and cephConfig `wanted`."""
+    steps = config.steps(facts.planner_context(cluster_facts, cephConfig=wanted))
     return [change.reason for step in steps for change in step.changes]
 
 

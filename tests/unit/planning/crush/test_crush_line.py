@@ -16,13 +16,13 @@ from orchestrator.planning.osds import osds
 from tests.fakes import crush, facts
 from tests.fakes.osds import USE_ALL_DEVICES
 
-FULL = "ceph-1.example.test"
-OWN = "root=default rack=r1 host=ceph-1"
+FULL_HOSTNAME = "ceph-1.example.test"
+CUSTOM_LOCATION = "root=default rack=r1 host=ceph-1"
 HOOK = {"crush_location_hook": "/usr/local/bin/place"}
 SHORT = "root=default host=ceph-1"
 
 
-def wanted_crush_location(osds, *, conf=None, config=(), name=FULL, **said):
+def wanted_crush_location(osds, *, conf=None, config=(), name=FULL_HOSTNAME, **said):
     """Return the desired `crush_location` of a host, or "" if ceph.conf stays as it is."""
     host = crush.host_with_osds(name, osds, conf=conf, **said)
     cluster_facts = crush.facts_with_crush_map(host, places={name: osds}, config=config)
@@ -54,10 +54,13 @@ def test_our_own_cluster_with_whole_names_is_not_changed():
 
 
 def test_a_line_that_somebody_has_written_is_not_changed():
-    assert wanted_crush_location({0: "ceph-1"}, conf=sections_with_location(OWN)) == OWN
-    assert wanted_crush_location({}, conf=sections_with_location(OWN)) == OWN, (
-        "before the first OSD, too"
+    assert (
+        wanted_crush_location({0: "ceph-1"}, conf=sections_with_location(CUSTOM_LOCATION))
+        == CUSTOM_LOCATION
     )
+    assert (
+        wanted_crush_location({}, conf=sections_with_location(CUSTOM_LOCATION)) == CUSTOM_LOCATION
+    ), "before the first OSD, too"
 
 
 def test_a_line_copied_from_another_host_is_ignored():
@@ -115,9 +118,9 @@ def test_a_pod_is_always_told_its_place():
 
 
 def test_no_line_is_written_while_ceph_does_not_answer():
-    host = crush.host_with_osds(FULL, {0: "hall-7"})
+    host = crush.host_with_osds(FULL_HOSTNAME, {0: "hall-7"})
     cluster_facts = crush.facts_with_crush_map(
-        host, places={FULL: {0: "hall-7"}}, unanswered=("config",)
+        host, places={FULL_HOSTNAME: {0: "hall-7"}}, unanswered=("config",)
     )
 
     assert crush_line.desired_location(facts.make_spec(), Buckets(facts=cluster_facts), host) == ""
@@ -193,9 +196,11 @@ def test_osds_that_keep_their_place_are_not_mentioned():
 
 def test_a_taken_over_host_with_a_full_name_keeps_its_place():
     host = crush.host_with_osds(
-        FULL, {0: "ceph-1"}, conf=sections_with_location("root=default host=ceph-1-example-test")
+        FULL_HOSTNAME,
+        {0: "ceph-1"},
+        conf=sections_with_location("root=default host=ceph-1-example-test"),
     )
-    cluster_facts = crush.facts_with_crush_map(host, places={FULL: {0: "ceph-1"}})
+    cluster_facts = crush.facts_with_crush_map(host, places={FULL_HOSTNAME: {0: "ceph-1"}})
 
     (step,) = osds.plan_osds(facts.planner_context(cluster_facts)).steps
 

@@ -11,7 +11,7 @@ from orchestrator.planning.crush.crush_names import Buckets
 from tests.fakes import crush, facts
 
 
-def known(places, *, running=True, more=(), **view):
+def buckets_in_map(places, *, running=True, more=(), **view):
     """Return the bucket of each host that is in the CRUSH map. `more` has additional hosts."""
     hosts = [crush.host_with_osds(name, osds, running=running) for name, osds in places.items()]
     cluster_facts = crush.facts_with_crush_map(*hosts, *more, places=places, up=running, **view)
@@ -22,12 +22,12 @@ def test_a_host_with_a_full_name_is_found_by_the_short_name_of_its_bucket():
     places = {"ceph-1.example.test": {0: "ceph-1"}, "ceph-2.example.test": {1: "ceph-2"}}
 
     for running in (True, False):
-        bucket_by_host = known(places, running=running)
+        bucket_by_host = buckets_in_map(places, running=running)
         assert bucket_by_host == {"ceph-1.example.test": "ceph-1", "ceph-2.example.test": "ceph-2"}
 
 
 def test_buckets_with_whole_names_stay_with_their_hosts():
-    assert known({"ceph-1.example.com": {0: "ceph-1-example-com"}}) == {
+    assert buckets_in_map({"ceph-1.example.com": {0: "ceph-1-example-com"}}) == {
         "ceph-1.example.com": "ceph-1-example-com"
     }
 
@@ -36,16 +36,18 @@ def test_a_bucket_with_an_unrelated_name_is_found_by_its_osds():
     places = {"ceph-1": {0: "hall-7-left"}}
     empty = {"hall-7-left": {"root": "default"}, "ceph-1": {"root": "default"}}
 
-    assert known(places) == {"ceph-1": "hall-7-left"}
-    assert known(places, running=False, crush_hosts=empty) == {"ceph-1": "hall-7-left"}
+    assert buckets_in_map(places) == {"ceph-1": "hall-7-left"}
+    assert buckets_in_map(places, running=False, crush_hosts=empty) == {"ceph-1": "hall-7-left"}
 
 
 def test_a_host_without_osds_has_the_bucket_that_only_fits_its_name():
     empty = {"store-x": {"root": "default"}}
     host = facts.host("Store-X.example.test")
 
-    assert known({}, more=(host,), crush_hosts=empty) == {"Store-X.example.test": "store-x"}
-    assert known({}, more=(host, facts.host("store-x.dc2")), crush_hosts=empty) == {}
+    assert buckets_in_map({}, more=(host,), crush_hosts=empty) == {
+        "Store-X.example.test": "store-x"
+    }
+    assert buckets_in_map({}, more=(host, facts.host("store-x.dc2")), crush_hosts=empty) == {}
 
 
 def test_a_disk_from_another_host_does_not_bring_its_bucket():

@@ -26,25 +26,25 @@ FILE = "/etc/ceph/ceph.conf"
 CONF = Conf(present=True, fsid=facts.OUR_FSID, mon_host=facts.MON_HOST)
 
 
-def need(daemon, conf=CONF, others=(), directive=NO_DIRECTIVE):
+def repair_for(daemon, conf=CONF, others=(), directive=NO_DIRECTIVE):
     """Return the repair that `daemon` needs, or None. `others` are daemons on the same host."""
     host = facts.host("store-a", conf=conf, daemons=(*others, daemon))
     return needed_repair(host, daemon, directive, record="r", fsid=facts.OUR_FSID, mons=facts.MONS)
 
 
 def test_an_unchanged_daemon_needs_nothing():
-    assert need(facts.mon("a", record="r")) is None
+    assert repair_for(facts.mon("a", record="r")) is None
 
 
 @pytest.mark.parametrize("active", ["active", "inactive"])
 def test_a_daemon_that_rests_is_in_no_step_even_if_ceph_conf_is_outdated(active):
     daemon = facts.mon("a", record="old", drifted=("/x: missing",), active=active)
-    assert need(daemon, conf=Conf(), directive=Directive(rest=Suspension.MAINTENANCE)) is None
+    assert repair_for(daemon, conf=Conf(), directive=Directive(rest=Suspension.MAINTENANCE)) is None
 
 
 def test_a_mon_that_cannot_start_is_in_no_step_even_if_ceph_conf_is_outdated():
     stuck = facts.mon("a", record="r", active="failed", store=Store.REFUSED)
-    assert need(stuck, conf=Conf()) is None
+    assert repair_for(stuck, conf=Conf()) is None
 
 
 @pytest.mark.parametrize(
@@ -68,7 +68,7 @@ def test_a_mon_that_cannot_start_is_in_no_step_even_if_ceph_conf_is_outdated():
     ],
 )
 def test_the_fault_is_named(values, action, reason, restarts):
-    repair = need(facts.mon("a", **{"record": "r", **values}))
+    repair = repair_for(facts.mon("a", **{"record": "r", **values}))
 
     assert (repair.change.action, repair.change.subject, repair.change.reason) == (
         action,
@@ -103,7 +103,7 @@ def test_the_fault_is_named(values, action, reason, restarts):
     ],
 )
 def test_an_outdated_ceph_conf_is_named_by_its_path(conf, reason):
-    repair = need(facts.mon("a", record="r"), conf)
+    repair = repair_for(facts.mon("a", record="r"), conf)
 
     assert (repair.change.subject, repair.change.reason) == ("/etc/ceph/ceph.conf", reason)
     assert repair.conf_only
@@ -113,8 +113,8 @@ def test_an_outdated_ceph_conf_is_named_by_its_path(conf, reason):
 def test_only_the_first_kind_of_daemon_repairs_ceph_conf():
     old = replace(CONF, mon_host="192.0.2.1")
 
-    assert need(facts.mgr("a", record="r"), old, others=(facts.mon("a", record="r"),)) is None
-    assert need(facts.mgr("a", record="r"), old).conf_only
+    assert repair_for(facts.mgr("a", record="r"), old, others=(facts.mon("a", record="r"),)) is None
+    assert repair_for(facts.mgr("a", record="r"), old).conf_only
 
 
 def test_the_file_that_mons_of_a_host_share_has_one_line():
@@ -169,13 +169,13 @@ def test_one_line_has_all_reasons_and_other_lines_stay_as_they_are():
 def test_a_leftover_without_data_does_not_hide_an_old_ceph_conf():
     leftover = facts.mon("a", data=False)
 
-    assert need(facts.mgr("a", record="r"), Conf(), others=(leftover,)).conf_only
+    assert repair_for(facts.mgr("a", record="r"), Conf(), others=(leftover,)).conf_only
 
 
 def test_an_osds_folder_may_be_empty_and_its_host_still_gets_ceph_conf():
     daemon = facts.daemon(DaemonType.OSD, "0", data=False, record="r")
 
-    assert need(daemon, Conf()).conf_only
+    assert repair_for(daemon, Conf()).conf_only
 
 
 LOCATION = "root=default host=store-a zone=z"

@@ -39,11 +39,13 @@ def after_command(command, found):
     return command(found, "store-c").predict_facts(found)
 
 
-def switched_off(found):
+def switched_off(cluster_facts):
     """Return the facts with store-c unreachable, osd.2 down, and mon.c long out of quorum."""
     outage = Outage(since=datetime(2026, 1, 1, tzinfo=UTC), seconds=9999)
-    found = with_ceph_state(with_osd2(found, up=False), quorum_names=("a", "b"))
-    return facts.with_changes(found, facts.unreachable_host("store-c"), outages={"c": outage})
+    cluster_facts = with_ceph_state(with_osd2(cluster_facts, up=False), quorum_names=("a", "b"))
+    return facts.with_changes(
+        cluster_facts, facts.unreachable_host("store-c"), outages={"c": outage}
+    )
 
 
 def test_the_mon_of_a_host_in_maintenance_is_not_replaced():
@@ -72,12 +74,14 @@ def test_the_last_mgr_may_not_stop():
         host_requests.maintenance(cluster_facts, "store-b")
 
 
-@pytest.mark.parametrize("found", [four_hosts(), replace(switched_off(four_hosts()), outages={})])
-def test_a_drain_moves_the_mon_and_empties_the_osds(found):
-    found = after_command(host_requests.drain, found)
-    assert {"create mon.d", "set osd.2 out"} <= set(planned_changes(found))
-    assert "mon.c, osd.2" in messages_by_code(found)["HostDraining"]
-    assert "HostUnreachable" not in messages_by_code(found)
+@pytest.mark.parametrize(
+    "cluster_facts", [four_hosts(), replace(switched_off(four_hosts()), outages={})]
+)
+def test_a_drain_moves_the_mon_and_empties_the_osds(cluster_facts):
+    cluster_facts = after_command(host_requests.drain, cluster_facts)
+    assert {"create mon.d", "set osd.2 out"} <= set(planned_changes(cluster_facts))
+    assert "mon.c, osd.2" in messages_by_code(cluster_facts)["HostDraining"]
+    assert "HostUnreachable" not in messages_by_code(cluster_facts)
 
 
 def test_a_repeated_drain_does_not_announce_a_mon_that_has_left():
@@ -180,7 +184,7 @@ UNKNOWN = [
 
 @pytest.mark.parametrize("unknown", UNKNOWN)
 @pytest.mark.parametrize(
-    ("found", "held"),
+    ("cluster_facts", "held"),
     [
         (switched_off(four_hosts()), "create mon.d"),
         (with_daemon(DaemonType.MON, record="old"), "update mon.a"),
@@ -194,11 +198,13 @@ UNKNOWN = [
         ),
     ],
 )
-def test_unknown_requests_hold_what_a_request_could_forbid(unknown, found, held):
+def test_unknown_requests_hold_what_a_request_could_forbid(unknown, cluster_facts, held):
     """While stored requests cannot be read, the change `held` waits: one might forbid it."""
-    assert any(change.startswith(held) for change in planned_changes(found))
-    assert planned_changes(with_ceph_state(found, **unknown)) == []
-    assert make_plan(with_ceph_state(found, **unknown)).blocked[0].code == "RequestUnreadable"
+    assert any(change.startswith(held) for change in planned_changes(cluster_facts))
+    assert planned_changes(with_ceph_state(cluster_facts, **unknown)) == []
+    assert (
+        make_plan(with_ceph_state(cluster_facts, **unknown)).blocked[0].code == "RequestUnreadable"
+    )
 
 
 def test_a_stopped_daemon_is_started_although_a_request_is_not_understood():

@@ -30,15 +30,15 @@ def node_facts():
     )
 
 
-def with_replacement_annotations(found, **values):
+def with_replacement_annotations(cluster_facts, **values):
     """Return the facts with Rook's replacement annotations on osd.2 set to `values`."""
-    return facts.with_daemon_fields(found, "store-c", DaemonType.OSD, **values)
+    return facts.with_daemon_fields(cluster_facts, "store-c", DaemonType.OSD, **values)
 
 
-def after_request_stored(found, **spec):
+def after_request_stored(cluster_facts, **spec):
     """Return the facts after the plan's first step has stored its request in the mons."""
-    (order,) = make_plan(found, **spec).first.roles["retirement"]["retirement_orders"]
-    return with_ceph_state(found, intents={order["key"]: order["request"]})
+    (order,) = make_plan(cluster_facts, **spec).first.roles["retirement"]["retirement_orders"]
+    return with_ceph_state(cluster_facts, intents={order["key"]: order["request"]})
 
 
 def with_replacement_request():

@@ -83,10 +83,10 @@ def test_a_failing_disk_is_not_started_while_it_drains():
     )
 
 
-def with_osd2_stopped(found):
+def with_osd2_stopped(cluster_facts):
     """Return the facts with osd.2 down and its daemon stopped."""
     return facts.with_daemon_fields(
-        with_osd2(found, up=False), "store-c", DaemonType.OSD, active="inactive"
+        with_osd2(cluster_facts, up=False), "store-c", DaemonType.OSD, active="inactive"
     )
 
 

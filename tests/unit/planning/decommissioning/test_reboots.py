@@ -1,9 +1,9 @@
 """The order of reboots, and how a later call goes on.
 
 `three_host_facts()` has the hosts store-a to store-c, and the active mgr on store-a. `intents` are
-the requests stored in the mons. `BEGUN` is the request of a reboot that has begun: it has the boot
-id and ticks from before, and the daemons that must return. `predict_facts` gives the facts after a
-request was stored.
+the requests stored in the mons. `STARTED_REBOOT` is the request of a reboot that has begun: it has
+the boot id and ticks from before, and the daemons that must return. `predict_facts` gives the facts
+after a request was stored.
 """
 
 from contextlib import nullcontext
@@ -17,7 +17,7 @@ from orchestrator.planning.decommissioning.request_change import RefusedError
 from tests.fakes import facts
 from tests.fakes.retirement import three_host_facts, with_ceph_state, with_osd2, with_store_c
 
-BEGUN = {"boot": "old 1", "daemons": ["mon.c", "osd.2"]}
+STARTED_REBOOT = {"boot": "old 1", "daemons": ["mon.c", "osd.2"]}
 
 
 def test_a_rack_goes_together_but_no_two_mons_and_the_active_mgr_last():
@@ -43,7 +43,7 @@ def test_a_rack_goes_together_but_no_two_mons_and_the_active_mgr_last():
 
 def test_a_later_call_begins_with_the_host_that_is_down():
     cluster_facts = with_ceph_state(
-        three_host_facts(), intents={"reboot/store-b": {}, "reboot/store-c": BEGUN}
+        three_host_facts(), intents={"reboot/store-b": {}, "reboot/store-c": STARTED_REBOOT}
     )
     cluster_facts = facts.with_changes(cluster_facts, facts.unreachable_host("store-c"))
     left = reboots.choose_hosts(cluster_facts, (), only_asking=True)
@@ -64,7 +64,10 @@ def test_a_later_call_begins_with_the_host_that_is_down():
     ],
 )
 def test_a_host_is_back_with_another_boot_and_all_daemons(found, why):
-    assert list(reboots.not_back_reasons(found, {"store-c": RebootRequest.parse(BEGUN)})) == why
+    assert (
+        list(reboots.not_back_reasons(found, {"store-c": RebootRequest.parse(STARTED_REBOOT)}))
+        == why
+    )
 
 
 def test_a_reboot_does_not_upgrade():

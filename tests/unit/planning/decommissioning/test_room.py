@@ -13,9 +13,9 @@ from orchestrator.model.facts import CrushRule, Osd, Pool
 from orchestrator.planning.decommissioning import room
 from tests.fakes import facts
 
-PLAIN = CrushRule(name="plain", root="default", failure_domain="host")
-SSD, HDD = (replace(PLAIN, name=kind, device_class=kind) for kind in ("ssd", "hdd"))
-STRETCHED = CrushRule(
+PLAIN_RULE = CrushRule(name="plain", root="default", failure_domain="host")
+SSD, HDD = (replace(PLAIN_RULE, name=kind, device_class=kind) for kind in ("ssd", "hdd"))
+STRETCH_RULE = CrushRule(
     name="s",
     steps=("take default", "choose firstn 0 type zone", "chooseleaf firstn 2 type host", "emit"),
 )
@@ -32,7 +32,7 @@ HYBRID = CrushRule(
 )
 
 
-def make_ceph_state(*groups, rules=(PLAIN,), size=3):
+def make_ceph_state(*groups, rules=(PLAIN_RULE,), size=3):
     """Return Ceph's state. The group ("aab", "ssd") is two SSD OSDs on host a and one on b."""
     disks = dict(enumerate((host, kind) for hosts, kind in groups for host in hosts))
     return facts.ceph_state(
@@ -58,7 +58,7 @@ def make_ceph_state(*groups, rules=(PLAIN,), size=3):
     [
         (make_ceph_state(("abc", "ssd"), ("abcd", "hdd"), rules=(SSD, HDD)), 2),
         (make_ceph_state(("abc", "hdd"), ("ABC", "hdd")), 2),
-        (make_ceph_state(("abdef", "hdd"), rules=(STRETCHED,), size=4), 3),
+        (make_ceph_state(("abdef", "hdd"), rules=(STRETCH_RULE,), size=4), 3),
         (make_ceph_state(("a", "ssd"), ("def", "hdd"), rules=(HYBRID,)), 0),
     ],
 )

@@ -1,8 +1,8 @@
 """Test that `osd replace` begins only if a new OSD can follow.
 
 The cluster has three hosts with one OSD each. osd.2 is on the host store-c. `predict_facts` gives
-the facts after a request was stored. `OWN` is a logical volume that an admin made, and `GENERATED`
-one that ceph-volume made. `LABEL` is the label of osd.2's database.
+the facts after a request was stored. `ADMINS_VOLUME` is a logical volume that an admin made, and
+`GENERATED_VOLUME` one that ceph-volume made. `LABEL` is the label of osd.2's database.
 """
 
 from dataclasses import replace
@@ -30,7 +30,7 @@ from tests.fakes.retirement import (
     with_store_c,
 )
 
-OWN, GENERATED = "/dev/db-vg1/db-lv1", f"/dev/ceph-1/osd-db-{facts.osd_uuid(2)}"
+ADMINS_VOLUME, GENERATED_VOLUME = "/dev/db-vg1/db-lv1", f"/dev/ceph-1/osd-db-{facts.osd_uuid(2)}"
 LABEL = OsdLabel(id=-1, uuid=facts.osd_uuid(2), fsid="")
 
 
@@ -59,10 +59,14 @@ def replacement_notes(found, node="store-c", **config):
 
 @pytest.mark.parametrize("dead", [False, True])
 def test_an_admins_volume_must_be_named_itself(dead):
-    with pytest.raises(RefusedError, match=f"Name {OWN} as metadataDevice"):
-        replacement_notes(with_database(OWN, dead=dead), metadataDevice="sdc")
+    with pytest.raises(RefusedError, match=f"Name {ADMINS_VOLUME} as metadataDevice"):
+        replacement_notes(with_database(ADMINS_VOLUME, dead=dead), metadataDevice="sdc")
     assert (
-        replacement_notes(with_database(OWN, dead=dead), metadataDevice=OWN, encryptedDevice="true")
+        replacement_notes(
+            with_database(ADMINS_VOLUME, dead=dead),
+            metadataDevice=ADMINS_VOLUME,
+            encryptedDevice="true",
+        )
         == ""
     )
 
@@ -72,7 +76,9 @@ def test_a_partition_and_the_room_of_a_generated_volume_are_used_again():
         replacement_notes(with_database("/dev/sdc1", kind="part"), metadataDevice="/dev/sdc1") == ""
     )
     assert (
-        replacement_notes(with_database(GENERATED), metadataDevice="sdc", databaseSizeMB="10240")
+        replacement_notes(
+            with_database(GENERATED_VOLUME), metadataDevice="sdc", databaseSizeMB="10240"
+        )
         == ""
     )
 
@@ -88,13 +94,13 @@ def test_a_partition_and_the_room_of_a_generated_volume_are_used_again():
 def test_what_no_new_disk_would_mend_is_refused(given, why):
     """The command is refused if no new OSD could be created even after the disk is swapped."""
     with pytest.raises(RefusedError, match=why):
-        replacement_notes(with_database(GENERATED), **given)
+        replacement_notes(with_database(GENERATED_VOLUME), **given)
 
 
 def test_a_link_that_the_wipe_deletes_is_not_relied_on():
     """The link lvm-pv-uuid-* disappears with the LVM signature, so another name is needed."""
     link, lasting = "/dev/disk/by-id/lvm-pv-uuid-a", "/dev/disk/by-partuuid/b"
-    host = with_database(GENERATED).hosts["store-c"]
+    host = with_database(GENERATED_VOLUME).hosts["store-c"]
     data, fast, *others = host.devices
     fast = replace(fast, by_id=link, links=(link, lasting))
     osd = replace(host.osds_lvm[0], db_devices=(fast.path,))
@@ -107,9 +113,11 @@ def test_a_link_that_the_wipe_deletes_is_not_relied_on():
 
 
 def test_what_can_end_well_gets_a_note():
-    assert "its database will be on its data device" in replacement_notes(with_database(OWN))
+    assert "its database will be on its data device" in replacement_notes(
+        with_database(ADMINS_VOLUME)
+    )
     assert "waits for its metadataDevice sdx" in replacement_notes(
-        with_database(OWN), metadataDevice="sdx"
+        with_database(ADMINS_VOLUME), metadataDevice="sdx"
     )
 
 

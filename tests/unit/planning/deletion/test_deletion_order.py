@@ -27,8 +27,8 @@ from orchestrator.model.plan import AbsentStep, CleanupStep, DataPolicy, Sanitiz
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
-CONFIRMED = {"confirmation": "yes-really-destroy-data"}
-WORDS = {"cleanupPolicy": CONFIRMED}
+CLEANUP_CONFIRMED = {"confirmation": "yes-really-destroy-data"}
+WORDS = {"cleanupPolicy": CLEANUP_CONFIRMED}
 
 
 def healthy_facts():
@@ -39,9 +39,9 @@ def healthy_facts():
     return cluster_facts
 
 
-def plan_deletion(seen, **spec):
-    """Return the plan that deletes the cluster with the facts `seen`."""
-    return plan_for(facts.make_spec(**spec), seen, deleting=True)
+def plan_deletion(cluster_facts, **spec):
+    """Return the plan that deletes the cluster with these facts."""
+    return plan_for(facts.make_spec(**spec), cluster_facts, deleting=True)
 
 
 def changes_by_step(found):
@@ -52,13 +52,13 @@ def changes_by_step(found):
     ]
 
 
-def without_daemons(seen):
+def without_daemons(cluster_facts):
     """Return the facts after the daemons were removed. ceph.conf still exists."""
     idle = {"active": "inactive", "enabled": False, "record": ""}
-    for name in seen.hosts:
+    for name in cluster_facts.hosts:
         for kind in DaemonType:
-            seen = facts.with_daemon_fields(seen, name, kind, **idle)
-    return replace(seen, cluster=None)
+            cluster_facts = facts.with_daemon_fields(cluster_facts, name, kind, **idle)
+    return replace(cluster_facts, cluster=None)
 
 
 def without_daemons_and_conf(seen):
@@ -158,7 +158,8 @@ def test_with_confirmation_disks_data_and_keys_are_deleted_last():
     disks = {"method": "complete", "dataSource": "random", "iteration": 3}
 
     planned = plan_deletion(
-        facts.with_changes(cluster_facts, host), cleanupPolicy={**CONFIRMED, "sanitizeDisks": disks}
+        facts.with_changes(cluster_facts, host),
+        cleanupPolicy={**CLEANUP_CONFIRMED, "sanitizeDisks": disks},
     )
 
     last = planned.steps[-1]
@@ -253,15 +254,15 @@ def test_a_node_where_a_step_failed_delays_every_deletion():
     assert [reason.code for reason in plan_deletion(cluster_facts).blocked] == ["HostFailed"]
 
 
-def with_foreign_cluster(seen, name="store-b"):
+def with_foreign_cluster(cluster_facts, name="store-b"):
     """Return the facts with daemons and disks of another cluster added to the host `name`."""
-    host = seen.hosts[name]
+    host = cluster_facts.hosts[name]
     theirs = (
         facts.daemon(DaemonType.OSD, "7", fsid=facts.FOREIGN_FSID),
         facts.daemon(DaemonType.MON, "x", fsid=facts.FOREIGN_FSID),
     )
     return facts.with_changes(
-        seen,
+        cluster_facts,
         replace(
             host,
             daemons=(*host.daemons, *theirs),
@@ -470,7 +471,7 @@ def test_pools_are_not_taken_for_empty_if_ceph_does_not_answer(cluster, why):
         f"it is unknown whether pools of the cluster hold data ({why}), and it would be "
         "destroyed: bring the mons back, or set spec.cleanupPolicy.allowUninstallWithVolumes"
     )
-    allowed = {"cleanupPolicy": {**CONFIRMED, "allowUninstallWithVolumes": True}}
+    allowed = {"cleanupPolicy": {**CLEANUP_CONFIRMED, "allowUninstallWithVolumes": True}}
     assert len(plan_deletion(cluster_facts, **allowed).steps) == 3
     assert len(plan_deletion(cluster_facts).steps) == 3
 
@@ -526,7 +527,9 @@ def test_osds_are_not_destroyed_while_their_mons_are_on_silent_hosts():
 
 
 @pytest.mark.parametrize(
-    "policy", [{}, {**CONFIRMED, "allowUninstallWithVolumes": True}], ids=["kept", "allowed"]
+    "policy",
+    [{}, {**CLEANUP_CONFIRMED, "allowUninstallWithVolumes": True}],
+    ids=["kept", "allowed"],
 )
 def test_pools_delay_no_deletion_that_keeps_them_or_may_destroy_them(policy):
     cluster_facts = facts.with_changes(healthy_facts(), cluster=facts.ceph_state(**POOLS))

@@ -22,7 +22,7 @@ from tests.fakes.selecting import (
 LINK = "/dev/disk/by-id/nvme-EXAMPLE_0001"
 NVME = disk("nvme0n1", by_id=LINK, links=(LINK,))
 DISKS = (disk("sdb"), disk("sdc"), NVME)
-TWO = {"metadataDevice": LINK, "osdsPerDevice": "2"}
+TWO_OSDS_PER_DEVICE = {"metadataDevice": LINK, "osdsPerDevice": "2"}
 
 
 def storage_with_node(config, *devices):
@@ -37,7 +37,11 @@ def storage_with_node(config, *devices):
     ids=["all devices", "filter", "path filter"],
 )
 def test_the_metadata_device_never_holds_data(name, choice):
-    storage = {"useAllNodes": True, **choice, "config": {**TWO, "metadataDevice": name}}
+    storage = {
+        "useAllNodes": True,
+        **choice,
+        "config": {**TWO_OSDS_PER_DEVICE, "metadataDevice": name},
+    }
 
     decision_by_disk = {decision.disk.name: decision for decision in decide_disks(storage, *DISKS)}
 
@@ -77,7 +81,9 @@ def test_two_ways_to_divide_one_metadata_device_are_refused():
 
     refused = [
         decision
-        for decision in decide_disks(storage_with_node(TWO, {"name": "sdb"}, other), *big)
+        for decision in decide_disks(
+            storage_with_node(TWO_OSDS_PER_DEVICE, {"name": "sdb"}, other), *big
+        )
         if decision.is_impossible
     ]
 

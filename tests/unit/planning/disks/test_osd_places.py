@@ -16,9 +16,9 @@ from tests.fakes.plans import plan_for
 SPEC = facts.make_spec(mgr={"count": 2})
 
 
-def plan_osds(found, **spec):
-    """Return the OSD planner's part of the plan for the facts `found`."""
-    return osds.plan_osds(facts.planner_context(found, **spec))
+def plan_osds(cluster_facts, **spec):
+    """Return the OSD planner's part of the plan for these facts."""
+    return osds.plan_osds(facts.planner_context(cluster_facts, **spec))
 
 
 def change_lines(planned):

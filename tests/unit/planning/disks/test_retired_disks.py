@@ -23,13 +23,13 @@ from tests.fakes.retirement import (
 )
 
 
-def decide_on_store_c(found, *disks):
+def decide_on_store_c(cluster_facts, *disks):
     """Put `disks` into store-c. Return for each the OSD ids it reuses, or why it is not used.
 
     A disk that gets an OSD with a new id gives `()`. The first two decisions, which are left out,
     are those of store-a and store-b.
     """
-    decided = make_plan(with_store_c(found, devices=disks)).devices[2:]
+    decided = make_plan(with_store_c(cluster_facts, devices=disks)).devices[2:]
     return [decision.wanted.osd_ids if decision.wanted else decision.code for decision in decided]
 
 

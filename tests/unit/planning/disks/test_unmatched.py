@@ -2,8 +2,8 @@
 
 The device list cannot show such names.
 
-`facts.healthy_cluster()` has osd.0 to osd.2 on store-a to store-c. In `BARE`, store-b has no disks
-and store-c is unreachable.
+`facts.healthy_cluster()` has osd.0 to osd.2 on store-a to store-c. In `BARE_FACTS`, store-b has no
+disks and store-c is unreachable.
 """
 
 from dataclasses import replace
@@ -11,7 +11,7 @@ from dataclasses import replace
 from orchestrator import planning
 from tests.fakes import facts
 
-BARE = facts.with_changes(
+BARE_FACTS = facts.with_changes(
     facts.healthy_cluster(),
     replace(facts.healthy_cluster().hosts["store-b"], devices=()),
     facts.unreachable_host("store-c"),
@@ -51,7 +51,7 @@ def test_a_node_name_that_fits_two_hosts_is_reported():
 def test_a_missing_device_is_reported_for_hosts_that_answered():
     nodes = [{"name": f"store-{name}", "devices": [{"name": "sdz"}]} for name in "abc"]
 
-    assert unmatched_notices(BARE, nodes=nodes) == [
+    assert unmatched_notices(BARE_FACTS, nodes=nodes) == [
         ("DeviceNotFound", "store-a", "no device of this host is named sdz"),
         ("NoDevices", "store-b", "no device of this host is used: it has no block devices"),
         ("DeviceNotFound", "store-b", "no device of this host is named sdz"),

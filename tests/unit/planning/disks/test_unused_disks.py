@@ -11,9 +11,9 @@ from orchestrator.planning.osds import osds
 from tests.fakes import facts
 
 
-def plan_osds(found, **spec):
-    """Return the OSD planner's part of the plan for the facts `found`."""
-    return osds.plan_osds(facts.planner_context(found, **spec))
+def plan_osds(cluster_facts, **spec):
+    """Return the OSD planner's part of the plan for these facts."""
+    return osds.plan_osds(facts.planner_context(cluster_facts, **spec))
 
 
 def osd_notices(found, **spec):

@@ -48,7 +48,7 @@ def test_a_blank_device_that_the_manifest_does_not_ask_for_has_that_reason(stora
     assert decision_for_disk(disk("sdb"), storage).code == code
 
 
-UNASKED = "the manifest's storage section does not ask for it"
+NOT_SELECTED_REASON = "the manifest's storage section does not ask for it"
 
 
 @pytest.mark.parametrize(
@@ -62,8 +62,8 @@ UNASKED = "the manifest's storage section does not ask for it"
                 "use devicePathFilter"
             ),
         ),
-        ("^nvme", (), UNASKED),
-        ("^sdb$|^rook", (disk("sdb"),), UNASKED),
+        ("^nvme", (), NOT_SELECTED_REASON),
+        ("^sdb$|^rook", (disk("sdb"),), NOT_SELECTED_REASON),
     ],
 )
 def test_a_filter_that_only_fits_a_link_is_explained(pattern, others, reason):
@@ -102,11 +102,11 @@ def half_prepared(volume=5 * GIB):
     return disk("sdb", filesystem="LVM2_member", children=("dm-0",)), label
 
 
-TWO = {**USE_ALL_DEVICES, "config": {"osdsPerDevice": "2"}}
+TWO_OSDS_PER_DEVICE = {**USE_ALL_DEVICES, "config": {"osdsPerDevice": "2"}}
 
 
 def test_a_device_with_one_of_two_osds_and_enough_space_gets_the_other():
-    decision, volume = decide_disks(TWO, *half_prepared())
+    decision, volume = decide_disks(TWO_OSDS_PER_DEVICE, *half_prepared())
 
     assert (decision.state, decision.code) == ("selected", "PartlyPrepared")
     assert decision.reason == "holds 1 of 2 OSDs; useAllDevices"
@@ -119,14 +119,18 @@ def test_a_device_with_one_of_two_osds_and_enough_space_gets_the_other():
 )
 def test_a_device_without_space_for_more_osds_is_left_as_it_is(storage):
     assert decide_disks(storage, *half_prepared())[0].code == "ExistingOsd"
-    assert decide_disks(TWO, *half_prepared(volume=10 * GIB))[0].code == "ExistingOsd"
+    assert (
+        decide_disks(TWO_OSDS_PER_DEVICE, *half_prepared(volume=10 * GIB))[0].code == "ExistingOsd"
+    )
 
 
 def test_a_device_with_another_volume_is_left_as_it_is():
     whole, label = half_prepared()
     foreign = disk("dm-1", type="lvm", parent="sdb", size=GIB)
 
-    disk_decisions = decide_disks(TWO, replace(whole, children=("dm-0", "dm-1")), label, foreign)
+    disk_decisions = decide_disks(
+        TWO_OSDS_PER_DEVICE, replace(whole, children=("dm-0", "dm-1")), label, foreign
+    )
 
     assert disk_decisions[0].code == "ExistingOsd"
 
@@ -138,7 +142,7 @@ def test_a_device_with_another_volume_is_left_as_it_is():
 def test_a_device_that_could_not_be_selected_now_gets_no_more_osds(state):
     whole, volume = half_prepared()
 
-    disk_decisions = decide_disks(TWO, replace(whole, **state), volume)
+    disk_decisions = decide_disks(TWO_OSDS_PER_DEVICE, replace(whole, **state), volume)
 
     assert (disk_decisions[0].state, disk_decisions[0].code) == ("osd", "ExistingOsd")
 

@@ -25,13 +25,13 @@ from tests.fakes.foreign import (
 from tests.fakes.plans import plan_for
 
 NAME = "osd_max_scrubs"
-MOVED = HostAdoption(recorded=True, moved={"osd": {NAME: "2"}})
+ADOPTION_WITH_MOVED_OPTION = HostAdoption(recorded=True, moved={"osd": {NAME: "2"}})
 
 
-def plan_with_option(seen, value=""):
+def plan_with_option(cluster_facts, value=""):
     """Return the plan for a manifest that sets the option `NAME` to `value`, if one is given."""
     options = {"osd": {NAME: value}} if value else {}
-    return plan_for(facts.make_spec(mgr={"count": 2}, cephConfig=options), seen)
+    return plan_for(facts.make_spec(mgr={"count": 2}, cephConfig=options), cluster_facts)
 
 
 def facts_with_stored_option(value):
@@ -39,10 +39,12 @@ def facts_with_stored_option(value):
     return facts_after_adoption(config=(Setting(section="osd", name=NAME, value=value),))
 
 
-def plan_release(seen):
+def plan_release(cluster_facts):
     """Return the plan that undoes the adoption."""
     return plan_for(
-        facts.make_spec(mgr={"count": 2}), seen, memory=planner.Memory(mode=planner.Release())
+        facts.make_spec(mgr={"count": 2}),
+        cluster_facts,
+        memory=planner.Memory(mode=planner.Release()),
     )
 
 
@@ -74,7 +76,9 @@ def test_nothing_is_adopted_without_the_answers_for_its_record(unknown):
 
 def test_a_moved_option_that_leaves_the_manifest_is_named_until_the_restart():
     cluster_facts = with_host_fields(
-        with_running_option(facts_after_adoption(), "a", NAME, "2"), "a", adoption=MOVED
+        with_running_option(facts_after_adoption(), "a", NAME, "2"),
+        "a",
+        adoption=ADOPTION_WITH_MOVED_OPTION,
     )
     assert ("OverruledInDaemon", "store-a") in [
         (reason.code, reason.host) for reason in plan_with_option(cluster_facts).notices
@@ -128,7 +132,9 @@ def test_a_line_that_was_removed_by_hand_blocks_until_the_daemon_restarts():
 def test_a_daemon_that_remembers_a_moved_line_is_told_the_new_value():
     planned = plan_with_option(
         with_host_fields(
-            with_running_option(facts_with_stored_option("4"), "a", NAME, "2"), "a", adoption=MOVED
+            with_running_option(facts_with_stored_option("4"), "a", NAME, "2"),
+            "a",
+            adoption=ADOPTION_WITH_MOVED_OPTION,
         ),
         "4",
     )
@@ -139,7 +145,7 @@ def test_a_daemon_that_remembers_a_moved_line_is_told_the_new_value():
 @pytest.mark.parametrize(("value", "returning"), [("2", {NAME: "2"}), ("4", {})])
 def test_a_moved_option_returns_unless_it_has_changed(value, returning):
     (step,) = plan_release(
-        with_host_fields(facts_with_stored_option(value), "a", adoption=MOVED)
+        with_host_fields(facts_with_stored_option(value), "a", adoption=ADOPTION_WITH_MOVED_OPTION)
     ).steps
     assert (step.hosts[0].options, step.mons_changed) == ({"osd": returning}, False)
 

@@ -16,9 +16,11 @@ from tests.fakes.osds import osd_changes_by_step
 from tests.fakes.retirement import three_host_facts, with_ceph_state
 
 
-def with_keys(seen, *entities):
+def with_keys(cluster_facts, *entities):
     """Return the facts in which Ceph has exactly these users."""
-    return with_ceph_state(seen, auth=tuple(AuthEntity(entity=name, caps={}) for name in entities))
+    return with_ceph_state(
+        cluster_facts, auth=tuple(AuthEntity(entity=name, caps={}) for name in entities)
+    )
 
 
 def test_keys_without_a_daemon_are_named_if_all_hosts_answer():
@@ -40,12 +42,13 @@ def test_keys_without_a_daemon_are_named_if_all_hosts_answer():
 
 
 def test_a_mgr_that_is_off_for_maintenance_needs_no_new_host():
-    def codes(seen, count):
-        seen = facts.with_changes(
-            with_keys(seen, "mgr.a", "mgr.b", "mgr.c"), facts.unreachable_host("store-c")
+    def codes(cluster_facts, count):
+        cluster_facts = facts.with_changes(
+            with_keys(cluster_facts, "mgr.a", "mgr.b", "mgr.c"), facts.unreachable_host("store-c")
         )
         return [
-            note.code for note in mgrs.notices(facts.planner_context(seen, mgr={"count": count}))
+            note.code
+            for note in mgrs.notices(facts.planner_context(cluster_facts, mgr={"count": count}))
         ]
 
     announced = host_requests.maintenance(three_host_facts(), "store-c").predict_facts(

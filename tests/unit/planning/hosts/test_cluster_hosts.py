@@ -14,8 +14,8 @@ from orchestrator.planning.hosts import cluster_hosts
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
-ALL = {"useAllNodes": True, "useAllDevices": True}
-SPEC = facts.make_spec(mon={"count": 1}, storage=ALL)
+USE_ALL_DEVICES = {"useAllNodes": True, "useAllDevices": True}
+SPEC = facts.make_spec(mon={"count": 1}, storage=USE_ALL_DEVICES)
 
 
 def host_with_disk(name, **values):
@@ -33,9 +33,9 @@ def inventory(*hosts, **values):
     return Facts(hosts=facts.hosts_by_name(*hosts), **values)
 
 
-def changes_by_host(found, spec=SPEC):
+def changes_by_host(cluster_facts, spec=SPEC):
     """Return (first word of the subject, host) for each planned change on a host."""
-    plan = plan_for(spec, found)
+    plan = plan_for(spec, cluster_facts)
     return {
         (change.subject.split(" ")[0], str(change.host)) for change in plan.changes if change.host
     }

@@ -10,7 +10,7 @@ from orchestrator.planning.hosts import same_machine
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
-ALL = {"useAllNodes": True, "useAllDevices": True}
+USE_ALL_DEVICES = {"useAllNodes": True, "useAllDevices": True}
 
 
 def two_names_of_one_machine(number, **values):
@@ -31,7 +31,7 @@ def test_no_new_cluster_is_created_on_one_machine_with_two_names(address):
         *two_names_of_one_machine(1, address=address), *two_names_of_one_machine(2)
     )
 
-    plan = plan_for(facts.make_spec(storage=ALL), cluster_facts)
+    plan = plan_for(facts.make_spec(storage=USE_ALL_DEVICES), cluster_facts)
 
     assert not plan.steps
     assert [reason.code for reason in plan.blocked] == ["SameMachine"] * 2
@@ -68,7 +68,7 @@ def test_in_an_existing_cluster_the_first_name_stands_for_both():
 
 def test_its_disk_is_listed_once():
     survey, skipped_host_reasons = planning.survey(
-        facts.make_spec(storage=ALL), inventory(*two_names_of_one_machine(1))
+        facts.make_spec(storage=USE_ALL_DEVICES), inventory(*two_names_of_one_machine(1))
     )
 
     assert [decision.host for decision in survey.devices] == ["pm1"]

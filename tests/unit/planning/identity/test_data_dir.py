@@ -15,10 +15,10 @@ def facts_with_mon_folders(*folders):
     return facts.with_changes(cluster_facts, replace(first, data_dirs=folders))
 
 
-def blocker_codes(found, path, *, deleting=False):
+def blocker_codes(cluster_facts, path, *, deleting=False):
     """Return the codes of the plan's blockers if dataDirHostPath is `path`."""
     spec = facts.make_spec(mgr={"count": 2}, dataDirHostPath=path)
-    return [reason.code for reason in plan_for(spec, found, deleting=deleting).blocked]
+    return [reason.code for reason in plan_for(spec, cluster_facts, deleting=deleting).blocked]
 
 
 @pytest.mark.parametrize(

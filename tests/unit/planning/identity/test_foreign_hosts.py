@@ -2,8 +2,8 @@
 
 Otherwise the whole plan is refused.
 
-`exclude` returns the facts with such hosts marked unreachable, and a reason for each. `BEGUN` is
-the stored identity of a cluster whose mons never had a quorum.
+`exclude` returns the facts with such hosts marked unreachable, and a reason for each.
+`UNFINISHED_IDENTITY` is the stored identity of a cluster whose mons never had a quorum.
 """
 
 from dataclasses import replace
@@ -15,7 +15,7 @@ from orchestrator.planning.identity.foreign_hosts import exclude
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
-BEGUN = StoredIdentity(fsid=facts.OUR_FSID, established=False)
+UNFINISHED_IDENTITY = StoredIdentity(fsid=facts.OUR_FSID, established=False)
 CONF = Conf(present=True, fsid=facts.FOREIGN_FSID)
 OLD_MON = {"fsid": facts.FOREIGN_FSID, "active": "inactive"}
 SPEC = facts.make_spec(mgr={"count": 2})
@@ -59,7 +59,7 @@ def test_an_existing_cluster_continues_without_the_host_of_another_one():
 
 def test_the_stored_cluster_is_created_on_the_good_hosts_if_they_are_enough():
     names = ("store-a", "store-b", "store-c", "store-d", "store-e")
-    begun = replace(facts.empty_hosts(*names), identity=BEGUN)
+    begun = replace(facts.empty_hosts(*names), identity=UNFINISHED_IDENTITY)
     cluster_facts = facts.with_changes(begun, old_host("store-a"), facts.host("store-b", conf=CONF))
 
     plan = plan_for(SPEC, cluster_facts)
@@ -71,7 +71,9 @@ def test_the_stored_cluster_is_created_on_the_good_hosts_if_they_are_enough():
 
 
 def test_nothing_is_created_on_too_few_good_hosts():
-    begun = replace(facts.empty_hosts("store-a", "store-b", "store-c"), identity=BEGUN)
+    begun = replace(
+        facts.empty_hosts("store-a", "store-b", "store-c"), identity=UNFINISHED_IDENTITY
+    )
 
     plan = plan_for(SPEC, facts.with_changes(begun, old_host("store-a")))
 
@@ -81,7 +83,7 @@ def test_nothing_is_created_on_too_few_good_hosts():
 
 def test_a_silent_host_still_prevents_a_creation_beside_a_foreign_host():
     names = ("store-a", "store-b", "store-c", "store-d", "store-e")
-    begun = replace(facts.empty_hosts(*names), identity=BEGUN)
+    begun = replace(facts.empty_hosts(*names), identity=UNFINISHED_IDENTITY)
     cluster_facts = facts.with_changes(
         begun, old_host("store-a"), facts.unreachable_host("store-b")
     )
@@ -97,9 +99,13 @@ def test_a_silent_host_still_prevents_a_creation_beside_a_foreign_host():
     [
         facts.with_changes(facts.empty_hosts("store-b"), old_host("store-a"), identity=None),
         facts.with_changes(
-            facts.empty_hosts("store-b"), old_host("store-a", active="active"), identity=BEGUN
+            facts.empty_hosts("store-b"),
+            old_host("store-a", active="active"),
+            identity=UNFINISHED_IDENTITY,
         ),
-        replace(facts.healthy_cluster(), identity=replace(BEGUN, fsid=facts.FOREIGN_FSID)),
+        replace(
+            facts.healthy_cluster(), identity=replace(UNFINISHED_IDENTITY, fsid=facts.FOREIGN_FSID)
+        ),
     ],
     ids=["no identity", "the other cluster runs", "another identity is stored"],
 )

@@ -3,8 +3,8 @@
 If that is uncertain, nothing is changed.
 
 The answer is `Fresh` (the mons never had a quorum; an fsid may be chosen already), `Known` (they
-had one) or `Unknown` (with reasons). `STORED` is the orchestrator's own note of the fsid;
-`established` says whether there was a quorum.
+had one) or `Unknown` (with reasons). `UNFINISHED_IDENTITY` is the orchestrator's own note of the
+fsid; `established` says whether there was a quorum.
 """
 
 from dataclasses import replace
@@ -16,8 +16,8 @@ from orchestrator.model.names import OsdId
 from orchestrator.planning.identity.identity import Fresh, Known, Unknown, identify
 from tests.fakes import facts
 
-EMPTY = facts.empty_hosts("store-a", "store-b", "store-c")
-STORED = StoredIdentity(fsid=facts.OUR_FSID, established=False)
+EMPTY_HOSTS = facts.empty_hosts("store-a", "store-b", "store-c")
+UNFINISHED_IDENTITY = StoredIdentity(fsid=facts.OUR_FSID, established=False)
 NEVER_IN_QUORUM = {"monmap_epoch": 0}
 
 
@@ -46,21 +46,21 @@ def first_reason_message(found):
 @pytest.mark.parametrize(
     ("found", "expected"),
     [
-        (EMPTY, Fresh(fsid=None)),
-        (replace(EMPTY, identity=STORED), Fresh(fsid=facts.OUR_FSID)),
+        (EMPTY_HOSTS, Fresh(fsid=None)),
+        (replace(EMPTY_HOSTS, identity=UNFINISHED_IDENTITY), Fresh(fsid=facts.OUR_FSID)),
         (
             facts.with_changes(
-                EMPTY, host_with_daemons("store-a", facts.mon("a", **NEVER_IN_QUORUM))
+                EMPTY_HOSTS, host_with_daemons("store-a", facts.mon("a", **NEVER_IN_QUORUM))
             ),
             Fresh(fsid=facts.OUR_FSID),
         ),
         (
-            facts.with_changes(EMPTY, host_with_daemons("store-a", facts.mon("a"))),
+            facts.with_changes(EMPTY_HOSTS, host_with_daemons("store-a", facts.mon("a"))),
             Known(fsid=facts.OUR_FSID),
         ),
         (
             facts.with_changes(
-                EMPTY, host_with_daemons("store-a", facts.mon("a", monmap_epoch=-1))
+                EMPTY_HOSTS, host_with_daemons("store-a", facts.mon("a", monmap_epoch=-1))
             ),
             Known(fsid=facts.OUR_FSID),
         ),
@@ -77,7 +77,7 @@ def test_the_data_on_hosts_says_which_cluster_it_is(found, expected):
 @pytest.mark.parametrize("error", ["timed out", "error connecting", "no answer", "unreachable"])
 def test_no_cluster_is_created_while_a_host_does_not_answer(error):
     quiet = replace(facts.unreachable_host("store-a"), error=error)
-    cluster_facts = facts.with_changes(EMPTY, quiet)
+    cluster_facts = facts.with_changes(EMPTY_HOSTS, quiet)
 
     assert unknown_identity_reasons(cluster_facts) == [("ClusterStateUnknown", "store-a")]
     assert first_reason_message(cluster_facts).startswith("cluster state unknown: ")
@@ -86,7 +86,7 @@ def test_no_cluster_is_created_while_a_host_does_not_answer(error):
 
 def test_a_new_workstation_recognises_a_cluster_by_its_mon_data():
     cluster_facts = facts.with_changes(
-        EMPTY, host_with_daemons("store-a", facts.mon("a", active="inactive"))
+        EMPTY_HOSTS, host_with_daemons("store-a", facts.mon("a", active="inactive"))
     )
 
     assert identify_cluster(cluster_facts) == Known(fsid=facts.OUR_FSID)
@@ -99,7 +99,9 @@ def test_an_existing_cluster_is_recognised_although_a_host_is_silent():
 
 
 def test_a_host_with_unreadable_data_is_not_taken_for_empty():
-    cluster_facts = facts.with_changes(EMPTY, host_with_daemons("store-a", facts.mon("a", fsid="")))
+    cluster_facts = facts.with_changes(
+        EMPTY_HOSTS, host_with_daemons("store-a", facts.mon("a", fsid=""))
+    )
 
     assert unknown_identity_reasons(cluster_facts) == [("ClusterStateUnknown", "store-a")]
     assert "/var/lib/ceph/mon/ceph-a" in first_reason_message(cluster_facts)
@@ -114,7 +116,7 @@ def test_a_host_with_unreadable_data_is_not_taken_for_empty():
     ids=["ceph.conf", "a running OSD"],
 )
 def test_traces_of_a_cluster_with_mons_elsewhere_prevent_a_new_one(host):
-    cluster_facts = facts.with_changes(EMPTY, host)
+    cluster_facts = facts.with_changes(EMPTY_HOSTS, host)
 
     assert unknown_identity_reasons(cluster_facts) == [("MonsLost", None)]
     assert facts.OUR_FSID in first_reason_message(cluster_facts)
@@ -122,7 +124,7 @@ def test_traces_of_a_cluster_with_mons_elsewhere_prevent_a_new_one(host):
 
 
 def test_an_established_cluster_without_any_mon_is_lost_and_not_new():
-    cluster_facts = replace(EMPTY, identity=replace(STORED, established=True))
+    cluster_facts = replace(EMPTY_HOSTS, identity=replace(UNFINISHED_IDENTITY, established=True))
 
     assert unknown_identity_reasons(cluster_facts) == [("MonsLost", None)]
     assert first_reason_message(cluster_facts) == (
@@ -139,7 +141,8 @@ def test_an_established_cluster_without_any_mon_is_lost_and_not_new():
 )
 def test_the_manifest_can_give_up_a_lost_cluster_but_not_a_running_one(host):
     cluster_facts = replace(
-        facts.with_changes(EMPTY, host), identity=replace(STORED, established=True)
+        facts.with_changes(EMPTY_HOSTS, host),
+        identity=replace(UNFINISHED_IDENTITY, established=True),
     )
     expected = Known(fsid=facts.OUR_FSID) if host.daemons else Fresh(fsid=None)
 
@@ -151,7 +154,8 @@ def test_the_manifest_can_give_up_a_lost_cluster_but_not_a_running_one(host):
 def test_a_lost_secret_does_not_lead_to_a_new_cluster_in_kubernetes():
     nodes = [facts.host(f"store-{letter}", pods=True) for letter in "abc"]
     cluster_facts = replace(
-        facts.with_changes(EMPTY, *nodes), identity=replace(STORED, established=True)
+        facts.with_changes(EMPTY_HOSTS, *nodes),
+        identity=replace(UNFINISHED_IDENTITY, established=True),
     )
 
     assert unknown_identity_reasons(cluster_facts) == [("MonsLost", None)]
@@ -182,8 +186,10 @@ LVM = LvmOsd(id=OsdId(3), uuid="u3", fsid=facts.OUR_FSID, path="/dev/vg/lv")
 def test_a_cluster_with_osds_gets_no_new_mons(host, begun):
     store = facts.mon("d", **NEVER_IN_QUORUM)
     mon = host_with_daemons("store-a", store) if begun == "mon" else facts.host("store-a")
-    cluster_facts = facts.with_changes(EMPTY, host, mon)
-    cluster_facts = replace(cluster_facts, identity=STORED if begun == "stored" else None)
+    cluster_facts = facts.with_changes(EMPTY_HOSTS, host, mon)
+    cluster_facts = replace(
+        cluster_facts, identity=UNFINISHED_IDENTITY if begun == "stored" else None
+    )
 
     assert unknown_identity_reasons(cluster_facts) == [("MonsLost", None)]
     assert "it has OSDs (osd.3 on store-b), yet no host holds" in first_reason_message(
@@ -193,7 +199,9 @@ def test_a_cluster_with_osds_gets_no_new_mons(host, begun):
 
 def test_lost_mons_beside_osds_are_not_called_lost_data():
     cluster_facts = facts.with_changes(
-        EMPTY, host_with_daemons("store-b", OSD), identity=replace(STORED, established=True)
+        EMPTY_HOSTS,
+        host_with_daemons("store-b", OSD),
+        identity=replace(UNFINISHED_IDENTITY, established=True),
     )
 
     assert "the data is still on the OSDs" in first_reason_message(cluster_facts)
@@ -205,9 +213,13 @@ def test_osds_of_others_do_not_prevent_a_creation():
         "store-b", devices=(facts.osd_disk("sdb", osd_id=3, fsid=facts.FOREIGN_FSID),)
     )
     unfinished = facts.disk("sdc", osd=OsdLabel(id=OsdId(-1), uuid="u", fsid=facts.OUR_FSID))
-    cluster_facts = facts.with_changes(EMPTY, theirs, facts.host("store-c", devices=(unfinished,)))
+    cluster_facts = facts.with_changes(
+        EMPTY_HOSTS, theirs, facts.host("store-c", devices=(unfinished,))
+    )
 
-    assert identify_cluster(replace(cluster_facts, identity=STORED)) == Fresh(fsid=facts.OUR_FSID)
+    assert identify_cluster(replace(cluster_facts, identity=UNFINISHED_IDENTITY)) == Fresh(
+        fsid=facts.OUR_FSID
+    )
 
 
 @pytest.mark.parametrize(
@@ -230,7 +242,7 @@ def test_osds_of_others_do_not_prevent_a_creation():
     ],
 )
 def test_old_data_of_another_cluster_is_refused_with_both_fsids_and_the_path(host, place):
-    cluster_facts = replace(facts.with_changes(EMPTY, host), identity=STORED)
+    cluster_facts = replace(facts.with_changes(EMPTY_HOSTS, host), identity=UNFINISHED_IDENTITY)
 
     assert unknown_identity_reasons(cluster_facts) == [("FsidMismatch", None)]
     for part in (
@@ -245,10 +257,12 @@ def test_old_data_of_another_cluster_is_refused_with_both_fsids_and_the_path(hos
 
 def test_data_of_our_own_interrupted_creation_is_used_again():
     begun = facts.with_changes(
-        EMPTY, host_with_daemons("store-a", facts.mon("a", **NEVER_IN_QUORUM))
+        EMPTY_HOSTS, host_with_daemons("store-a", facts.mon("a", **NEVER_IN_QUORUM))
     )
 
-    assert identify_cluster(replace(begun, identity=STORED)) == Fresh(fsid=facts.OUR_FSID)
+    assert identify_cluster(replace(begun, identity=UNFINISHED_IDENTITY)) == Fresh(
+        fsid=facts.OUR_FSID
+    )
 
 
 def test_all_places_of_the_other_cluster_are_named_up_to_a_limit():
@@ -256,7 +270,7 @@ def test_all_places_of_the_other_cluster_are_named_up_to_a_limit():
         host_with_daemons(f"store-{letter}", conf=Conf(present=True, fsid=facts.FOREIGN_FSID))
         for letter in "abcdefg"
     ]
-    cluster_facts = replace(facts.with_changes(EMPTY, *others), identity=STORED)
+    cluster_facts = replace(facts.with_changes(EMPTY_HOSTS, *others), identity=UNFINISHED_IDENTITY)
 
     assert "store-c:/etc/ceph/ceph.conf and 4 more places" in first_reason_message(cluster_facts)
 
@@ -265,7 +279,7 @@ def test_a_stopped_osd_of_another_cluster_does_not_count():
     leftover = facts.daemon(DaemonType.OSD, "3", fsid=facts.FOREIGN_FSID, active="inactive")
 
     assert identify_cluster(
-        facts.with_changes(EMPTY, host_with_daemons("store-a", leftover))
+        facts.with_changes(EMPTY_HOSTS, host_with_daemons("store-a", leftover))
     ) == Fresh(fsid=None)
 
 

@@ -29,9 +29,9 @@ def empty_node_facts(**mons):
     return facts.with_changes(facts.empty_hosts(), *hosts)
 
 
-def blockers(found, despite=()):
+def blockers(cluster_facts, despite=()):
     """Return (code, message) for each blocker. Assert that there are either steps or blockers."""
-    plan = plan_for(SPEC, found, despite=despite)
+    plan = plan_for(SPEC, cluster_facts, despite=despite)
     assert bool(plan.steps) is not bool(plan.blocked)
     return [(reason.code, reason.message) for reason in plan.blocked]
 

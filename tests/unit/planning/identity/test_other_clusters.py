@@ -1,8 +1,8 @@
 """Another cluster on the hosts blocks a new cluster until the manifest names the other.
 
 `despite` sets the annotation that names it. `keeper` is the tool that runs the other cluster.
-`BEGUN` is the stored identity of a cluster whose mons never had a quorum; such a mon has
-`monmap_epoch=0`. In parameters, `found` has fields of the facts of store-b.
+`UNFINISHED_IDENTITY` is the stored identity of a cluster whose mons never had a quorum; such a mon
+has `monmap_epoch=0`. In parameters, `found` has fields of the facts of store-b.
 """
 
 from dataclasses import replace
@@ -22,8 +22,8 @@ from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
 SPEC = facts.make_spec(mgr={"count": 2})
-EMPTY = facts.empty_hosts("store-a", "store-b", "store-c")
-BEGUN = StoredIdentity(fsid=facts.OUR_FSID, established=False)
+EMPTY_HOSTS = facts.empty_hosts("store-a", "store-b", "store-c")
+UNFINISHED_IDENTITY = StoredIdentity(fsid=facts.OUR_FSID, established=False)
 PATH = f"/var/lib/ceph/{facts.FOREIGN_FSID}"
 CEPHADM = OtherCluster(
     fsid=facts.FOREIGN_FSID, keeper="cephadm", path=PATH, daemons=("mon.store-b",), running=True
@@ -57,7 +57,7 @@ def blockers(plan):
     ids=["cephadm", "cephadm at rest", "rook", "name", "disk", "volume", "port"],
 )
 def test_any_sign_of_another_cluster_prevents_a_new_one(found, words):
-    plan = plan_for(SPEC, facts.with_changes(EMPTY, facts.host("store-b", **found)))
+    plan = plan_for(SPEC, facts.with_changes(EMPTY_HOSTS, facts.host("store-b", **found)))
 
     assert plan.steps == ()
     assert blockers(plan) == [("OtherCluster", None)]
@@ -67,7 +67,7 @@ def test_any_sign_of_another_cluster_prevents_a_new_one(found, words):
 def test_the_message_says_how_to_allow_the_new_cluster():
     old = facts.host("store-b", devices=(facts.osd_disk("sdb", osd_id=3, fsid=facts.FOREIGN_FSID),))
 
-    plan = plan_for(SPEC, facts.with_changes(EMPTY, old))
+    plan = plan_for(SPEC, facts.with_changes(EMPTY_HOSTS, old))
 
     assert plan.blocked[0].message == (
         f"disks hold OSDs of another cluster: {facts.FOREIGN_FSID} (store-b: osd.3); if it is "
@@ -87,7 +87,7 @@ def test_the_message_says_how_to_allow_the_new_cluster():
     ids=["disk", "cephadm"],
 )
 def test_a_cluster_named_in_the_manifest_prevents_nothing_and_its_disk_is_not_used(found):
-    cluster_facts = facts.with_changes(EMPTY, facts.host("store-b", **found))
+    cluster_facts = facts.with_changes(EMPTY_HOSTS, facts.host("store-b", **found))
 
     plan = plan_for(SPEC, cluster_facts, despite={facts.FOREIGN_FSID})
 
@@ -97,7 +97,9 @@ def test_a_cluster_named_in_the_manifest_prevents_nothing_and_its_disk_is_not_us
 
 
 def test_naming_a_different_cluster_allows_nothing():
-    cluster_facts = facts.with_changes(EMPTY, facts.host("store-b", other_clusters=(CEPHADM,)))
+    cluster_facts = facts.with_changes(
+        EMPTY_HOSTS, facts.host("store-b", other_clusters=(CEPHADM,))
+    )
 
     assert blockers(plan_for(SPEC, cluster_facts, despite={facts.OUR_FSID})) == [
         ("OtherCluster", None)
@@ -107,7 +109,7 @@ def test_naming_a_different_cluster_allows_nothing():
 def test_a_used_port_prevents_a_new_cluster_whatever_the_manifest_names():
     host = facts.host("store-b", other_clusters=(CEPHADM,), mon_ports=(MON,))
 
-    plan = plan_for(SPEC, facts.with_changes(EMPTY, host), despite={facts.FOREIGN_FSID})
+    plan = plan_for(SPEC, facts.with_changes(EMPTY_HOSTS, host), despite={facts.FOREIGN_FSID})
 
     assert blockers(plan) == [("PortInUse", "store-b")]
     assert plan.blocked[0].message.startswith(
@@ -122,16 +124,18 @@ def test_a_used_port_prevents_a_new_cluster_whatever_the_manifest_names():
 def test_a_program_blocks_a_mon_only_if_it_listens_at_the_mons_address(address, port, code):
     other = Listener(address=address, port=port, program="nzbget")
 
-    plan = plan_for(SPEC, facts.with_changes(EMPTY, facts.host("store-b", mon_ports=(other,))))
+    plan = plan_for(
+        SPEC, facts.with_changes(EMPTY_HOSTS, facts.host("store-b", mon_ports=(other,)))
+    )
 
     assert [reason.code for reason in plan.blocked] == ([code] if code else [])
 
 
-@pytest.mark.parametrize("identity", [BEGUN, None], ids=["stored", "a mon's data"])
+@pytest.mark.parametrize("identity", [UNFINISHED_IDENTITY, None], ids=["stored", "a mon's data"])
 def test_a_creation_that_began_beside_old_disks_continues(identity):
     begun = facts.host("store-a", daemons=(facts.mon("a", monmap_epoch=0),))
     old = facts.host("store-b", devices=(facts.osd_disk("sdb", osd_id=3, fsid=facts.FOREIGN_FSID),))
-    cluster_facts = facts.with_changes(EMPTY, begun, old, identity=identity)
+    cluster_facts = facts.with_changes(EMPTY_HOSTS, begun, old, identity=identity)
 
     plan = plan_for(SPEC, cluster_facts)
 
@@ -143,7 +147,7 @@ def test_a_creation_that_began_beside_a_running_cluster_stops_and_names_its_left
     left = facts.mon("a", monmap_epoch=0, active="failed")
     host = facts.host("store-a", daemons=(left,), other_clusters=(CEPHADM,))
 
-    plan = plan_for(SPEC, facts.with_changes(EMPTY, host, identity=BEGUN))
+    plan = plan_for(SPEC, facts.with_changes(EMPTY_HOSTS, host, identity=UNFINISHED_IDENTITY))
 
     assert blockers(plan) == [("OtherCluster", None)]
     assert plan.blocked[0].message.endswith(
@@ -151,14 +155,14 @@ def test_a_creation_that_began_beside_a_running_cluster_stops_and_names_its_left
     )
 
 
-@pytest.mark.parametrize("identity", [None, replace(BEGUN, established=True)])
+@pytest.mark.parametrize("identity", [None, replace(UNFINISHED_IDENTITY, established=True)])
 def test_a_cluster_that_cephadm_adopted_is_not_called_lost(identity):
     adopted = replace(CEPHADM, fsid=facts.OUR_FSID, running=False)
     conf = Conf(present=True, fsid=facts.OUR_FSID)
     disk = facts.osd_disk("sdb", osd_id=3)
     host = facts.host("store-b", conf=conf, other_clusters=(adopted,), devices=(disk,))
 
-    plan = plan_for(SPEC, facts.with_changes(EMPTY, host, identity=identity))
+    plan = plan_for(SPEC, facts.with_changes(EMPTY_HOSTS, host, identity=identity))
 
     assert blockers(plan) == [("OtherCluster", None)]
     assert "this tool does not manage it" in plan.blocked[0].message

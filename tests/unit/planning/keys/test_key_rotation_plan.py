@@ -1,10 +1,10 @@
 """Test which keys are rotated, in which order, and when the rotation waits.
 
 `intents` are records in the mons' store. `keys/GROUP` and `keys/GROUP/NAME` hold the progress of a
-group of keys or of one member: `DONE` if generation 2 is reached, `BEGUN` if the rotation is
-unfinished. `roles["keys"]` has the variables that a step gives to the role `keys`. `ciphers` are
-the key types that the mons accept. A daemon's `record` is the hash of the configuration that we
-last applied.
+group of keys or of one member: `ROTATION_DONE` if generation 2 is reached, `ROTATION_UNFINISHED` if
+the rotation is unfinished. `roles["keys"]` has the variables that a step gives to the role `keys`.
+`ciphers` are the key types that the mons accept. A daemon's `record` is the hash of the
+configuration that we last applied.
 """
 
 from dataclasses import replace
@@ -20,8 +20,8 @@ from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
 USERS = ("client.admin", "mgr.a", "mgr.b", "osd.0", "osd.1", "osd.2", "client.app")
-DONE = {"keyGeneration": 2}
-BEGUN = {**DONE, "oldKey": "sha256:1"}
+ROTATION_DONE = {"keyGeneration": 2}
+ROTATION_UNFINISHED = {**ROTATION_DONE, "oldKey": "sha256:1"}
 
 
 def caps_of(user):
@@ -49,11 +49,11 @@ def facts_with_users(*versions, users=USERS, **view):
     return replace(facts.healthy_cluster(), cluster=facts.ceph_state(**{**usual, **view}))
 
 
-def plan_rotation(found, memory=None, count=2, **policy):
+def plan_rotation(cluster_facts, memory=None, count=2, **policy):
     """Return the plan for a manifest that asks for `count` mgrs, and for keys of generation 2."""
     daemon = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2, **policy}
     spec = facts.make_spec(mgr={"count": count}, security={"cephx": {"daemon": daemon}})
-    return plan_for(spec, found, memory=memory)
+    return plan_for(spec, cluster_facts, memory=memory)
 
 
 def change_subjects(plan):
@@ -68,7 +68,7 @@ def says_nothing(plan):
 
 def done_except(*groups):
     """Return the records that say that all groups of keys but these were rotated."""
-    return {f"keys/{group}": DONE for group in members.GROUPS if group not in groups}
+    return {f"keys/{group}": ROTATION_DONE for group in members.GROUPS if group not in groups}
 
 
 def test_daemons_restart_one_at_a_time_and_the_active_mgr_last():
@@ -95,7 +95,7 @@ def test_nothing_is_rotated_unless_asked(policy):
 
 def test_a_generation_is_reached_once():
     assert says_nothing(plan_rotation(facts_with_users(intents=done_except())))
-    partly = {**done_except("osd"), "keys/osd/osd.1": DONE}
+    partly = {**done_except("osd"), "keys/osd/osd.1": ROTATION_DONE}
     assert change_subjects(plan_rotation(facts_with_users(intents=partly))) == ["osd.0", "osd.2"]
     assert change_subjects(plan_rotation(facts_with_users(intents=done_except("mds")))) == [
         "generation of keys"
@@ -103,7 +103,7 @@ def test_a_generation_is_reached_once():
 
 
 def test_keys_that_rook_rotated_are_not_rotated_again():
-    status = dict.fromkeys(key_generations.STATUS_FIELDS.values(), DONE)
+    status = dict.fromkeys(key_generations.STATUS_FIELDS.values(), ROTATION_DONE)
     assert says_nothing(plan_rotation(replace(facts_with_users(), cephx_status=status)))
 
 
@@ -162,7 +162,9 @@ def test_a_stopped_mgr_holds_up_the_other_mgr_and_a_stopped_osd_only_itself():
 
 
 def test_an_osd_that_is_down_with_its_new_key_holds_up_the_others():
-    cluster_facts = facts_with_users(intents={**done_except("osd"), "keys/osd/osd.0": DONE})
+    cluster_facts = facts_with_users(
+        intents={**done_except("osd"), "keys/osd/osd.0": ROTATION_DONE}
+    )
     plan = plan_rotation(
         facts.with_daemon_fields(cluster_facts, "store-a", DaemonType.OSD, active="failed")
     )
@@ -173,7 +175,7 @@ def test_an_osd_that_is_down_with_its_new_key_holds_up_the_others():
 
 
 def test_a_rotation_that_was_cut_off_is_finished_first_even_if_no_longer_asked():
-    cluster_facts = facts_with_users(intents={"keys/osd/osd.1": BEGUN})
+    cluster_facts = facts_with_users(intents={"keys/osd/osd.1": ROTATION_UNFINISHED})
     cluster_facts = facts.with_daemon_fields(cluster_facts, "store-b", DaemonType.MGR, record="old")
     first, other = plan_rotation(cluster_facts, keyRotationPolicy="Disabled").steps
     assert (first.roles["keys"]["keys_generation"], other.changes[0].subject) == (2, "mgr.b")
@@ -186,9 +188,11 @@ def test_a_shared_key_stays_open_for_a_host_that_is_off():
         facts.unreachable_host("store-c"),
         ["store-a", "store-b"],
     )
-    step = plan_rotation(facts.with_changes(facts_with_users(intents={name: BEGUN}), off)).first
+    step = plan_rotation(
+        facts.with_changes(facts_with_users(intents={name: ROTATION_UNFINISHED}), off)
+    ).first
     assert step.roles["keys"]["keys_only_hosts"] == hosts
-    served = facts_with_users(intents={name: {**BEGUN, "hosts": hosts}})
+    served = facts_with_users(intents={name: {**ROTATION_UNFINISHED, "hosts": hosts}})
     assert "client.admin" not in change_subjects(plan_rotation(facts.with_changes(served, off)))
     assert (
         change_subjects(plan_rotation(facts.with_changes(served, off), keyGeneration=3))[0]
@@ -227,11 +231,11 @@ def test_the_keys_of_a_type_are_not_called_new_while_a_daemon_may_be_on_a_host_t
 
 
 def test_a_mon_that_missed_the_new_key_restarts_once():
-    records, quorum = {"keys/mon/mon.": DONE}, ("a", "b")
+    records, quorum = {"keys/mon/mon.": ROTATION_DONE}, ("a", "b")
     assert change_subjects(
         plan_rotation(facts_with_users(intents=records, quorum_names=quorum))
     ) == ["mon.c"]
-    restarted = {**records, "keys/mon/mon.c": DONE}
+    restarted = {**records, "keys/mon/mon.c": ROTATION_DONE}
     assert plan_rotation(facts_with_users(intents=restarted, quorum_names=quorum)).steps == ()
 
 
@@ -260,8 +264,12 @@ def test_the_pod_of_an_osd_is_replaced_after_its_key_is_committed():
 
 def test_the_status_has_the_fields_of_rook():
     users = ("client.csi-rbd-node", "client.csi-rbd-node.3")
-    cluster_facts = facts_with_users(users=users, intents={"keys/crash": DONE, "keys/mds": DONE})
+    cluster_facts = facts_with_users(
+        users=users, intents={"keys/crash": ROTATION_DONE, "keys/mds": ROTATION_DONE}
+    )
     status = key_generations.cluster_status(cluster_facts)["cephx"]
-    assert (status["crashCollector"], status["osd"]) == (DONE, {"keyGeneration": 1})
+    assert (status["crashCollector"], status["osd"]) == (ROTATION_DONE, {"keyGeneration": 1})
     assert status["csi"] == {"keyGeneration": 3, "keyType": "aes", "priorKeyCount": 1}
-    assert key_generations.daemon_status(cluster_facts, "mds") == {"cephx": {"daemon": DONE}}
+    assert key_generations.daemon_status(cluster_facts, "mds") == {
+        "cephx": {"daemon": ROTATION_DONE}
+    }

@@ -19,7 +19,7 @@ from tests.fakes.mon_store import digest
 from tests.fakes.plans import plan_for
 
 NAMES = ("dashboard", "prometheus")
-ON = MgrModules(enabled=NAMES, available=NAMES)
+MODULES_ENABLED = MgrModules(enabled=NAMES, available=NAMES)
 SSL_DASHBOARD = {"enabled": True, "ssl": True}
 CONFIGURED_DASHBOARD = Dashboard(certificate=True, users=("admin",), password=digest("x"))
 URL = "https://10.0.0.1:8443/"
@@ -28,15 +28,17 @@ URL = "https://10.0.0.1:8443/"
 def dashboard_facts(state, *, services=None, secrets=None, **view):
     """Return healthy facts with the dashboard in this `state`, and with these Secrets."""
     mgr = Mgr(available=True, active="a", standbys=("b",), services=services or {})
-    cluster = facts.ceph_state(**{"mgr": mgr, "mgr_modules": ON, "dashboard": state, **view})
+    cluster = facts.ceph_state(
+        **{"mgr": mgr, "mgr_modules": MODULES_ENABLED, "dashboard": state, **view}
+    )
     cluster_facts = facts.with_changes(facts.healthy_cluster(), cluster=cluster)
     host = replace(cluster_facts.hosts["store-a"], secrets=secrets or {})
     return facts.with_changes(cluster_facts, host)
 
 
-def dashboard_change_lines(found, **spec):
+def dashboard_change_lines(cluster_facts, **spec):
     """Return the planned changes of the dashboard as texts. `spec` goes into spec.dashboard."""
-    context = facts.planner_context(found, dashboard={**SSL_DASHBOARD, **spec})
+    context = facts.planner_context(cluster_facts, dashboard={**SSL_DASHBOARD, **spec})
     return [
         f"{change.action} {change.subject}: {change.reason}"
         for change in dashboard.plan_setup(context)[1]

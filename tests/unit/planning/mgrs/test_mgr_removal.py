@@ -15,11 +15,11 @@ from orchestrator.planning.mgrs import mgr_removal
 from tests.fakes import facts
 
 
-def removed_mgrs(found, **spec):
+def removed_mgrs(cluster_facts, **spec):
     """Return (id, host, what happens to its data) for each mgr that the plan removes."""
     return [
         (daemon.id, daemon.host, daemon.data)
-        for step in mgr_removal.mgr_steps(facts.planner_context(found, **spec))
+        for step in mgr_removal.mgr_steps(facts.planner_context(cluster_facts, **spec))
         for daemon in step.daemons
     ]
 

@@ -20,14 +20,14 @@ MODULES = MgrModules(
 )
 
 
-def mgr_changes_by_step(found, **spec):
+def mgr_changes_by_step(cluster_facts, **spec):
     """Return the planned changes of mgrs as texts, in one list for each step."""
     return [
         [
             f"{change.action} {change.subject} on {change.host}: {change.reason}"
             for change in step.changes
         ]
-        for step in mgrs.steps(facts.planner_context(found, **spec))
+        for step in mgrs.steps(facts.planner_context(cluster_facts, **spec))
     ]
 
 
@@ -47,11 +47,11 @@ def test_a_mgr_is_repaired_on_a_node_whose_disks_could_not_be_read():
     assert in_pods == [["start mgr.a on store-a: ceph-mgr@a is failed"]]
 
 
-def mgr_notices(found, **spec):
+def mgr_notices(cluster_facts, **spec):
     """Return (code, host, message) for each notice about mgrs."""
     return [
         (reason.code, reason.host, reason.message)
-        for reason in mgrs.notices(facts.planner_context(found, **spec))
+        for reason in mgrs.notices(facts.planner_context(cluster_facts, **spec))
     ]
 
 
@@ -314,11 +314,11 @@ def test_a_module_that_the_mgrs_do_not_have_is_named():
     ]
 
 
-def with_taint(found, name, text="db:NoExecute"):
+def with_taint(cluster_facts, name, text="db:NoExecute"):
     """Return the facts with the taint "KEY:EFFECT" on the host `name`."""
     key, effect = text.split(":")
-    host = replace(found.hosts[name], taints=(Taint(key=key, effect=effect),))
-    return facts.with_changes(found, host)
+    host = replace(cluster_facts.hosts[name], taints=(Taint(key=key, effect=effect),))
+    return facts.with_changes(cluster_facts, host)
 
 
 def test_a_mgr_that_must_leave_is_replaced_first():

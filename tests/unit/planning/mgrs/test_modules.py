@@ -21,9 +21,9 @@ def facts_with_modules(services, *config, **mgr):
     return facts.with_changes(facts.healthy_cluster(), cluster=view)
 
 
-def module_changes(found, restarted=(), **spec):
+def module_changes(cluster_facts, restarted=(), **spec):
     """Return (module, reason) for each change. An earlier step restarts those in `restarted`."""
-    context = facts.planner_context(found, **spec)
+    context = facts.planner_context(cluster_facts, **spec)
     return [
         (module.name, modules.change(context, module).reason)
         for module in modules.modules_to_change(context, restarted)

@@ -1,7 +1,7 @@
 """The replacement of a lost mon is announced before it happens, and it happens on time.
 
-`OFF` is mon.c's host when it is unreachable, and `SPARE` a host that can take a new mon. A "look"
-is the next run, which checks the mons again.
+`UNREACHABLE_STORE_C` is mon.c's host when it is unreachable, and `SPARE` a host that can take a new
+mon. A "look" is the next run, which checks the mons again.
 """
 
 import math
@@ -23,7 +23,7 @@ SPARE = replace(
     daemons=(),
     devices=(),
 )
-OFF = replace(facts.unreachable_host("store-c"), address="192.0.2.3")
+UNREACHABLE_STORE_C = replace(facts.unreachable_host("store-c"), address="192.0.2.3")
 
 
 def with_mon_c_out(seconds, *hosts):
@@ -67,7 +67,8 @@ def seconds_until_next_run(wanted, seen, usual=math.inf, run_seconds=0):
 def test_what_is_announced_is_planned_when_the_time_has_passed():
     """After 189 s, another 412 s bring the outage to 601 s, just beyond the timeout."""
     early, late = (
-        plan_for(spec_with_timeout(), with_mon_c_out(age, OFF, SPARE)) for age in (189, 189 + 412)
+        plan_for(spec_with_timeout(), with_mon_c_out(age, UNREACHABLE_STORE_C, SPARE))
+        for age in (189, 189 + 412)
     )
 
     assert failover_announcements(early) == [
@@ -81,7 +82,9 @@ def test_what_is_announced_is_planned_when_the_time_has_passed():
 
 
 def test_a_missing_host_is_named_while_there_is_time_to_add_one():
-    (text,) = failover_announcements(plan_for(spec_with_timeout(), with_mon_c_out(189, OFF)))
+    (text,) = failover_announcements(
+        plan_for(spec_with_timeout(), with_mon_c_out(189, UNREACHABLE_STORE_C))
+    )
 
     assert text.endswith("a new mon is needed, but no other host may hold one; add a host")
 
@@ -93,7 +96,9 @@ def test_nothing_is_announced_for_a_mon_that_will_not_be_replaced():
 
     assert failover_announcements(plan_for(spec_with_timeout(), stopped)) == []
     assert (
-        failover_announcements(plan_for(spec_with_timeout("0"), with_mon_c_out(5, OFF, SPARE)))
+        failover_announcements(
+            plan_for(spec_with_timeout("0"), with_mon_c_out(5, UNREACHABLE_STORE_C, SPARE))
+        )
         == []
     )
 
@@ -108,10 +113,10 @@ def test_a_single_mon_needs_no_look_before_the_interval():
         ("10m", facts.healthy_cluster(), 300),
         ("10m", None, 300),
         ("1s", facts.healthy_cluster(), 10),
-        ("0", with_mon_c_out(5, OFF), math.inf),
-        ("10m", with_mon_c_out(5, OFF), 30),
-        ("10m", with_mon_c_out(595.5, OFF), 5),
-        ("10m", with_mon_c_out(601, OFF), 300),
+        ("0", with_mon_c_out(5, UNREACHABLE_STORE_C), math.inf),
+        ("10m", with_mon_c_out(5, UNREACHABLE_STORE_C), 30),
+        ("10m", with_mon_c_out(595.5, UNREACHABLE_STORE_C), 5),
+        ("10m", with_mon_c_out(601, UNREACHABLE_STORE_C), 300),
     ],
 )
 def test_the_next_look_comes_in_time(timeout, seen, seconds):
@@ -125,7 +130,10 @@ def test_the_next_look_comes_in_time(timeout, seen, seconds):
 def test_the_wait_for_a_dead_host_does_not_delay_the_run_at_the_timeout(age, run_seconds, seconds):
     assert (
         seconds_until_next_run(
-            spec_with_timeout(), with_mon_c_out(age, OFF), usual=10, run_seconds=run_seconds
+            spec_with_timeout(),
+            with_mon_c_out(age, UNREACHABLE_STORE_C),
+            usual=10,
+            run_seconds=run_seconds,
         )
         == seconds
     )

@@ -1,8 +1,8 @@
 """All mons of a new cluster are in one network, at permanent addresses of their hosts.
 
-`LAN`, `VPN` and `SIX` have one address for each of three hosts. In `BOTH`, each host is in the LAN
-and the VPN; in `DUAL`, in the LAN and an IPv6 network. `moving_addresses` may move to another host,
-as secondary IPs do. A plan is `converged` if nothing is left to do.
+`LAN`, `VPN` and `SIX` have one address for each of three hosts. In `ON_BOTH_NETWORKS`, each host is
+in the LAN and the VPN; in `DUAL`, in the LAN and an IPv6 network. `moving_addresses` may move to
+another host, as secondary IPs do. A plan is `converged` if nothing is left to do.
 """
 
 from dataclasses import replace
@@ -38,9 +38,9 @@ def make_hosts(seen, address=(), reached=(), **values):
     )
 
 
-def new_mon_addresses(found, **spec):
+def new_mon_addresses(cluster_facts, **spec):
     """Return the addresses of the new mons, or the reasons why no mon is planned."""
-    plan = plan_for(facts.make_spec(**spec), found)
+    plan = plan_for(facts.make_spec(**spec), cluster_facts)
     made = [change.reason for change in plan.changes if change.subject.startswith("mon.")]
     return [text.split(", ")[-1] for text in made] or [reason.code for reason in plan.blocked]
 
@@ -54,7 +54,7 @@ def with_lan(*more):
     return [(f"{own}/24", *others) for own, others in zip(LAN, more, strict=True)]
 
 
-BOTH = with_lan(*((f"{address}/24",) for address in VPN))
+ON_BOTH_NETWORKS = with_lan(*((f"{address}/24",) for address in VPN))
 SIX = ("2001:db8::11", "2001:db8::12", "2001:db8::13")
 DUAL = with_lan(*((f"{address}/64",) for address in SIX))
 
@@ -99,11 +99,11 @@ def test_an_address_that_the_host_does_not_have_belongs_to_a_gateway():
     ],
 )
 def test_of_several_networks_the_one_that_ansible_uses_is_chosen(known, expected):
-    assert new_mon_addresses(make_hosts(BOTH, **known)) == list(expected)
+    assert new_mon_addresses(make_hosts(ON_BOTH_NETWORKS, **known)) == list(expected)
 
 
 def test_if_several_networks_are_possible_the_message_names_the_field_that_decides():
-    planned = plan_for(facts.make_spec(), make_hosts(BOTH))
+    planned = plan_for(facts.make_spec(), make_hosts(ON_BOTH_NETWORKS))
 
     (refused,) = planned.blocked
     assert (refused.code, refused.host) == ("NoAddress", None)
@@ -112,12 +112,14 @@ def test_if_several_networks_are_possible_the_message_names_the_field_that_decid
         f"its address for life; {REMEDY}"
     )
     ranges = {"addressRanges": {"public": ["192.168.1.0/24"]}}
-    assert new_mon_addresses(make_hosts(BOTH), network=ranges) == list(LAN)
+    assert new_mon_addresses(make_hosts(ON_BOTH_NETWORKS), network=ranges) == list(LAN)
 
 
 def test_a_single_host_needs_no_decision():
-    assert new_mon_addresses(make_hosts(BOTH[:1], reached=LAN), mon={"count": 1}) == [LAN[0]]
-    assert new_mon_addresses(make_hosts(BOTH[:1]), mon={"count": 1}) == [VPN[0]]
+    assert new_mon_addresses(make_hosts(ON_BOTH_NETWORKS[:1], reached=LAN), mon={"count": 1}) == [
+        LAN[0]
+    ]
+    assert new_mon_addresses(make_hosts(ON_BOTH_NETWORKS[:1]), mon={"count": 1}) == [VPN[0]]
 
 
 @pytest.mark.parametrize(
@@ -164,8 +166,10 @@ def test_a_host_outside_the_network_gets_no_mon_if_others_are_enough():
 
 
 def test_nodes_of_kubernetes_use_the_address_that_they_name():
-    assert new_mon_addresses(make_hosts(BOTH, address=VPN, pods=True)) == list(VPN)
-    assert new_mon_addresses(make_hosts(BOTH, address=(LAN[0], *VPN[1:]), pods=True)) == [
+    assert new_mon_addresses(make_hosts(ON_BOTH_NETWORKS, address=VPN, pods=True)) == list(VPN)
+    assert new_mon_addresses(
+        make_hosts(ON_BOTH_NETWORKS, address=(LAN[0], *VPN[1:]), pods=True)
+    ) == [
         LAN[0],
         *VPN[1:],
     ]
@@ -238,20 +242,20 @@ def test_existing_mons_keep_addresses_that_no_new_mon_would_get():
     assert plan_for(facts.make_spec(mgr={"count": 2}), changed_facts).converged
 
 
-def after_interrupted_creation(found, known):
+def after_interrupted_creation(cluster_facts, known):
     """Return the facts after an interrupted creation left mon.a with the addresses `known`."""
     monmap = tuple(
         MonmapEntry(name=name, addr=addr) for name, addr in zip("abc", known, strict=True)
     )
-    first = found.hosts["store-a"]
+    first = cluster_facts.hosts["store-a"]
     return facts.with_changes(
-        found, replace(first, daemons=(facts.mon("a", monmap_epoch=0, monmap=monmap),))
+        cluster_facts, replace(first, daemons=(facts.mon("a", monmap_epoch=0, monmap=monmap),))
     )
 
 
 def test_an_interrupted_creation_keeps_its_addresses_wherever_it_is_continued_from():
     assert new_mon_addresses(
-        after_interrupted_creation(make_hosts(BOTH, reached=VPN), LAN)
+        after_interrupted_creation(make_hosts(ON_BOTH_NETWORKS, reached=VPN), LAN)
     ) == list(LAN)
 
 

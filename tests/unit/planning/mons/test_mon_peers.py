@@ -46,9 +46,9 @@ def rejected_mon(*, age=60.0, out=50.0, state="probing", older="ac", **values):
     return replace(cluster_facts, outages={"b": make_outage(out)})
 
 
-def make_plan(seen, **spec):
-    """Return the plan for the facts `seen`, with these fields in the spec."""
-    return plan_for(facts.make_spec(mgr={"count": 2}, **spec), seen)
+def make_plan(cluster_facts, **spec):
+    """Return the plan for these facts, with these fields in the spec."""
+    return plan_for(facts.make_spec(mgr={"count": 2}, **spec), cluster_facts)
 
 
 def restart_steps(seen):

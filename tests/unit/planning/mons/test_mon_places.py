@@ -2,7 +2,7 @@
 
 In the result of `locate`, `placed` mons exist, `missing` ones will be created, `recreated` ones
 lost their data, and `removed` ones will leave the monmap. `FRESH` is the identity of a new cluster,
-and `KNOWN` that of an existing one. A mon with `monmap_epoch=0` was never in quorum.
+and `KNOWN_IDENTITY` that of an existing one. A mon with `monmap_epoch=0` was never in quorum.
 """
 
 from dataclasses import replace
@@ -16,8 +16,8 @@ from orchestrator.planning.mons.mon_places import locate
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
-KNOWN, FRESH = Known(fsid=facts.OUR_FSID), Fresh(fsid=None)
-EMPTY = facts.empty_hosts("store-a", "store-b", "store-c")
+KNOWN_IDENTITY, FRESH = Known(fsid=facts.OUR_FSID), Fresh(fsid=None)
+EMPTY_HOSTS = facts.empty_hosts("store-a", "store-b", "store-c")
 
 
 def mon_tuples(mons):
@@ -25,13 +25,13 @@ def mon_tuples(mons):
     return [(mon.name, mon.host, mon.address) for mon in mons]
 
 
-def locate_mons(found, identity=KNOWN, **mon):
+def locate_mons(found, identity=KNOWN_IDENTITY, **mon):
     """Return the existing and planned mons for the facts `found`. `mon` is spec.mon."""
     return locate(facts.make_spec(mon=mon), found, identity)
 
 
 def test_the_mons_of_a_new_cluster_are_placed_in_the_order_of_the_inventory():
-    mon_layout = locate_mons(EMPTY, FRESH, count=3)
+    mon_layout = locate_mons(EMPTY_HOSTS, FRESH, count=3)
 
     assert mon_layout.is_new_cluster
     assert mon_tuples(mon_layout.missing) == [
@@ -44,11 +44,11 @@ def test_the_mons_of_a_new_cluster_are_placed_in_the_order_of_the_inventory():
 def test_mons_are_only_placed_in_the_public_network():
     hosts = [
         replace(host, addresses=(*host.addresses, f"198.51.100.{number}/24"))
-        for number, host in enumerate(EMPTY.hosts.values(), start=1)
+        for number, host in enumerate(EMPTY_HOSTS.hosts.values(), start=1)
     ]
     spec = facts.make_spec(network={"addressRanges": {"public": ["198.51.100.0/24"]}})
 
-    mon_layout = locate(spec, facts.with_changes(EMPTY, *hosts), FRESH)
+    mon_layout = locate(spec, facts.with_changes(EMPTY_HOSTS, *hosts), FRESH)
 
     assert [mon.address for mon in mon_layout.missing] == [f"198.51.100.{n}" for n in (1, 2, 3)]
 
@@ -60,7 +60,7 @@ def test_mons_are_only_placed_in_the_public_network():
     ],
 )
 def test_too_few_hosts_are_refused_in_rooks_words(count, multiple, message):
-    mon_layout = locate_mons(EMPTY, FRESH, count=count, allowMultiplePerNode=multiple)
+    mon_layout = locate_mons(EMPTY_HOSTS, FRESH, count=count, allowMultiplePerNode=multiple)
 
     assert [reason.code for reason in mon_layout.blocked] == ["MonPlacement"]
     assert mon_layout.blocked[0].message.startswith(message)
@@ -75,9 +75,9 @@ def test_too_few_hosts_are_refused_in_rooks_words(count, multiple, message):
     ],
 )
 def test_a_host_that_cannot_have_a_mon_is_named_with_the_reason(values, count, code, text):
-    unfit = replace(EMPTY.hosts["store-b"], **values)
+    unfit = replace(EMPTY_HOSTS.hosts["store-b"], **values)
 
-    mon_layout = locate_mons(facts.with_changes(EMPTY, unfit), FRESH, count=count)
+    mon_layout = locate_mons(facts.with_changes(EMPTY_HOSTS, unfit), FRESH, count=count)
 
     assert [(reason.code, reason.host) for reason in mon_layout.blocked] == [
         ("MonPlacement", None),
@@ -88,10 +88,10 @@ def test_a_host_that_cannot_have_a_mon_is_named_with_the_reason(values, count, c
 
 def test_hosts_are_not_called_too_few_if_a_package_would_do():
     unfit = replace(
-        EMPTY.hosts["store-b"], binaries=("ceph-osd",), packages=Packages(manager="apt")
+        EMPTY_HOSTS.hosts["store-b"], binaries=("ceph-osd",), packages=Packages(manager="apt")
     )
 
-    (why,) = locate_mons(facts.with_changes(EMPTY, unfit), FRESH, count=3).blocked
+    (why,) = locate_mons(facts.with_changes(EMPTY_HOSTS, unfit), FRESH, count=3).blocked
 
     assert why.message == (
         "ceph-mon is not installed; install the package ceph-mon, or set ceph_packages: managed "
@@ -100,9 +100,9 @@ def test_hosts_are_not_called_too_few_if_a_package_would_do():
 
 
 def test_an_interrupted_creation_keeps_its_places():
-    begun = replace(EMPTY.hosts["store-b"], daemons=(facts.mon("b", monmap_epoch=0),))
+    begun = replace(EMPTY_HOSTS.hosts["store-b"], daemons=(facts.mon("b", monmap_epoch=0),))
 
-    mon_layout = locate_mons(facts.with_changes(EMPTY, begun), FRESH, count=3)
+    mon_layout = locate_mons(facts.with_changes(EMPTY_HOSTS, begun), FRESH, count=3)
 
     assert mon_layout.is_new_cluster
     assert [mon.name for mon in mon_layout.placed] == ["b"]
@@ -110,9 +110,9 @@ def test_an_interrupted_creation_keeps_its_places():
 
 
 def test_a_creation_whose_places_changed_is_refused_with_a_remedy():
-    begun = replace(EMPTY.hosts["store-b"], daemons=(facts.mon("a", monmap_epoch=0),))
+    begun = replace(EMPTY_HOSTS.hosts["store-b"], daemons=(facts.mon("a", monmap_epoch=0),))
 
-    mon_layout = locate_mons(facts.with_changes(EMPTY, begun), FRESH, count=3)
+    mon_layout = locate_mons(facts.with_changes(EMPTY_HOSTS, begun), FRESH, count=3)
 
     assert [(reason.code, reason.host) for reason in mon_layout.blocked] == [
         ("InterruptedCreation", "store-b")
@@ -177,20 +177,22 @@ def test_several_mons_on_a_host_have_different_ports():
 def test_mons_that_only_use_the_new_messenger_have_no_old_port():
     spec = facts.make_spec(network={"connections": {"requireMsgr2": True}})
 
-    mon_layout = locate(spec, EMPTY, FRESH)
+    mon_layout = locate(spec, EMPTY_HOSTS, FRESH)
 
     assert [mon.addrs for mon in mon_layout.missing][:1] == ["[v2:192.0.2.1:3300]"]
 
 
 def test_addresses_that_several_hosts_have_are_not_used_for_mons():
     bridge = "10.88.0.1/16"
-    hosts = [replace(host, addresses=(bridge, *host.addresses)) for host in EMPTY.hosts.values()]
+    hosts = [
+        replace(host, addresses=(bridge, *host.addresses)) for host in EMPTY_HOSTS.hosts.values()
+    ]
 
-    mon_layout = locate_mons(facts.with_changes(EMPTY, *hosts), FRESH, count=3)
+    mon_layout = locate_mons(facts.with_changes(EMPTY_HOSTS, *hosts), FRESH, count=3)
 
     assert [mon.address for mon in mon_layout.missing] == ["192.0.2.1", "192.0.2.2", "192.0.2.3"]
-    twin = replace(EMPTY.hosts["store-b"], addresses=("192.0.2.1/24",))
-    mon_layout = locate_mons(facts.with_changes(EMPTY, twin), FRESH, count=2)
+    twin = replace(EMPTY_HOSTS.hosts["store-b"], addresses=("192.0.2.1/24",))
+    mon_layout = locate_mons(facts.with_changes(EMPTY_HOSTS, twin), FRESH, count=2)
     assert [(reason.code, reason.host) for reason in mon_layout.blocked[1:]] == [
         ("NoAddress", "store-a"),
         ("NoAddress", "store-b"),
@@ -198,8 +200,8 @@ def test_addresses_that_several_hosts_have_are_not_used_for_mons():
 
 
 def test_mons_of_both_families_are_refused_unless_both_are_wanted():
-    six = replace(EMPTY.hosts["store-b"], addresses=("2001:db8::2/64",))
-    cluster_facts = facts.with_changes(EMPTY, six)
+    six = replace(EMPTY_HOSTS.hosts["store-b"], addresses=("2001:db8::2/64",))
+    cluster_facts = facts.with_changes(EMPTY_HOSTS, six)
 
     assert [reason.code for reason in locate_mons(cluster_facts, FRESH).blocked] == [
         "MixedFamilies"

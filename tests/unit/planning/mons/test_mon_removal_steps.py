@@ -18,9 +18,11 @@ HEALTHY = facts.healthy_cluster()
 SPARE = facts.host("store-d")
 
 
-def make_plan(seen, count=3, **values):
-    """Return the plan for the facts `seen` and a manifest with `count` mons."""
-    return plan_for(facts.make_spec(mgr={"count": 2}, mon={"count": count}, **values), seen)
+def make_plan(cluster_facts, count=3, **values):
+    """Return the plan for these facts and a manifest with `count` mons."""
+    return plan_for(
+        facts.make_spec(mgr={"count": 2}, mon={"count": count}, **values), cluster_facts
+    )
 
 
 def mon_steps(found):

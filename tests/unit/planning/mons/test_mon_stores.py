@@ -2,10 +2,10 @@
 
 The other mons still know the cluster.
 
-`DAMAGED`, `FULL` and `STARTING` are the facts of a mon whose store is corrupt, whose disk is full,
-or that does not answer yet. `WITHOUT_C` is Ceph's state with mon.c out of quorum; `cluster=None`
-means no quorum at all. A step's `removed_from_monmap` are the mons that it takes out of the monmap.
-A `transient` reason is expected to pass by itself.
+`DAMAGED_STORE`, `FULL_DISK` and `STARTING` are the facts of a mon whose store is corrupt, whose
+disk is full, or that does not answer yet. `WITHOUT_C` is Ceph's state with mon.c out of quorum;
+`cluster=None` means no quorum at all. A step's `removed_from_monmap` are the mons that it takes out
+of the monmap. A `transient` reason is expected to pass by itself.
 """
 
 from dataclasses import replace
@@ -18,7 +18,7 @@ from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
 SPEC = facts.make_spec(mgr={"count": 2})
-DAMAGED = {
+DAMAGED_STORE = {
     "fsid": "",
     "monmap": (),
     "monmap_epoch": -1,
@@ -26,12 +26,12 @@ DAMAGED = {
     "store": Store.BROKEN,
     "problem": "its store cannot be opened: Corruption: CURRENT file corrupted",
 }
-FULL = {
-    **DAMAGED,
+FULL_DISK = {
+    **DAMAGED_STORE,
     "store": Store.REFUSED,
     "problem": "no space left on /var/lib/ceph/mon/ceph-c (0 of 400 MB are free)",
 }
-STARTING = {**DAMAGED, "active": "activating", "store": Store.USUAL, "problem": "refused"}
+STARTING = {**DAMAGED_STORE, "active": "activating", "store": Store.USUAL, "problem": "refused"}
 WITHOUT_C = facts.ceph_state(quorum_names=("a", "b"))
 
 
@@ -57,7 +57,7 @@ def blockers(plan):
 
 
 def test_a_damaged_store_is_moved_aside_and_its_mon_created_again():
-    plan = plan_for(SPEC, facts_with_mon_c(DAMAGED))
+    plan = plan_for(SPEC, facts_with_mon_c(DAMAGED_STORE))
 
     assert blockers(plan) == []
     assert change_tuples(plan) == [
@@ -77,7 +77,7 @@ def test_a_damaged_store_is_moved_aside_and_its_mon_created_again():
 
 
 def test_a_full_disk_is_named_and_other_work_continues():
-    cluster_facts = facts_with_mon_c(FULL)
+    cluster_facts = facts_with_mon_c(FULL_DISK)
     emptied = replace(cluster_facts.hosts["store-c"], conf=Conf(present=True))
 
     plan = plan_for(SPEC, facts.with_changes(cluster_facts, emptied))
@@ -123,7 +123,7 @@ def test_a_busy_mon_in_quorum_is_not_reported():
     assert change_tuples(plan) == [("start", "osd.1", "store-b")]
 
 
-@pytest.mark.parametrize("mon", [DAMAGED, FULL], ids=["damaged", "full"])
+@pytest.mark.parametrize("mon", [DAMAGED_STORE, FULL_DISK], ids=["damaged", "full"])
 def test_without_a_quorum_other_mons_start_and_no_data_is_moved(mon):
     cluster_facts = facts_with_mon_c(mon, None)
     for name in ("store-a", "store-b"):
@@ -137,7 +137,7 @@ def test_without_a_quorum_other_mons_start_and_no_data_is_moved(mon):
     assert blockers(plan) == [("MonStoreUnusable", "store-c")]
 
 
-@pytest.mark.parametrize(("mon", "transient"), [(FULL, False), (STARTING, True)])
+@pytest.mark.parametrize(("mon", "transient"), [(FULL_DISK, False), (STARTING, True)])
 def test_if_no_other_mon_knows_the_cluster_the_cause_is_named(mon, transient):
     host = facts.host("store-c", daemons=(facts.mon("c", **mon),))
 
@@ -148,7 +148,7 @@ def test_if_no_other_mon_knows_the_cluster_the_cause_is_named(mon, transient):
     assert reason.message == f"mon.c does not tell its cluster: {cause}"
 
 
-@pytest.mark.parametrize("mon", [DAMAGED, FULL], ids=["damaged", "full"])
+@pytest.mark.parametrize("mon", [DAMAGED_STORE, FULL_DISK], ids=["damaged", "full"])
 def test_the_plan_is_the_same_before_ceph_has_missed_the_mon(mon):
     early, later = (
         plan_for(SPEC, facts_with_mon_c(mon, cluster))
@@ -159,7 +159,9 @@ def test_the_plan_is_the_same_before_ceph_has_missed_the_mon(mon):
 
 
 def test_no_data_is_moved_if_the_others_are_no_majority():
-    plan = plan_for(SPEC, facts_with_mon_c(DAMAGED, facts.ceph_state(quorum_names=("a", "c"))))
+    plan = plan_for(
+        SPEC, facts_with_mon_c(DAMAGED_STORE, facts.ceph_state(quorum_names=("a", "c")))
+    )
 
     assert ("remove", "mon.c", "store-c") not in change_tuples(plan)
     assert ("MonStoreUnusable", "store-c") in blockers(plan)
@@ -169,6 +171,6 @@ def test_without_a_quorum_no_other_work_is_promised():
     """The message does not end with "All other work continues"."""
     messages = {
         reason.code: reason.message
-        for reason in plan_for(SPEC, facts_with_mon_c(FULL, None)).blocked
+        for reason in plan_for(SPEC, facts_with_mon_c(FULL_DISK, None)).blocked
     }
     assert messages["MonStoreUnusable"].endswith("MB are free)")

@@ -17,7 +17,7 @@ def make_mon(name, host=None):
     return PlacedMon(name=name, host=HostName(host or f"store-{name}"), address="192.0.2.1")
 
 
-def moves(names, quorum, count, faults="", spare="xyz"):
+def plan_monmap(names, quorum, count, faults="", spare="xyz"):
     """Return the changes of the monmap, and the reasons why others are not made.
 
     Each letter is a mon: `names` are the members, `faults` those to replace, and `spare` the new
@@ -86,7 +86,7 @@ def test_members_join_and_leave_one_at_a_time(case, expected):
     Each case lists the members, the members in quorum, the mon count, the mons to replace,
     and the free names.
     """
-    assert changes_as_text(moves(*case)) == expected
+    assert changes_as_text(plan_monmap(*case)) == expected
 
 
 @pytest.mark.parametrize(
@@ -94,14 +94,14 @@ def test_members_join_and_leave_one_at_a_time(case, expected):
     [("abc", "abc", "-c MonSurplus"), ("ab", "ab", "MonSurplus"), ("ab", "a", "MonSurplus")],
 )
 def test_two_mons_are_never_reduced_to_one(names, quorum, expected):
-    monmap_changes = moves(names, quorum, 1)
+    monmap_changes = plan_monmap(names, quorum, 1)
 
     assert changes_as_text(monmap_changes) == expected
     assert "2 mons are never reduced to 1" in monmap_changes[-1].message
 
 
 def test_a_single_mon_is_never_replaced_and_the_remedy_is_named():
-    (reason,) = moves("a", "", 1, faults="a")
+    (reason,) = plan_monmap("a", "", 1, faults="a")
 
     assert reason.code == "MonNotReplaced"
     assert "raise spec.mon.count to 3 first" in reason.message
@@ -129,7 +129,7 @@ def test_no_order_of_changes_loses_the_majority(size, count, data):
     spare = "rstuvwxyz"[: data.draw(st.integers(0, 9))]
     quorum = set(names) - out
 
-    monmap_changes = moves(names, quorum, count, "".join(sorted(faults)), spare)
+    monmap_changes = plan_monmap(names, quorum, count, "".join(sorted(faults)), spare)
 
     assert len(monmap_changes) <= 2 * 18
     monmap = None

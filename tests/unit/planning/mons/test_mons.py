@@ -18,7 +18,7 @@ from orchestrator.planning.mons.mon_places import Mons, locate
 from orchestrator.planning.options import mutes
 from tests.fakes import facts
 
-EMPTY = facts.empty_hosts("store-a", "store-b", "store-c")
+EMPTY_HOSTS = facts.empty_hosts("store-a", "store-b", "store-c")
 SETTING = ConfigSetting(section="global", name="mon_allow_pool_delete", value="true")
 MUTING = mutes.plan_mutes(
     facts.make_spec(healthCheck={"muteHealthWarning": {"OSD_DOWN": {"policy": "mute"}}}), None
@@ -47,7 +47,7 @@ def step_targets(step):
 
 
 def test_the_mons_of_a_new_cluster_are_one_step_with_its_first_options():
-    (step,) = mon_steps(EMPTY, Fresh(fsid=None))
+    (step,) = mon_steps(EMPTY_HOSTS, Fresh(fsid=None))
 
     assert step.new_cluster
     assert step.fsid is None
@@ -64,9 +64,9 @@ def test_the_mons_of_a_new_cluster_are_one_step_with_its_first_options():
 
 
 def test_an_interrupted_creation_is_one_step_again_with_all_its_mons():
-    begun = replace(EMPTY.hosts["store-b"], daemons=(facts.mon("b", monmap_epoch=0),))
+    begun = replace(EMPTY_HOSTS.hosts["store-b"], daemons=(facts.mon("b", monmap_epoch=0),))
 
-    (step,) = mon_steps(facts.with_changes(EMPTY, begun), Fresh(fsid=facts.OUR_FSID))
+    (step,) = mon_steps(facts.with_changes(EMPTY_HOSTS, begun), Fresh(fsid=facts.OUR_FSID))
 
     assert step.fsid == facts.OUR_FSID
     assert change_lines(step)[:3] == [

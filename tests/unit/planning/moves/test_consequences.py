@@ -46,9 +46,11 @@ def facts_with_data():
     )
 
 
-def with_disk(found):
+def with_disk(cluster_facts):
     """Return the facts with the blank disk sdx added to store-c."""
-    return with_store_c(found, devices=(*found.hosts["store-c"].devices, facts.disk("sdx")))
+    return with_store_c(
+        cluster_facts, devices=(*cluster_facts.hosts["store-c"].devices, facts.disk("sdx"))
+    )
 
 
 def plan_with_forecast(found, annotations=None, memory=None, **answer):
@@ -81,10 +83,12 @@ def is_transient_by_code(reasons):
     return {reason.code: reason.transient for reason in reasons}
 
 
-def facts_during_move(found, wish="", **progress):
+def facts_during_move(cluster_facts, wish="", **progress):
     """Return the facts during a gentle move. `wish` is the user's request, such as "pause"."""
     stored = {MOVE_STATE_KEY: {"share": 0.02, "hours": ""}, MOVE_REQUEST: {"wish": wish}}
-    return with_ceph_state(found, move=Move(**progress), intents=found.cluster.intents | stored)
+    return with_ceph_state(
+        cluster_facts, move=Move(**progress), intents=cluster_facts.cluster.intents | stored
+    )
 
 
 def test_ceph_is_not_asked_if_nothing_moves_or_the_pools_are_empty():

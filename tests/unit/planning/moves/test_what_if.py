@@ -126,9 +126,11 @@ def test_the_status_promises_nothing_while_pgs_lack_copies(state, level):
     assert survived.summary(with_two_osds(found), with_two_osds(found).cluster)["level"] == level
 
 
-def with_two_osds(found):
-    osds = found.cluster.osds
-    return with_ceph_state(found, osds=(*osds, *(replace(osd, id=osd.id + 10) for osd in osds)))
+def with_two_osds(cluster_facts):
+    osds = cluster_facts.cluster.osds
+    return with_ceph_state(
+        cluster_facts, osds=(*osds, *(replace(osd, id=osd.id + 10) for osd in osds))
+    )
 
 
 def running_gateway(name):
@@ -144,19 +146,20 @@ def test_the_status_promises_no_host_that_has_the_only_gateway():
 
 def test_an_adopted_gateway_stands_in_for_an_added_one():
     daemons = {"7": {"metadata": {"id": "s3.store-a.xyzabc", "zone_name": "default"}}}
-    found = with_ceph_state(
+    cluster_facts = with_ceph_state(
         facts_with_racks(), status={"servicemap": {"services": {"rgw": {"daemons": daemons}}}}
     )
     adopted = Containers(services={"rgw.s3.store-a.xyzabc": "rgw.s3"})
-    first = found.hosts["store-a"]
+    first = cluster_facts.hosts["store-a"]
     first = replace(
         first, daemons=(*first.daemons, running_gateway("s3.store-a.xyzabc")), containers=adopted
     )
-    found = with_store_c(
-        facts.with_changes(found, first), daemons=(facts.mon("c"), running_gateway("default.a"))
+    cluster_facts = with_store_c(
+        facts.with_changes(cluster_facts, first),
+        daemons=(facts.mon("c"), running_gateway("default.a")),
     )
-    assert judge_loss(found, "store-c").survives
-    assert judge_loss(found, "store-a").survives
+    assert judge_loss(cluster_facts, "store-c").survives
+    assert judge_loss(cluster_facts, "store-a").survives
 
 
 def test_the_nfs_server_of_cephadm_counts():
@@ -178,15 +181,15 @@ def test_mons_on_hosts_that_the_inventory_lacks_do_not_count_as_alive():
 
 
 def test_a_mon_without_a_rack_may_be_in_the_one_that_is_lost():
-    found = facts_with_racks("123")
+    cluster_facts = facts_with_racks("123")
     osds = tuple(
-        replace(x, host="store-b") if x.host == "store-c" else x for x in found.cluster.osds
+        replace(x, host="store-b") if x.host == "store-c" else x for x in cluster_facts.cluster.osds
     )
-    above = {name: found.cluster.crush_hosts[name] for name in ("store-a", "store-b")}
-    found = with_store_c(
-        with_ceph_state(found, osds=osds, crush_hosts=above), daemons=(facts.mon("c"),)
+    above = {name: cluster_facts.cluster.crush_hosts[name] for name in ("store-a", "store-b")}
+    cluster_facts = with_store_c(
+        with_ceph_state(cluster_facts, osds=osds, crush_hosts=above), daemons=(facts.mon("c"),)
     )
-    assert judge_loss(found, "rack/r1").unknown == ("where the mons c are",)
+    assert judge_loss(cluster_facts, "rack/r1").unknown == ("where the mons c are",)
 
 
 def test_an_empty_pool_loses_no_data():
@@ -212,11 +215,11 @@ def in_state(state, **status):
 
 def judge_of(status, **pool):
     """Osd.12 is out, so no rule puts data on it."""
-    seen = with_two_osds(three_host_facts(3))
-    osds = tuple(replace(osd, in_=osd.id != 12) for osd in seen.cluster.osds)
-    pools = (replace(seen.cluster.pools[0], **pool),)
-    seen = with_ceph_state(seen, status=status, osds=osds, pools=pools)
-    return LossEvaluator(seen, seen.cluster)
+    cluster_facts = with_two_osds(three_host_facts(3))
+    osds = tuple(replace(osd, in_=osd.id != 12) for osd in cluster_facts.cluster.osds)
+    pools = (replace(cluster_facts.cluster.pools[0], **pool),)
+    cluster_facts = with_ceph_state(cluster_facts, status=status, osds=osds, pools=pools)
+    return LossEvaluator(cluster_facts, cluster_facts.cluster)
 
 
 @pytest.mark.parametrize("lost", ["osd.0", "osd.12"])

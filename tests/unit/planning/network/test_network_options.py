@@ -18,7 +18,7 @@ SECURE = {
 PREFER = {"rbd_default_map_options": "ms_mode=prefer-crc"}
 IPV4 = {"ms_bind_ipv4": "true", "ms_bind_ipv6": "false"}
 IPV6 = {"ms_bind_ipv4": "false", "ms_bind_ipv6": "true"}
-BOTH = {"ms_bind_ipv4": "true", "ms_bind_ipv6": "true"}
+DUAL_STACK = {"ms_bind_ipv4": "true", "ms_bind_ipv6": "true"}
 SIX = (PlacedMon(name="a", host=None, address="fd00::1"),)
 
 
@@ -60,8 +60,8 @@ def test_connections_set_what_rook_sets(connections, expected, msgr2):
         ({}, (*facts.MONS, *SIX), {}),
         ({"ipFamily": "IPv4"}, facts.MONS, IPV4),
         ({"ipFamily": "IPv6"}, SIX, IPV6),
-        ({"ipFamily": "IPv6", "dualStack": True}, SIX, BOTH),
-        ({"dualStack": True}, facts.MONS, BOTH),
+        ({"ipFamily": "IPv6", "dualStack": True}, SIX, DUAL_STACK),
+        ({"dualStack": True}, facts.MONS, DUAL_STACK),
     ],
 )
 def test_daemons_bind_to_the_family_of_the_manifest_or_of_the_mons(values, mons, expected):

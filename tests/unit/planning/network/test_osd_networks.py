@@ -1,8 +1,8 @@
 """Test hosts that lack an address in a network that their OSDs need.
 
-`BACK` is the cluster network, and `APART` the spec.network that asks for it. The hosts have an
-address only in `PUBLIC`, unless a test adds one. A decision's `wanted` is set if the disk gets an
-OSD.
+`CLUSTER_NETWORK` is the cluster network, and `APART` the spec.network that asks for it. The hosts
+have an address only in `PUBLIC`, unless a test adds one. A decision's `wanted` is set if the disk
+gets an OSD.
 """
 
 from dataclasses import replace
@@ -15,8 +15,8 @@ from orchestrator.planning.network import osd_networks
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
-PUBLIC, BACK, BACK6 = "192.0.2.0/24", "198.51.100.0/24", "2001:db8:1::/64"
-APART = {"addressRanges": {"cluster": [BACK]}}
+PUBLIC, CLUSTER_NETWORK, BACK6 = "192.0.2.0/24", "198.51.100.0/24", "2001:db8:1::/64"
+APART = {"addressRanges": {"cluster": [CLUSTER_NETWORK]}}
 LACKS = (
     "it has no IPv4 address in network.addressRanges.cluster (198.51.100.0/24); "
     "give it one, or correct the range"
@@ -34,9 +34,13 @@ def missing_address(network, *more, **values):
     ("network", "more", "said"),
     [
         (APART, (), "no IPv4 address in network.addressRanges.cluster"),
-        ({"addressRanges": {"public": [BACK]}}, (), "no IPv4 address in network.addressRanges.pub"),
         (
-            {"dualStack": True, "addressRanges": {"cluster": [BACK, BACK6]}},
+            {"addressRanges": {"public": [CLUSTER_NETWORK]}},
+            (),
+            "no IPv4 address in network.addressRanges.pub",
+        ),
+        (
+            {"dualStack": True, "addressRanges": {"cluster": [CLUSTER_NETWORK, BACK6]}},
             ("198.51.100.1/24",),
             "no IPv6 address in network.addressRanges.cluster",
         ),
@@ -52,7 +56,7 @@ def test_the_missing_family_and_network_are_named(network, more, said):
 
 
 def test_one_address_in_one_of_the_ranges_is_enough():
-    network = {"addressRanges": {"cluster": ["203.0.113.0/24", BACK]}}
+    network = {"addressRanges": {"cluster": ["203.0.113.0/24", CLUSTER_NETWORK]}}
     assert missing_address(network, "198.51.100.1/24") == ""
 
 
@@ -63,14 +67,14 @@ def test_pods_and_hosts_with_their_own_option_are_not_judged():
     )
 
 
-def with_second_address(found, *names):
-    """Return the facts in which these hosts also have an address in `BACK`."""
-    hosts = (found.hosts[HostName(name)] for name in names)
+def with_second_address(cluster_facts, *names):
+    """Return the facts in which these hosts also have an address in `CLUSTER_NETWORK`."""
+    hosts = (cluster_facts.hosts[HostName(name)] for name in names)
     changed = (
         replace(host, addresses=(*host.addresses, f"198.51.100.{number}/24"))
         for number, host in enumerate(hosts, 1)
     )
-    return facts.with_changes(found, *changed)
+    return facts.with_changes(cluster_facts, *changed)
 
 
 def test_a_range_that_would_stop_existing_osds_is_not_set():
@@ -83,7 +87,7 @@ def test_a_range_that_would_stop_existing_osds_is_not_set():
 
 
 def test_a_host_that_loses_its_address_later_does_not_stop_other_work():
-    stored = (Setting(section="global", name="cluster_network", value=BACK),)
+    stored = (Setting(section="global", name="cluster_network", value=CLUSTER_NETWORK),)
     cluster_facts = replace(facts.healthy_cluster(), cluster=facts.ceph_state(config=stored))
     assert list(osd_networks.blocking_reasons(facts.make_spec(network=APART), cluster_facts)) == []
 
@@ -104,10 +108,16 @@ def test_only_hosts_with_the_address_get_new_osds():
 @pytest.mark.parametrize(
     ("options", "warned"),
     [
-        ({("global", "cluster_network"): BACK}, True),
-        ({("global", "public_network"): PUBLIC, ("osd", "public_network"): BACK}, True),
-        ({("global", "cluster_network"): f"{BACK}, {PUBLIC}"}, False),
-        ({("global", "cluster_network"): BACK, ("osd/host:a", "cluster_network"): PUBLIC}, False),
+        ({("global", "cluster_network"): CLUSTER_NETWORK}, True),
+        ({("global", "public_network"): PUBLIC, ("osd", "public_network"): CLUSTER_NETWORK}, True),
+        ({("global", "cluster_network"): f"{CLUSTER_NETWORK}, {PUBLIC}"}, False),
+        (
+            {
+                ("global", "cluster_network"): CLUSTER_NETWORK,
+                ("osd/host:a", "cluster_network"): PUBLIC,
+            },
+            False,
+        ),
     ],
 )
 def test_a_note_says_that_running_osds_would_not_start_again(options, warned):

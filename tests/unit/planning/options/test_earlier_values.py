@@ -1,9 +1,9 @@
 """A setting that leaves the manifest goes back if we have set it. The modules write the records.
 
 `record_before_change(record, current, wanted)` returns the record that an Ansible module stores
-before it changes settings: their values from before, and the values that we set. `RAISED` records
-that we raised the full ratio from 0.95 to 0.98. To "release" a setting is to stop managing it.
-`present` is the value that Ceph has now.
+before it changes settings: their values from before, and the values that we set.
+`RAISED_RATIO_RECORD` records that we raised the full ratio from 0.95 to 0.98. To "release" a
+setting is to stop managing it. `present` is the value that Ceph has now.
 """
 
 from dataclasses import replace
@@ -17,9 +17,9 @@ from orchestrator.model.facts import OsdUsage
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
-USUAL = {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
-RAISED = record_before_change({}, USUAL, {"full": 0.98})
-BACK = "set full ratio of OSDs: 0.95 instead of 0.98: the manifest no longer sets it"
+DEFAULT_RATIOS = {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
+RAISED_RATIO_RECORD = record_before_change({}, DEFAULT_RATIOS, {"full": 0.98})
+RESTORE_LINE = "set full ratio of OSDs: 0.95 instead of 0.98: the manifest no longer sets it"
 STAYS = "the manifest no longer sets it, and it stays as it is"
 
 
@@ -38,21 +38,28 @@ def change_lines(plan):
 @pytest.mark.parametrize(
     ("record", "present", "expected"),
     [
-        pytest.param(RAISED, 0.98, [BACK], id="ours"),
+        pytest.param(RAISED_RATIO_RECORD, 0.98, [RESTORE_LINE], id="ours"),
         pytest.param(
-            record_before_change(RAISED, {"full": 0.98}, {"full": 0.99}),
+            record_before_change(RAISED_RATIO_RECORD, {"full": 0.98}, {"full": 0.99}),
             0.98,
-            [BACK],
+            [RESTORE_LINE],
             id="failed edit",
         ),
-        pytest.param(RAISED, 0.97, [f"release full ratio of OSDs: {STAYS}"], id="changed by hand"),
+        pytest.param(
+            RAISED_RATIO_RECORD,
+            0.97,
+            [f"release full ratio of OSDs: {STAYS}"],
+            id="changed by hand",
+        ),
         pytest.param(
             record_before_change({}, {"full": 0.98}, {"full": 0.98}), 0.98, [], id="adopted"
         ),
     ],
 )
 def test_a_dropped_ratio(record, present, expected):
-    plan = plan_without_setting("full-ratios", record, full_ratios=USUAL | {"full": present})
+    plan = plan_without_setting(
+        "full-ratios", record, full_ratios=DEFAULT_RATIOS | {"full": present}
+    )
     assert change_lines(plan) == expected
     assert [step.released_ratios for step in plan.steps] == [("full",)] * len(expected)
 
@@ -60,7 +67,10 @@ def test_a_dropped_ratio(record, present, expected):
 def test_the_full_ratio_does_not_go_back_while_that_would_stop_all_writes():
     usage = {0: OsdUsage(size=100, used=96)}
     plan = plan_without_setting(
-        "full-ratios", RAISED, full_ratios=USUAL | {"full": 0.98}, osd_usage=usage
+        "full-ratios",
+        RAISED_RATIO_RECORD,
+        full_ratios=DEFAULT_RATIOS | {"full": 0.98},
+        osd_usage=usage,
     )
     assert (change_lines(plan), [reason.code for reason in plan.blocked]) == (
         [],

@@ -30,14 +30,14 @@ IN_VAULT = {"provider": "vault", "details": {"VAULT_ADDR": "https://vault"}, "se
 ENCRYPTED = replace(USED_CLAIM, osd=replace(CLAIMED_OSD, key_store=IN_VAULT))
 
 
-def plan_with_security(found, security, *, encrypted=True):
+def plan_with_security(cluster_facts, security, *, encrypted=True):
     """Return the OSD part of the plan for these facts and this `spec.security`.
 
     Its `claims` are the steps for PVCs and Jobs, and its `steps` are those for the OSDs.
     `restarts.waiting` has the IDs of the OSDs that must restart.
     """
     wanted = {"storage": device_set_storage(encrypted=encrypted), "security": security}
-    return osds.plan_osds(facts.planner_context(found, **wanted))
+    return osds.plan_osds(facts.planner_context(cluster_facts, **wanted))
 
 
 def claim_tasks(steps):

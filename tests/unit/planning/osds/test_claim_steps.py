@@ -68,13 +68,13 @@ def facts_with_claims(*claims, known=True, **view):
     )
 
 
-def plan_claims(found, wanted):
+def plan_claims(cluster_facts, wanted):
     """Return the OSD part of the plan for these facts and the `spec.storage` in `wanted`.
 
     Its `claims` are the steps for PVCs and Jobs, and its `steps` are those for the OSDs.
     `restarts.waiting` has the IDs of the OSDs that must restart.
     """
-    return osds.plan_osds(facts.planner_context(found, storage=wanted))
+    return osds.plan_osds(facts.planner_context(cluster_facts, storage=wanted))
 
 
 def change_lines(found, wanted):

@@ -268,10 +268,12 @@ def budget_changes(found, **asked):
     ]
 
 
-def with_budgets(found, **service):
+def with_budgets(cluster_facts, **service):
     """Return the facts with the service `budgets` on store-a. `service` sets its fields."""
     budget_service = Service(name="budgets", installed=True, keyring=True, **service)
-    return facts.with_changes(found, replace(found.hosts["store-a"], services=(budget_service,)))
+    return facts.with_changes(
+        cluster_facts, replace(cluster_facts.hosts["store-a"], services=(budget_service,))
+    )
 
 
 ACTIVE_SERVICE = {"active": "active", "enabled": True}

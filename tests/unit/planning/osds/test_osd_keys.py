@@ -28,18 +28,18 @@ def facts_with_osd_key(key, *, up=False, active="active"):
     return replace(cluster_facts, cluster=replace(cluster_facts.cluster, osds=osds, auth=auth))
 
 
-def change_tuples(found):
+def change_tuples(cluster_facts):
     """Return the subject, host and reason of each planned change."""
-    steps = plan_for(facts.make_spec(mgr={"count": 2}), found).steps
+    steps = plan_for(facts.make_spec(mgr={"count": 2}), cluster_facts).steps
     return [
         (change.subject, change.host, change.reason) for step in steps for change in step.changes
     ]
 
 
-def rekeyed_osds(found):
+def rekeyed_osds(cluster_facts):
     """Return the variable `osd_rekeyed` that the only step gives to store-a."""
-    (step,) = plan_for(facts.make_spec(mgr={"count": 2}), found).steps
-    return host_variables.variables_by_host(step, found)[HostName("store-a")]["osd_rekeyed"]
+    (step,) = plan_for(facts.make_spec(mgr={"count": 2}), cluster_facts).steps
+    return host_variables.variables_by_host(step, cluster_facts)[HostName("store-a")]["osd_rekeyed"]
 
 
 def test_the_plan_names_the_osd_and_the_step_only_has_its_id():
@@ -78,10 +78,12 @@ def in_pods(key, *, up, stoppable=True):
     )
 
 
-def step_in_pods(found):
+def step_in_pods(cluster_facts):
     """Return whether the only step needs Ceph's ok-to-stop, and its variables for store-a."""
-    (step,) = plan_for(facts.make_spec(mgr={"count": 2}), found).steps
-    return step.needs_ok_to_stop, host_variables.variables_by_host(step, found)[HostName("store-a")]
+    (step,) = plan_for(facts.make_spec(mgr={"count": 2}), cluster_facts).steps
+    return step.needs_ok_to_stop, host_variables.variables_by_host(step, cluster_facts)[
+        HostName("store-a")
+    ]
 
 
 def test_a_pod_that_serves_data_starts_anew_for_its_key_once_ceph_allows_it():

@@ -1,6 +1,6 @@
 """Test what happens to an OSD's unit on the old host after its disk was moved.
 
-`LEFT` is the expected removal of the unit that was left behind on store-a.
+`REMOVED_OSD0` is the expected removal of the unit that was left behind on store-a.
 """
 
 from dataclasses import replace
@@ -37,19 +37,23 @@ def with_moved_disk(*, old="failed", new="", up=False, error="", osds=None):
     )
 
 
-def removed_daemons(found):
+def removed_daemons(cluster_facts):
     """Return the daemons that the plan removes."""
     return [
-        daemon for step in osd_moves.steps(facts.planner_context(found)) for daemon in step.daemons
+        daemon
+        for step in osd_moves.steps(facts.planner_context(cluster_facts))
+        for daemon in step.daemons
     ]
 
 
-LEFT = RemovedDaemon(type="osd", id="0", host="store-a", data=DataPolicy.ASIDE)
+REMOVED_OSD0 = RemovedDaemon(type="osd", id="0", host="store-a", data=DataPolicy.ASIDE)
 
 
 def test_the_old_unit_is_removed_once_the_osd_runs_on_the_new_host():
-    assert removed_daemons(with_moved_disk(new="active", up=True)) == [LEFT]
-    assert removed_daemons(with_moved_disk(old="activating", new="active", up=True)) == [LEFT]
+    assert removed_daemons(with_moved_disk(new="active", up=True)) == [REMOVED_OSD0]
+    assert removed_daemons(with_moved_disk(old="activating", new="active", up=True)) == [
+        REMOVED_OSD0
+    ]
     (step,) = osd_moves.steps(facts.planner_context(with_moved_disk(new="active", up=True)))
     assert [change.reason for change in step.changes] == [
         "its disk is /dev/disk/by-id/wwn-sdb on store-b now"
@@ -62,7 +66,7 @@ def test_the_old_unit_stays_while_the_osd_does_not_run_on_the_new_host():
 
 
 def test_a_unit_that_runs_without_its_disk_is_stopped():
-    assert removed_daemons(with_moved_disk(old="active")) == [LEFT]
+    assert removed_daemons(with_moved_disk(old="active")) == [REMOVED_OSD0]
 
 
 def test_a_unit_whose_osd_is_up_may_have_its_disk_and_stays():

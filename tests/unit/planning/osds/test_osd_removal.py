@@ -16,8 +16,8 @@ from tests.fakes.plans import plan_for
 
 HOUR = 3600.0
 SPARE = Osd(id=0, uuid=facts.osd_uuid(0), up=False, in_=False)
-WANTED = {"removeOSDsIfOutAndSafeToRemove": True}
-GONE = RemovedDaemon(type="osd", id="0", host="store-a")
+AUTO_REMOVAL_SPEC = {"removeOSDsIfOutAndSafeToRemove": True}
+REMOVED_OSD0 = RemovedDaemon(type="osd", id="0", host="store-a")
 
 
 def facts_with_osd0(*, osd=SPARE, safe=(0,), pods=True, made=HOUR, **daemon):
@@ -41,28 +41,28 @@ def facts_with_osd0(*, osd=SPARE, safe=(0,), pods=True, made=HOUR, **daemon):
     return replace(cluster_facts, cluster=view)
 
 
-def without_deployment(found):
+def without_deployment(cluster_facts):
     """Return the facts after the Deployment of the OSD on store-a was removed."""
-    here = found.hosts["store-a"]
+    here = cluster_facts.hosts["store-a"]
     daemons = tuple(daemon for daemon in here.daemons if daemon.type != "osd")
-    return facts.with_changes(found, replace(here, daemons=daemons))
+    return facts.with_changes(cluster_facts, replace(here, daemons=daemons))
 
 
-def removed_daemons(found, **spec):
+def removed_daemons(cluster_facts, **spec):
     """Return the daemons that the plan removes."""
-    context = facts.planner_context(found, **{**WANTED, **spec})
+    context = facts.planner_context(cluster_facts, **{**AUTO_REMOVAL_SPEC, **spec})
     return [daemon for step in osd_removal.steps(context) for daemon in step.daemons]
 
 
-def started_osds(found, **spec):
+def started_osds(cluster_facts, **spec):
     """Return the names of the OSDs that the plan starts or repairs."""
-    context = facts.planner_context(found, **{**WANTED, **spec})
+    context = facts.planner_context(cluster_facts, **{**AUTO_REMOVAL_SPEC, **spec})
     return [change.subject for step in osds.plan_osds(context).steps for change in step.changes]
 
 
 def test_the_deployment_of_an_osd_that_is_down_out_and_safe_to_destroy_is_removed():
-    assert removed_daemons(facts_with_osd0()) == [GONE]
-    (step,) = osd_removal.steps(facts.planner_context(facts_with_osd0(), **WANTED))
+    assert removed_daemons(facts_with_osd0()) == [REMOVED_OSD0]
+    (step,) = osd_removal.steps(facts.planner_context(facts_with_osd0(), **AUTO_REMOVAL_SPEC))
     (change,) = step.changes
     assert (change.action, change.subject, change.host) == ("remove", "osd.0", "store-a")
     assert change.reason == (
@@ -100,7 +100,9 @@ def test_the_deployment_on_a_lost_node_is_removed_too():
     )
     lost = replace(cluster_facts.hosts["store-a"], reachable=False, error="not ready", daemons=())
     other = replace(cluster_facts.hosts["store-b"], stranded=(daemon,))
-    context = facts.planner_context(facts.with_changes(cluster_facts, lost, other), **WANTED)
+    context = facts.planner_context(
+        facts.with_changes(cluster_facts, lost, other), **AUTO_REMOVAL_SPEC
+    )
 
     (step,) = osd_removal.steps(context)
     assert step.daemons == (RemovedDaemon(type="osd", id="0", host="store-b"),)
@@ -125,7 +127,9 @@ def test_a_new_disk_on_its_host_does_not_start_the_osd():
         cluster_facts, replace(here, devices=(*here.devices, facts.disk("sdc")))
     )
     every = {"storage": {"useAllNodes": True, "useAllDevices": True}}
-    (step,) = osds.plan_osds(facts.planner_context(cluster_facts, **WANTED, **every)).steps
+    (step,) = osds.plan_osds(
+        facts.planner_context(cluster_facts, **AUTO_REMOVAL_SPEC, **every)
+    ).steps
 
     (work,) = step.hosts
     assert work.ignored_uuids == (facts.osd_uuid(0),)
@@ -149,17 +153,20 @@ def test_an_osd_that_will_be_removed_is_not_repaired_before():
 
 def test_the_notice_says_how_to_purge_the_osd_or_bring_it_back():
     (notice,) = osd_removal.notices(
-        facts.planner_context(without_deployment(facts_with_osd0()), **WANTED)
+        facts.planner_context(without_deployment(facts_with_osd0()), **AUTO_REMOVAL_SPEC)
     )
     assert notice.code == "SpareOsd"
     assert (
         "`ceph osd purge 0` removes it for good, `ceph osd in 0` brings it back" in notice.message
     )
-    assert list(osd_removal.notices(facts.planner_context(facts_with_osd0(), **WANTED))) == []
+    assert (
+        list(osd_removal.notices(facts.planner_context(facts_with_osd0(), **AUTO_REMOVAL_SPEC)))
+        == []
+    )
 
 
 def test_the_whole_plan_removes_the_osd_and_is_then_empty():
-    spec = facts.make_spec(mgr={"count": 2}, **WANTED)
+    spec = facts.make_spec(mgr={"count": 2}, **AUTO_REMOVAL_SPEC)
     plan = plan_for(spec, facts_with_osd0())
     assert [change.subject for change in plan.changes] == ["osd.0"]
     after = plan_for(spec, without_deployment(facts_with_osd0()))

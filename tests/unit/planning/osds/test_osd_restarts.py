@@ -63,14 +63,16 @@ def test_a_timeout_neither_advises_nor_causes_a_restart_without_consent(spec):
     )
 
 
-def with_one_that_tried(found, **changes):
+def with_one_that_tried(cluster_facts, **changes):
     """Add a fourth OSD, on store-c, that already runs with the new settings."""
-    host = found.hosts["store-c"]
+    host = cluster_facts.hosts["store-c"]
     more = replace(facts.osd(3, host), **changes)
-    return facts.with_changes(found, replace(host, daemons=(*host.daemons, more)))
+    return facts.with_changes(cluster_facts, replace(host, daemons=(*host.daemons, more)))
 
 
-FOUR = tuple(Osd(id=number, uuid=facts.osd_uuid(number), up=True, in_=True) for number in range(4))
+FOUR_OSDS = tuple(
+    Osd(id=number, uuid=facts.osd_uuid(number), up=True, in_=True) for number in range(4)
+)
 
 
 def test_one_osd_tries_a_new_description_before_others_restart_with_it():
@@ -85,7 +87,7 @@ def test_one_osd_tries_a_new_description_before_others_restart_with_it():
 
 
 def test_osds_that_may_stop_together_restart_in_one_step_across_hosts():
-    view = {"ok_to_stop": (ok_to_stop_answer(0, 2),), "osds": FOUR}
+    view = {"ok_to_stop": (ok_to_stop_answer(0, 2),), "osds": FOUR_OSDS}
     cluster_facts = with_one_that_tried(with_outdated_osds("store-a", "store-b", "store-c", **view))
 
     (step,) = osds.plan_osds(facts.planner_context(cluster_facts)).steps
@@ -108,7 +110,10 @@ def test_osds_that_may_stop_together_restart_in_one_step_across_hosts():
     "left", [{}, {"record": "old.net", "drifted": ("x.conf: changed",)}], ids=["up once", "never"]
 )
 def test_no_osd_restarts_while_another_did_not_come_back(failed, spec, left):
-    view = {"ok_to_stop": (ok_to_stop_answer(0),), "osds": (*FOUR[:3], replace(FOUR[3], up=False))}
+    view = {
+        "ok_to_stop": (ok_to_stop_answer(0),),
+        "osds": (*FOUR_OSDS[:3], replace(FOUR_OSDS[3], up=False)),
+    }
     cluster_facts = with_one_that_tried(
         with_outdated_osds("store-a", "store-b", **view), active="failed", **left
     )
@@ -135,7 +140,10 @@ def test_no_osd_restarts_while_another_did_not_come_back(failed, spec, left):
 
 
 def test_an_osd_that_was_down_before_the_change_blocks_nothing():
-    view = {"ok_to_stop": (ok_to_stop_answer(0),), "osds": (*FOUR[:3], replace(FOUR[3], up=False))}
+    view = {
+        "ok_to_stop": (ok_to_stop_answer(0),),
+        "osds": (*FOUR_OSDS[:3], replace(FOUR_OSDS[3], up=False)),
+    }
     down = {"active": "failed", "record": "old.net"}
     cluster_facts = with_one_that_tried(with_outdated_osds("store-a", "store-b", **view), **down)
 
@@ -340,7 +348,7 @@ def test_the_plan_has_a_line_for_each_osd_that_waits():
 def test_an_osd_on_a_dead_host_is_not_counted_and_must_come_back_first():
     known = tuple(
         replace(osd, host=f"store-{name}", up=name != "c")
-        for osd, name in zip(FOUR, "abc", strict=False)
+        for osd, name in zip(FOUR_OSDS, "abc", strict=False)
     )
     refusal = StopAnswer(osd=0, ok=False, reason="PGs would stop")
     cluster_facts = facts.with_changes(

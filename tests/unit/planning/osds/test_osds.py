@@ -237,7 +237,7 @@ def test_the_crush_host_has_no_dots_and_the_manifest_sets_the_root():
     )
 
 
-AWAY = {
+EXCLUDING_PLACEMENT = {
     "osd": {
         "nodeAffinity": {
             "requiredDuringSchedulingIgnoredDuringExecution": {
@@ -251,9 +251,9 @@ AWAY = {
 WHY = "placement of osd: nodeAffinity asks for disk Exists (it has none)"
 
 
-def notice_tuples(found, **spec):
+def notice_tuples(cluster_facts, **spec):
     """Return the code, host and message of each notice of the OSD plan."""
-    planned = osds.plan_osds(facts.planner_context(found, **spec))
+    planned = osds.plan_osds(facts.planner_context(cluster_facts, **spec))
     return [(notice.code, notice.host, notice.message) for notice in planned.notices]
 
 
@@ -263,12 +263,12 @@ def test_a_host_excluded_by_the_placement_gets_no_osd_and_keeps_existing_ones():
     labelled = replace(cluster_facts.hosts["store-b"], labels={"disk": "hdd"})
     cluster_facts = facts.with_changes(cluster_facts, labelled)
 
-    assert osd_changes_by_step(cluster_facts, placement=AWAY, storage=USE_ALL_DEVICES) == [
-        [f"prepare osd on {SDC_BY_ID} on store-b: 10.0 GiB disk, matched by useAllDevices"]
-    ]
+    assert osd_changes_by_step(
+        cluster_facts, placement=EXCLUDING_PLACEMENT, storage=USE_ALL_DEVICES
+    ) == [[f"prepare osd on {SDC_BY_ID} on store-b: 10.0 GiB disk, matched by useAllDevices"]]
     kept = f"this host keeps osd.0, but gets no new OSD: {WHY}"
     assert ("OsdNotInManifest", "store-a", kept) in notice_tuples(
-        cluster_facts, placement=AWAY, storage=USE_ALL_DEVICES
+        cluster_facts, placement=EXCLUDING_PLACEMENT, storage=USE_ALL_DEVICES
     )
 
 
@@ -277,7 +277,7 @@ def test_a_stopped_osd_is_started_even_if_its_host_would_get_no_new_one():
         facts.healthy_cluster(), "store-a", DaemonType.OSD, active="failed"
     )
 
-    assert osd_changes_by_step(cluster_facts, placement=AWAY) == [
+    assert osd_changes_by_step(cluster_facts, placement=EXCLUDING_PLACEMENT) == [
         ["start osd.0 on store-a: ceph-osd@0 is failed"]
     ]
 
@@ -287,14 +287,16 @@ def test_a_named_host_that_the_placement_excludes_is_reported():
 
     text = f"no OSD is made on store-a: {WHY}"
     reported = notice_tuples(
-        facts.healthy_cluster(), placement=AWAY, storage=named, dataDirHostPath="/a"
+        facts.healthy_cluster(), placement=EXCLUDING_PLACEMENT, storage=named, dataDirHostPath="/a"
     )
     assert ("HostExcluded", None, text) in reported
 
 
 def test_if_all_hosts_are_excluded_that_is_reported():
     text = f"no OSD is made on store-a, store-b, store-c: {WHY}"
-    reported = notice_tuples(facts.healthy_cluster(), placement=AWAY, storage=USE_ALL_DEVICES)
+    reported = notice_tuples(
+        facts.healthy_cluster(), placement=EXCLUDING_PLACEMENT, storage=USE_ALL_DEVICES
+    )
 
     assert ("HostExcluded", None, text) in reported
 

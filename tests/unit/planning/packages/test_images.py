@@ -49,15 +49,15 @@ def ceph_image(version, digest="1"):
     )
 
 
-USED = Containers(in_use=True, has_commands=True, image=ceph_image(OLD_VERSION))
+CONTAINERS_IN_USE = Containers(in_use=True, has_commands=True, image=ceph_image(OLD_VERSION))
 
 
-def facts_on_packages(containers=USED):
+def facts_on_packages(containers=CONTAINERS_IN_USE):
     """Return facts in which the hosts should run containers, but the daemons do not yet."""
     return running_cluster_facts(Packages(), runtime=Runtime.PODMAN, containers=containers)
 
 
-def facts_in_containers(containers=USED):
+def facts_in_containers(containers=CONTAINERS_IN_USE):
     """Return facts in which all daemons run in containers."""
     facts = facts_on_packages(containers)
     for host in facts.hosts.values():
@@ -110,12 +110,12 @@ def test_no_host_uses_an_image_until_all_have_the_same():
     assert image_orders(
         plan_for_version(facts_in_containers(), NEW_VERSION).first
     ) == dict.fromkeys(ALL_HOSTS, ("pulled", ""))
-    facts = facts_in_containers(replace(USED, pulled=ceph_image(NEW_VERSION)))
+    facts = facts_in_containers(replace(CONTAINERS_IN_USE, pulled=ceph_image(NEW_VERSION)))
     assert image_orders(plan_for_version(facts, NEW_VERSION).first) == dict.fromkeys(
         ALL_HOSTS, ("used", ceph_image(NEW_VERSION).digest)
     )
     moved = with_host_fields(
-        facts, "store-c", containers=replace(USED, pulled=ceph_image(NEW_VERSION, "2"))
+        facts, "store-c", containers=replace(CONTAINERS_IN_USE, pulled=ceph_image(NEW_VERSION, "2"))
     )
     assert image_orders(plan_for_version(moved, NEW_VERSION).first) == {
         "store-c": ("pulled", ceph_image(NEW_VERSION).digest)
@@ -207,7 +207,9 @@ def test_cephadms_gateways_are_peers_and_its_other_services_are_listed():
     for host in ALL_HOSTS:
         gateway = replace(facts.hosts[host].daemons[0], type=DaemonType.RGW, id=f"s3.{host}.abcdef")
         nfs = OtherContainer(name=f"nfs.{host}", unit="unit", active="failed")
-        own = replace(USED, services={gateway.name: "rgw.s3", nfs.name: "nfs"}, others=(nfs,))
+        own = replace(
+            CONTAINERS_IN_USE, services={gateway.name: "rgw.s3", nfs.name: "nfs"}, others=(nfs,)
+        )
         facts = with_host_fields(
             facts, host, daemons=(*facts.hosts[host].daemons, gateway), containers=own
         )
@@ -246,7 +248,7 @@ def test_an_osd_that_cephadm_left_stopped_is_named_and_not_started():
 
 
 def test_docker_is_planned_as_podman_is_and_never_beside_it():
-    facts = facts_in_containers(replace(USED, engine="podman"))
+    facts = facts_in_containers(replace(CONTAINERS_IN_USE, engine="podman"))
     (reason,) = plan_for_version(with_host_fields(facts, "store-a", runtime=Runtime.DOCKER)).blocked
     assert (reason.code, reason.host) == ("RuntimeDiffers", "store-a")
     facts = fake.with_changes(facts, host_without_ceph("store-d", runtime=Runtime.DOCKER))

@@ -69,7 +69,7 @@ def make_host(name, *taints, daemons=(), groups=(), **labels):
     )
 
 
-def rules(placements, *given, kind=DaemonType.MON, **more):
+def make_rules(placements, *given, kind=DaemonType.MON, **more):
     """Return the rules for one type of daemon, from `spec.placement` and the `given` hosts."""
     return Rules(
         spec=facts.make_spec(placement=placements),
@@ -92,7 +92,7 @@ def rules(placements, *given, kind=DaemonType.MON, **more):
 def test_an_unmet_requirement_is_named_with_what_the_host_has(asked, expected):
     given = make_host("a", disk="hdd", slots="12")
 
-    placement_rules = rules({"mon": node_affinity(asked)}, given)
+    placement_rules = make_rules({"mon": node_affinity(asked)}, given)
 
     assert placement_rules.refusal(given) == f"nodeAffinity asks for {expected}"
     assert placement_rules.eviction(given) == placement_rules.refusal(given)
@@ -100,7 +100,9 @@ def test_an_unmet_requirement_is_named_with_what_the_host_has(asked, expected):
 
 def test_a_host_can_be_selected_by_its_own_name():
     name = match_expression("metadata.name", "In", "store-b")
-    placement_rules = rules({"mon": node_affinity(fields=[name])}, make_host("a"), make_host("b"))
+    placement_rules = make_rules(
+        {"mon": node_affinity(fields=[name])}, make_host("a"), make_host("b")
+    )
 
     assert placement_rules.refusal(make_host("b")) == ""
     assert (
@@ -117,7 +119,7 @@ def test_a_taint_keeps_new_daemons_away_and_only_no_execute_removes_running_ones
     effect, refused, evicted
 ):
     given = make_host("a", f"dedicated=db:{effect}")
-    placement_rules = rules({}, given)
+    placement_rules = make_rules({}, given)
 
     text = f"nothing tolerates its taint dedicated=db:{effect}"
     assert placement_rules.refusal(given) == (text if refused else "")
@@ -131,8 +133,8 @@ def test_a_toleration_under_all_applies_to_each_kind():
     }
     given = make_host("a", "dedicated=db:NoExecute", a="1")
 
-    assert rules(every, given).refusal_reason(given) == ""
-    assert rules(every, given, kind=DaemonType.MGR).refusal_reason(given) == ""
+    assert make_rules(every, given).refusal_reason(given) == ""
+    assert make_rules(every, given, kind=DaemonType.MGR).refusal_reason(given) == ""
 
 
 def test_a_part_of_a_kinds_own_placement_replaces_that_of_all():
@@ -142,15 +144,15 @@ def test_a_part_of_a_kinds_own_placement_replaces_that_of_all():
         "mgr": node_affinity(match_expression("mgr", "Exists")),
     }
 
-    assert rules(every, given, kind=DaemonType.MGR).refusal_reason(given) == ""
+    assert make_rules(every, given, kind=DaemonType.MGR).refusal_reason(given) == ""
     assert (
-        rules(every, given).refusal_reason(given)
+        make_rules(every, given).refusal_reason(given)
         == "nodeAffinity asks for mon Exists (it has none)"
     )
 
 
 def test_a_host_outside_the_group_is_refused_with_that_reason():
-    placement_rules = rules({}, make_host("a", groups=("mons",)), make_host("b"))
+    placement_rules = make_rules({}, make_host("a", groups=("mons",)), make_host("b"))
 
     assert placement_rules.eviction(make_host("b")) == "it is not in the inventory's group mons"
     assert placement_rules.eviction(make_host("a", groups=("mons",))) == ""
@@ -158,7 +160,7 @@ def test_a_host_outside_the_group_is_refused_with_that_reason():
 
 def test_mons_can_be_kept_in_different_zones():
     hosts = [make_host(name, zone=zone) for name, zone in zip("abcd", "xxyz", strict=True)]
-    placement_rules = rules({"mon": pod_anti_affinity(ZONE)}, *hosts)
+    placement_rules = make_rules({"mon": pod_anti_affinity(ZONE)}, *hosts)
 
     places = host_choice.choose(3, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
 
@@ -170,7 +172,7 @@ def test_mons_can_be_kept_in_different_zones():
 def test_a_daemon_with_anti_affinity_also_keeps_new_ones_away():
     mon = make_host("a", zone="x", daemons=(facts.mon("a"),))
     asked = {"mon": pod_anti_affinity(ZONE, app="rook-ceph-mgr")}
-    placement_rules = rules(asked, mon, make_host("b", zone="x"), kind=DaemonType.MGR)
+    placement_rules = make_rules(asked, mon, make_host("b", zone="x"), kind=DaemonType.MGR)
 
     text = f"mon.a is in the same {ZONE} (x), and its podAntiAffinity keeps them apart"
     assert placement_rules.refusal(make_host("b", zone="x")) == text
@@ -181,8 +183,8 @@ def test_a_daemon_that_will_leave_keeps_no_other_away():
     mon = make_host("a", zone="x", daemons=(facts.mon("a"),))
     other = make_host("b", zone="x")
 
-    assert rules({"mon": pod_anti_affinity(ZONE)}, mon, other).refusal_reason(other) != ""
-    placement_rules = rules(
+    assert make_rules({"mon": pod_anti_affinity(ZONE)}, mon, other).refusal_reason(other) != ""
+    placement_rules = make_rules(
         {"mon": pod_anti_affinity(ZONE)}, mon, other, leaving=frozenset({"mon.a"})
     )
     assert placement_rules.refusal(other) == ""
@@ -191,7 +193,7 @@ def test_a_daemon_that_will_leave_keeps_no_other_away():
 def test_mgrs_can_be_placed_near_mons():
     hosts = [make_host("a"), make_host("b", daemons=(facts.mon("a"),)), make_host("c")]
     asked = {"mgr": pod_anti_affinity("kubernetes.io/hostname", side="podAffinity")}
-    placement_rules = rules(asked, *hosts, kind=DaemonType.MGR)
+    placement_rules = make_rules(asked, *hosts, kind=DaemonType.MGR)
 
     places = host_choice.choose(2, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
 
@@ -203,7 +205,7 @@ def test_mgrs_can_be_placed_near_mons():
 def test_the_first_daemon_of_a_group_that_must_be_together_may_be_anywhere():
     hosts = [make_host("a", zone="x"), make_host("b", zone="y"), make_host("c", zone="x")]
     asked = {"mgr": pod_anti_affinity(ZONE, app="rook-ceph-mgr", side="podAffinity")}
-    placement_rules = rules(asked, *hosts, kind=DaemonType.MGR)
+    placement_rules = make_rules(asked, *hosts, kind=DaemonType.MGR)
 
     places = host_choice.choose(3, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
 
@@ -215,7 +217,7 @@ def test_spreading_counts_the_daemons_of_each_zone():
     limit = {"maxSkew": 1, "topologyKey": ZONE, "whenUnsatisfiable": "DoNotSchedule"}
     selector = {"labelSelector": {"matchLabels": {"app": "rook-ceph-mon"}}}
     asked = {"mon": {"topologySpreadConstraints": ({**limit, **selector},)}}
-    placement_rules = rules(asked, *hosts)
+    placement_rules = make_rules(asked, *hosts)
 
     places = host_choice.choose(5, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
 
@@ -236,7 +238,7 @@ def test_preferences_rank_hosts_and_exclude_none():
             (90, match_expression(ZONE, "Exists")),
         ]
     )
-    placement_rules = rules({"mon": liked}, *hosts)
+    placement_rules = make_rules({"mon": liked}, *hosts)
 
     places = host_choice.choose(3, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
 
@@ -266,7 +268,7 @@ def test_for_osds_the_placements_all_osd_and_prepareosd_must_match():
 def test_hosts_with_the_same_reason_are_named_together():
     given = [make_host("a", "x:NoSchedule"), make_host("b"), make_host("c", "x:NoSchedule")]
 
-    reasons = list(host_rules.excluded_host_reasons(rules({}, *given), given))
+    reasons = list(host_rules.excluded_host_reasons(make_rules({}, *given), given))
 
     text = "no new mon goes to store-a, store-c: nothing tolerates its taint x:NoSchedule"
     assert [(reason.code, reason.message) for reason in reasons] == [("HostExcluded", text)]

@@ -34,9 +34,9 @@ def facts_with_services(*services):
     )
 
 
-def service_change_lines(found, **spec):
+def service_change_lines(cluster_facts, **spec):
     """Return a text for each change of services that is planned for these facts and this spec."""
-    steps = steps_of_planner(host_services.propose, facts.planner_context(found, **spec))
+    steps = steps_of_planner(host_services.propose, facts.planner_context(cluster_facts, **spec))
     return [
         f"{change.action} {change.subject} on {change.host}: {change.reason}"
         for step in steps

@@ -5,25 +5,29 @@ import pytest
 from orchestrator.planning.services import read_affinity
 from tests.fakes import facts
 
-ASKED = {"csi": {"readAffinity": {"enabled": True}, "skipUserCreation": False}}
+READ_AFFINITY_SPEC = {"csi": {"readAffinity": {"enabled": True}, "skipUserCreation": False}}
 
 
 @pytest.mark.parametrize(
     ("version", "kept"),
-    [("20.2.0", {"skipUserCreation": False}), ("20.2.1", ASKED["csi"]), ("", ASKED["csi"])],
+    [
+        ("20.2.0", {"skipUserCreation": False}),
+        ("20.2.1", READ_AFFINITY_SPEC["csi"]),
+        ("", READ_AFFINITY_SPEC["csi"]),
+    ],
 )
 def test_only_the_unsafe_release_goes_without_it(version, kept):
     """`readAffinity` is removed from the manifest only for Ceph 20.2.0."""
-    cluster = {"metadata": {"name": "c1"}, "spec": ASKED}
+    cluster = {"metadata": {"name": "c1"}, "spec": READ_AFFINITY_SPEC}
     assert read_affinity.remove_if_unsafe(cluster, version) == {**cluster, "spec": {"csi": kept}}
 
 
 @pytest.mark.parametrize(
     ("asked", "version", "pods", "told"),
     [
-        (ASKED, "20.2.0", True, ["ReadAffinityUnsafe"]),
-        (ASKED, "20.2.1", True, []),
-        (ASKED, "20.2.0", False, []),
+        (READ_AFFINITY_SPEC, "20.2.0", True, ["ReadAffinityUnsafe"]),
+        (READ_AFFINITY_SPEC, "20.2.1", True, []),
+        (READ_AFFINITY_SPEC, "20.2.0", False, []),
         ({}, "20.2.0", True, []),
     ],
 )

@@ -11,7 +11,7 @@ from tests.fakes.plans import plan_for
 from tests.unit.planning.upgrades.test_turns import status_with_checks
 
 CODES = ("AUTH_INSECURE_SERVICE_KEY_TYPE", "AUTH_INSECURE_SERVICE_TICKETS")
-ASKED = {"keyType": "aes256k", "keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}
+ROTATION_SETTINGS = {"keyType": "aes256k", "keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}
 COMMAND = "run `ceph mon set auth_service_cipher aes256k`"
 
 
@@ -34,16 +34,16 @@ def advice_for_old_key(old_key, policy, generation):
 
 
 def test_after_the_rotation_only_the_command_is_left_although_the_health_lags():
-    assert advice_for_old_key("client.app", ASKED, 2) == COMMAND
+    assert advice_for_old_key("client.app", ROTATION_SETTINGS, 2) == COMMAND
 
 
 @pytest.mark.parametrize(
     ("old_key", "policy", "generation", "words"),
     [
         ("osd.1", {}, 1, "keyType: aes256k, keyRotationPolicy: KeyGeneration, keyGeneration: 2,"),
-        ("osd.1", ASKED, 1, "let the rotation that the manifest asks for finish"),
-        ("mon.", ASKED, 2, "daemon set keyGeneration: 3, and"),
-        ("mds.gone", ASKED, 2, "replace the keys of mds.gone yourself"),
+        ("osd.1", ROTATION_SETTINGS, 1, "let the rotation that the manifest asks for finish"),
+        ("mon.", ROTATION_SETTINGS, 2, "daemon set keyGeneration: 3, and"),
+        ("mds.gone", ROTATION_SETTINGS, 2, "replace the keys of mds.gone yourself"),
     ],
 )
 def test_an_old_key_gets_the_step_that_replaces_it(old_key, policy, generation, words):

@@ -38,7 +38,7 @@ def upgrade_facts(request, monkeypatch):
     return facts.with_changes(cluster_facts, *hosts)
 
 
-def with_upgraded(found, *done, **view):
+def with_upgraded(cluster_facts, *done, **view):
     """Return the facts after a part of the upgrade.
 
     A daemon has the new version if its name begins with one of the prefixes in `done`.
@@ -49,7 +49,7 @@ def with_upgraded(found, *done, **view):
 
     hosts = [
         replace(host, ceph_version=NEW, daemons=tuple(map(running, host.daemons)))
-        for host in found.hosts.values()
+        for host in cluster_facts.hosts.values()
     ]
     every = [daemon for host in hosts for daemon in host.daemons]
     usual = {
@@ -66,7 +66,9 @@ def with_upgraded(found, *done, **view):
         "required_osd_release": "reef",
         "ok_to_stop": tuple(StopAnswer(osd=osd, ok=True, osds=(0, 1, 2)) for osd in range(3)),
     }
-    return facts.with_changes(found, *hosts, cluster=replace(found.cluster, **{**usual, **view}))
+    return facts.with_changes(
+        cluster_facts, *hosts, cluster=replace(cluster_facts.cluster, **{**usual, **view})
+    )
 
 
 def status_with_checks(*codes, severity="HEALTH_WARN", muted=False):
@@ -75,10 +77,10 @@ def status_with_checks(*codes, severity="HEALTH_WARN", muted=False):
     return {"health": {"status": severity, "checks": dict.fromkeys(codes, check)}}
 
 
-def plan_upgrade(found, pause="false", children=(), **fields):
+def plan_upgrade(cluster_facts, pause="false", children=(), **fields):
     """Return the plan for these facts. `pause` is the value of the pause annotation."""
     spec = facts.make_spec(mgr={"count": 2}, **fields)
-    return plan_for(spec, found, children=children, annotations={PAUSE_ANNOTATION: pause})
+    return plan_for(spec, cluster_facts, children=children, annotations={PAUSE_ANNOTATION: pause})
 
 
 def upgraded_names(changes):
@@ -91,14 +93,16 @@ def blocker_codes(plan):
     return [reason.code for reason in plan.blocked]
 
 
-def with_filesystem(found, **filesystem):
+def with_filesystem(cluster_facts, **filesystem):
     """Add the filesystem `files`, whose active MDS is files-a."""
     view = filesystems.facts_with_filesystem(
         filesystems=(replace(filesystems.FILESYSTEM_IN_CEPH, **filesystem),)
     ).cluster
-    host = found.hosts["store-a"]
+    host = cluster_facts.hosts["store-a"]
     own = (facts.daemon(DaemonType.MDS, f"files-{letter}", record="r") for letter in "ab")
-    return facts.with_changes(found, replace(host, daemons=(*host.daemons, *own)), cluster=view)
+    return facts.with_changes(
+        cluster_facts, replace(host, daemons=(*host.daemons, *own)), cluster=view
+    )
 
 
 def test_daemons_are_upgraded_in_cephs_order_from_facts_alone(upgrade_facts):

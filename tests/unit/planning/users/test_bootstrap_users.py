@@ -15,15 +15,15 @@ from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
 from tests.fakes.stores import make_world
 
 BOOTSTRAP = "client.bootstrap-osd"
-OURS = "client.ceph-orchestrator-osd"
-PATIENCE = WaitLimit(seconds=0, sleep=lambda _seconds: None)
+OUR_USER = "client.ceph-orchestrator-osd"
+WAIT_LIMIT = WaitLimit(seconds=0, sleep=lambda _seconds: None)
 
 
 @pytest.mark.parametrize(
     ("users", "left"),
     [
-        ({BOOTSTRAP, OURS, "client.app"}, {"client.app"}),
-        ({OURS}, set()),
+        ({BOOTSTRAP, OUR_USER, "client.app"}, {"client.app"}),
+        ({OUR_USER}, set()),
         ({BOOTSTRAP}, {BOOTSTRAP}),
         (set(), set()),
     ],
@@ -33,24 +33,24 @@ def test_only_users_that_we_have_created_are_removed(users: set[str], left: set[
     machines = simulated_hosts(hosts=3, disks=1)
     the_world = make_world(make_ceph_cluster(), machines)
     key = the_world.specs.cluster.key  # type: ignore[attr-defined]
-    converge(key, the_world, PATIENCE)
+    converge(key, the_world, WAIT_LIMIT)
     machines.users = set(users)
     the_world.cache.facts.clear()
     machines.runs.clear()
-    result = converge(key, the_world, PATIENCE)
+    result = converge(key, the_world, WAIT_LIMIT)
     assert result.plan.converged
     assert machines.users == left
-    assert machines.runs == (["facts.yml", "config.yml"] if OURS in users else ["facts.yml"])
+    assert machines.runs == (["facts.yml", "config.yml"] if OUR_USER in users else ["facts.yml"])
 
 
 def test_a_user_of_somebody_else_gets_its_caps_back_and_the_plan_shows_them() -> None:
-    auth = tuple(AuthEntity(entity=user, caps={"mon": "allow r"}) for user in (BOOTSTRAP, OURS))
+    auth = tuple(AuthEntity(entity=user, caps={"mon": "allow r"}) for user in (BOOTSTRAP, OUR_USER))
     owned = Owned(users={BOOTSTRAP: {"mon": "allow profile bootstrap-osd"}})
     cluster_facts = facts.with_changes(
         facts.healthy_cluster(), cluster=facts.ceph_state(auth=auth, owned=owned)
     )
     (step,) = bootstrap_users.steps(facts.planner_context(cluster_facts), ())
-    assert step.removed_users == (BOOTSTRAP, OURS)
+    assert step.removed_users == (BOOTSTRAP, OUR_USER)
     assert [(change.action, change.subject) for change in step.changes] == [
         ("repair", "user client.bootstrap-osd"),
         ("remove", "user client.ceph-orchestrator-osd"),
@@ -65,8 +65,8 @@ def test_a_step_that_creates_osds_removes_them_itself() -> None:
     machines = simulated_hosts(hosts=3, disks=1)
     the_world = make_world(make_ceph_cluster(storage={"useAllNodes": True}), machines)
     key = the_world.specs.cluster.key  # type: ignore[attr-defined]
-    converge(key, the_world, PATIENCE)
-    machines.users = {BOOTSTRAP, OURS}
+    converge(key, the_world, WAIT_LIMIT)
+    machines.users = {BOOTSTRAP, OUR_USER}
     the_world.cache.facts.clear()
     the_world.specs.cluster = make_ceph_cluster()  # type: ignore[attr-defined]
     reconcile(key, the_world)

@@ -1,7 +1,7 @@
 """The keys of CSI users must work with the nodes' kernels, and the mons must accept them.
 
-`ciphers` are the key types that the mons accept. `ASKED` is a manifest that asks for the older
-type, `aes`. A rotation creates new users, whose names end with the generation, such as `.1`.
+`ciphers` are the key types that the mons accept. `AES_KEYS_SPEC` is a manifest that asks for the
+older type, `aes`. A rotation creates new users, whose names end with the generation, such as `.1`.
 """
 
 from dataclasses import replace
@@ -16,9 +16,9 @@ from tests.fakes import facts
 from tests.fakes.foreign import MGR_USERS
 from tests.fakes.plans import plan_for, steps_of_planner
 
-ASKED = {"security": {"cephx": {"csi": {"keyType": "aes"}}}}
+AES_KEYS_SPEC = {"security": {"cephx": {"csi": {"keyType": "aes"}}}}
 NEWEST = ("aes256k",)
-BOTH = ("aes", "aes256k")
+BOTH_KEY_TYPES = ("aes", "aes256k")
 
 
 def csi_user_entities(key_type, generation=""):
@@ -45,9 +45,9 @@ def facts_with_csi_users(auth=(), ciphers=NEWEST, **view):
     return facts.with_changes(cluster_facts, *hosts, cluster=ceph)
 
 
-def service_changes(found, **spec):
+def service_changes(cluster_facts, **spec):
     """Return the reason and the service's settings for each planned change of a service."""
-    steps = steps_of_planner(host_services.propose, facts.planner_context(found, **spec))
+    steps = steps_of_planner(host_services.propose, facts.planner_context(cluster_facts, **spec))
     return [(change.reason, service.settings) for step in steps for change, service in _each(step)]
 
 
@@ -59,7 +59,7 @@ def _each(step):
 
 def test_another_type_of_keys_is_only_used_for_new_users():
     ((reason, settings),) = service_changes(
-        facts_with_csi_users(csi_user_entities("aes256k")), **ASKED
+        facts_with_csi_users(csi_user_entities("aes256k")), **AES_KEYS_SPEC
     )
 
     assert reason == (
@@ -78,13 +78,17 @@ def test_another_type_of_keys_is_only_used_for_new_users():
 @pytest.mark.parametrize(
     ("auth", "ciphers", "spec"),
     [
-        ((*csi_user_entities("aes256k"), *csi_user_entities("aes", ".1")), BOTH, ASKED),
+        (
+            (*csi_user_entities("aes256k"), *csi_user_entities("aes", ".1")),
+            BOTH_KEY_TYPES,
+            AES_KEYS_SPEC,
+        ),
         (csi_user_entities("aes256k"), NEWEST, {}),  # a manifest that says nothing changes no key
-        (csi_user_entities("aes"), (), ASKED),  # an older Ceph
+        (csi_user_entities("aes"), (), AES_KEYS_SPEC),  # an older Ceph
         (
             csi_user_entities("aes256k"),
             NEWEST,
-            {**ASKED, "csi": {"skipUserCreation": False}, "security": {}},
+            {**AES_KEYS_SPEC, "csi": {"skipUserCreation": False}, "security": {}},
         ),
     ],
     ids=["renewed", "unsaid", "older", "none"],
@@ -131,7 +135,7 @@ def test_a_type_that_the_manifest_leaves_out_stays_accepted_with_a_notice():
     listed = {"security": {"cephx": {"allowedCiphers": ["aes256k"]}}}
     cluster_facts = facts_with_csi_users(
         (*csi_user_entities("aes256k"), AuthEntity(entity="client.x", caps={}, key_type="aes")),
-        BOTH,
+        BOTH_KEY_TYPES,
     )
     assert service_changes(cluster_facts, **listed) == []
     (notice,) = csi_users.notices(facts.make_spec(**listed), cluster_facts)
@@ -147,23 +151,29 @@ def test_a_type_that_the_manifest_leaves_out_stays_accepted_with_a_notice():
 
 
 MUTED = tuple(HealthMute(code=code, sticky=True) for code in csi_users.WARNINGS)
-OURS = {"owned": Owned(mutes=csi_users.WARNINGS), "mutes": MUTED}
+OUR_MUTES = {"owned": Owned(mutes=csi_users.WARNINGS), "mutes": MUTED}
 
 
 @pytest.mark.parametrize(
     ("found", "spec", "expected"),
     [
-        (facts_with_csi_users(csi_user_entities("aes256k")), ASKED, csi_users.WARNINGS),
+        (facts_with_csi_users(csi_user_entities("aes256k")), AES_KEYS_SPEC, csi_users.WARNINGS),
         (
             facts_with_csi_users(
-                (*csi_user_entities("aes256k"), *csi_user_entities("aes", ".1")), BOTH, **OURS
+                (*csi_user_entities("aes256k"), *csi_user_entities("aes", ".1")),
+                BOTH_KEY_TYPES,
+                **OUR_MUTES,
             ),
-            ASKED,
+            AES_KEYS_SPEC,
             csi_users.WARNINGS,
         ),
-        (facts_with_csi_users(csi_user_entities("aes", ".1"), BOTH), ASKED, ()),  # as Rook left it
+        (
+            facts_with_csi_users(csi_user_entities("aes", ".1"), BOTH_KEY_TYPES),
+            AES_KEYS_SPEC,
+            (),
+        ),  # as Rook left it
         (facts_with_csi_users(csi_user_entities("aes256k")), {}, ()),
-        (facts.healthy_cluster(), ASKED, ()),  # hosts have no drivers
+        (facts.healthy_cluster(), AES_KEYS_SPEC, ()),  # hosts have no drivers
         (replace(facts_with_csi_users(), cluster=None), {}, csi_users.WARNINGS),
     ],
     ids=["beginning", "since", "rooks", "unsaid", "hosts", "new"],
@@ -174,7 +184,7 @@ def test_warnings_about_keys_that_the_manifest_needs_are_muted(found, spec, expe
 
 def test_the_manifest_may_unmute_them():
     shown = {"AUTH_INSECURE_KEYS_ALLOWED": {"policy": "unmute"}}
-    spec = {**ASKED, "healthCheck": {"muteHealthWarning": shown}}
+    spec = {**AES_KEYS_SPEC, "healthCheck": {"muteHealthWarning": shown}}
     (step,) = config.steps(
         facts.planner_context(facts_with_csi_users(csi_user_entities("aes256k")), **spec)
     )
@@ -187,7 +197,7 @@ def test_the_manifest_may_unmute_them():
 def test_caps_of_the_newest_generation_are_kept():
     (old, *_), (new, *rest) = csi_user_entities("aes256k"), csi_user_entities("aes", ".1")
     cluster_facts = facts_with_csi_users(
-        (replace(old, caps={}), replace(new, caps={"mon": "allow r"}), *rest), BOTH
+        (replace(old, caps={}), replace(new, caps={"mon": "allow r"}), *rest), BOTH_KEY_TYPES
     )
     ((_, user),) = caps.plan_repairs(cluster_facts)
     assert user.entity == "client.csi-rbd-provisioner.1"
@@ -195,9 +205,11 @@ def test_caps_of_the_newest_generation_are_kept():
 
 def test_a_converged_cluster_has_an_empty_plan():
     cluster_facts = facts_with_csi_users(
-        (*MGR_USERS, *csi_user_entities("aes256k"), *csi_user_entities("aes", ".1")), BOTH, **OURS
+        (*MGR_USERS, *csi_user_entities("aes256k"), *csi_user_entities("aes", ".1")),
+        BOTH_KEY_TYPES,
+        **OUR_MUTES,
     )
-    assert plan_for(facts.make_spec(mgr={"count": 2}, **ASKED), cluster_facts).steps == ()
+    assert plan_for(facts.make_spec(mgr={"count": 2}, **AES_KEYS_SPEC), cluster_facts).steps == ()
 
 
 def rotation_spec(generation, **more):
@@ -218,7 +230,7 @@ def rotation_spec(generation, **more):
 )
 def test_a_rotation_makes_new_users_and_removes_old_ones_only_if_asked(limit, suffixes):
     cluster_facts = facts_with_csi_users(
-        (*csi_user_entities("aes"), *csi_user_entities("aes", ".2")), BOTH
+        (*csi_user_entities("aes"), *csi_user_entities("aes", ".2")), BOTH_KEY_TYPES
     )
 
     ((reason, settings),) = service_changes(cluster_facts, **rotation_spec(10, **limit))
@@ -231,7 +243,7 @@ def test_a_rotation_makes_new_users_and_removes_old_ones_only_if_asked(limit, su
 
 def test_a_rotation_that_was_cut_off_before_the_secrets_goes_on_and_spares_the_newest_users():
     ((_, settings),) = service_changes(
-        facts_with_csi_users(csi_user_entities("aes", ".3"), BOTH),
+        facts_with_csi_users(csi_user_entities("aes", ".3"), BOTH_KEY_TYPES),
         **rotation_spec(2, keepPriorKeyCountMax=0),
     )
 
@@ -248,7 +260,7 @@ def test_only_users_with_the_named_key_type_are_listed(second_type, text):
         csi_user_entities(second_type)[1],
         *csi_user_entities("aes")[2:],
     )
-    ((reason, _),) = service_changes(facts_with_csi_users(auth), **ASKED)
+    ((reason, _),) = service_changes(facts_with_csi_users(auth), **AES_KEYS_SPEC)
     assert f"client.csi-rbd-provisioner {text} of the type aes256k" in reason
 
 

@@ -32,9 +32,9 @@ def only_mons(ours: str = "all", **cluster: Any) -> Facts:
     return facts.with_changes(healthy, *hosts, cluster=facts.ceph_state(**empty | cluster))
 
 
-def made_and_removed(seen: Facts) -> list[str]:
+def made_and_removed(cluster_facts: Facts) -> list[str]:
     """Return the planned changes that remove a user or create a mgr, in their order."""
-    steps = plan_for(facts.make_spec(mgr={"count": 1}), seen).steps
+    steps = plan_for(facts.make_spec(mgr={"count": 1}), cluster_facts).steps
     changes = (f"{change.action} {change.subject}" for step in steps for change in step.changes)
     return [change for change in changes if change.startswith(("remove user", "create mgr"))]
 

@@ -22,7 +22,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_auth
 
 KEY = "AQAAexamplekeyosd3AAAAAAAAAAAAAAAAAAAA=="
-WANTED = {"mon": "allow profile osd", "mgr": "allow profile osd", "osd": "allow *"}
+WANTED_CAPS = {"mon": "allow profile osd", "mgr": "allow profile osd", "osd": "allow *"}
 
 
 def fake_auth_get(users: dict[str, dict[str, str]]) -> Callable[..., Any]:
@@ -40,7 +40,7 @@ def test_changed_caps_are_corrected_and_the_key_stays(run_module, ceph) -> None:
     ceph.answers["auth get"] = fake_auth_get(
         {"osd.3": {"mon": "allow profile osd", "osd": "allow *"}}
     )
-    result = run_module(ceph_auth, users=[{"entity": "osd.3", "caps": WANTED}])
+    result = run_module(ceph_auth, users=[{"entity": "osd.3", "caps": WANTED_CAPS}])
     assert result["changed"]
     assert result["keys"] == {"osd.3": KEY}
     expected = ["mgr", "allow profile osd", "mon", "allow profile osd", "osd", "allow *"]
@@ -48,8 +48,8 @@ def test_changed_caps_are_corrected_and_the_key_stays(run_module, ceph) -> None:
 
 
 def test_the_order_of_caps_does_not_count(run_module, ceph) -> None:
-    ceph.answers["auth get"] = fake_auth_get({"osd.3": dict(reversed(WANTED.items()))})
-    result = run_module(ceph_auth, users=[{"entity": "osd.3", "caps": WANTED}])
+    ceph.answers["auth get"] = fake_auth_get({"osd.3": dict(reversed(WANTED_CAPS.items()))})
+    result = run_module(ceph_auth, users=[{"entity": "osd.3", "caps": WANTED_CAPS}])
     assert not result["changed"]
     assert ceph.changes() == []
 
@@ -116,7 +116,7 @@ def test_a_user_that_existed_before_gets_its_caps_back(run_module, ceph) -> None
 def test_keep_caps_keeps_the_present_caps(run_module, ceph) -> None:
     ceph.answers["auth get"] = fake_auth_get({"client.crash": {"mon": "allow r"}})
     result = run_module(
-        ceph_auth, users=[{"entity": "client.crash", "caps": WANTED, "keep_caps": True}]
+        ceph_auth, users=[{"entity": "client.crash", "caps": WANTED_CAPS, "keep_caps": True}]
     )
     assert (result["changed"], result["keys"]) == (False, {"client.crash": KEY})
 
@@ -124,7 +124,7 @@ def test_keep_caps_keeps_the_present_caps(run_module, ceph) -> None:
 def test_a_failure_names_the_user_and_ends_the_work(run_module, ceph) -> None:
     ceph.answers["auth get"] = fake_auth_get({"osd.3": {}})
     ceph.answers["auth caps"] = CephError(errno.EINVAL, "bad cap")
-    result = run_module(ceph_auth, users=[{"entity": "osd.3", "caps": WANTED}])
+    result = run_module(ceph_auth, users=[{"entity": "osd.3", "caps": WANTED_CAPS}])
     assert result["failed"]
     assert result["msg"] == "osd.3: bad cap"
     assert [prefix for prefix, _ in ceph.changes()] == ["auth caps"]
@@ -171,7 +171,7 @@ def test_a_refused_user_is_named_and_the_others_are_made_and_noted(run_module, c
 
 def test_check_mode_changes_nothing_and_the_diff_has_no_key(run_module, ceph) -> None:
     ceph.answers["auth get"] = fake_auth_get({"osd.3": {}})
-    result = run_module(ceph_auth, check=True, users=[{"entity": "osd.3", "caps": WANTED}])
+    result = run_module(ceph_auth, check=True, users=[{"entity": "osd.3", "caps": WANTED_CAPS}])
     assert result["changed"]
     assert ceph.changes() == []
     assert KEY not in str(result["diff"])
@@ -322,13 +322,13 @@ def test_an_older_ceph_gets_no_types(run_module, ceph, keys_by_user) -> None:
 def test_a_user_is_noted_before_it_is_created(run_module, ceph) -> None:
     fake_cluster = ClusterWithRecord(ceph)
     ceph.answers["auth get-or-create"] = CephError(errno.ETIMEDOUT, "no answer")
-    run_module(ceph_auth, users=[{"entity": "client.new", "caps": WANTED, "noted": True}])
+    run_module(ceph_auth, users=[{"entity": "client.new", "caps": WANTED_CAPS, "noted": True}])
     assert fake_cluster.note["clients"] == ["client.new"]
 
 
 def test_a_takeover_is_recorded_without_the_key(run_module, ceph) -> None:
-    ceph.answers["auth get"] = fake_auth_get({"client.old": WANTED})
-    run_module(ceph_auth, users=[{"entity": "client.old", "caps": WANTED, "taken_over": True}])
+    ceph.answers["auth get"] = fake_auth_get({"client.old": WANTED_CAPS})
+    run_module(ceph_auth, users=[{"entity": "client.old", "caps": WANTED_CAPS, "taken_over": True}])
     ((_, given),) = ceph.changes()
     assert given["key"] == "ceph-orchestrator/made/CephClient/client.old"
     assert given["inbuf"].startswith(b'"taken-sha256:')

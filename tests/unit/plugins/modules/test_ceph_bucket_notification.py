@@ -13,7 +13,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import (
     ceph_bucket_notification as module,
 )
 
-OURS = "rgw-admin-ops-user"
+OUR_RGW_USER = "rgw-admin-ops-user"
 
 
 @pytest.fixture
@@ -54,7 +54,7 @@ class TestOwners:
     def test_a_failed_creation_reserves_no_name(self, is_topic_changed, state, owner):
         assert not is_topic_changed(state, "rook-ceph", owner, "new-7")
 
-    @pytest.mark.parametrize("owner", [OURS, ""])
+    @pytest.mark.parametrize("owner", [OUR_RGW_USER, ""])
     def test_a_tenant_changes_its_own_topic(self, is_topic_changed, state, owner):
         assert is_topic_changed(state, "team", owner, "abc:s-7")
 
@@ -64,4 +64,4 @@ class TestOwners:
 
 
 def test_the_annotation_of_a_tenant_is_ignored(is_topic_changed):
-    assert not is_topic_changed("present", "team", OURS, "", take_over=True)
+    assert not is_topic_changed("present", "team", OUR_RGW_USER, "", take_over=True)

@@ -134,7 +134,7 @@ def test_a_secret_is_only_in_the_cluster(run_module, ceph) -> None:
 
 
 SECRET = {"given": owned.digest(MARKER), "stored": owned.digest(MARKER)}
-KEPT = {"secrets": {"osd": {"x": SECRET}}}
+RECORD_WITH_DIGESTS = {"secrets": {"osd": {"x": SECRET}}}
 SMTP = "mgr/alerts/smtp_password"
 
 
@@ -142,8 +142,8 @@ SMTP = "mgr/alerts/smtp_password"
 @pytest.mark.parametrize(
     "case",
     [
-        ("x", KEPT, {"state": "absent"}),
-        ("x", KEPT, {"value": "plain"}),
+        ("x", RECORD_WITH_DIGESTS, {"state": "absent"}),
+        ("x", RECORD_WITH_DIGESTS, {"value": "plain"}),
         (SMTP, None, {"state": "absent"}),
         (SMTP, {"settings": {"osd": {SMTP: MARKER}}}, {"state": "absent"}),
         (SMTP, None, {"value": "another"}),

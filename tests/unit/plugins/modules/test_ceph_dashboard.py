@@ -18,7 +18,7 @@ from tests.unit.plugins.modules.conftest import Answer
 CERTIFICATE = "dashboard create-self-signed-cert"
 CREATE, CHANGE = "dashboard ac-user-create", "dashboard ac-user-set-password"
 UNKNOWN = CephError(errno.EINVAL, "no valid command found")
-SILENT = CephError(errno.ETIMEDOUT, "the cluster did not answer within 15 s")
+TIMEOUT_ERROR = CephError(errno.ETIMEDOUT, "the cluster did not answer within 15 s")
 ABSENT = CephError(errno.ENOENT, "no such key")
 MARKER = "hunter2-4711"
 
@@ -54,7 +54,7 @@ def sent_password(ceph, prefix):
     return next(arguments["inbuf"].decode() for name, arguments in ceph.sent if name == prefix)
 
 
-@pytest.mark.parametrize("first", [UNKNOWN, SILENT], ids=["unknown", "hanging"])
+@pytest.mark.parametrize("first", [UNKNOWN, TIMEOUT_ERROR], ids=["unknown", "hanging"])
 def test_an_unknown_command_is_repeated(run_module, ceph, set_dashboard_state, first) -> None:
     set_dashboard_state(users=["admin"])
     ceph.answers[CERTIFICATE] = [Answer(first), Answer(first), Answer("")]

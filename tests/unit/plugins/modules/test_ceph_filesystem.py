@@ -133,7 +133,7 @@ def test_check_mode_only_names_the_commands(run_module, ceph):
     assert write_commands(ceph) == []
 
 
-GONE = {"name": "files", "pools": ["files-metadata", "files-data0"]}
+FILESYSTEM_TO_REMOVE = {"name": "files", "pools": ["files-metadata", "files-data0"]}
 
 
 @pytest.fixture
@@ -156,7 +156,7 @@ def add_subvolumes(ceph):
 
 def test_a_filesystem_with_subvolumes_stays_and_they_are_named(run_module, ceph, add_subvolumes):
     add_subvolumes("csi-vol-1", "csi-vol-2")
-    result = run_module(ceph_filesystem, removed=[GONE])
+    result = run_module(ceph_filesystem, removed=[FILESYSTEM_TO_REMOVE])
     assert result["msg"] == (
         "filesystem files: it is not empty: 2 subvolumes in group csi (csi-vol-1 csi-vol-2)"
     )
@@ -165,7 +165,7 @@ def test_a_filesystem_with_subvolumes_stays_and_they_are_named(run_module, ceph,
 
 def test_an_empty_filesystem_goes_before_its_pools(run_module, ceph, add_subvolumes):
     add_subvolumes()
-    commands = run_module(ceph_filesystem, removed=[GONE])["commands"]
+    commands = run_module(ceph_filesystem, removed=[FILESYSTEM_TO_REMOVE])["commands"]
     assert [
         command.split(" yes")[0] for command in commands if command.startswith(("fs ", "osd pool "))
     ] == [
@@ -180,10 +180,10 @@ def test_without_an_mds_nobody_knows_what_is_in_it(run_module, ceph, add_subvolu
     """Without an active MDS, a filesystem is removed only if no MDS has ever served it."""
     add_subvolumes()
     ceph.answers["fs dump"] = {"filesystems": [fs_map(info={})]}
-    result = run_module(ceph_filesystem, removed=[GONE], wait=0)
+    result = run_module(ceph_filesystem, removed=[FILESYSTEM_TO_REMOVE], wait=0)
     assert "no MDS is active" in result["msg"]
     ceph.answers["fs dump"] = {"filesystems": [fs_map(info={}, **{"in": []})]}  # never served
-    assert run_module(ceph_filesystem, removed=[GONE])["changed"]
+    assert run_module(ceph_filesystem, removed=[FILESYSTEM_TO_REMOVE])["changed"]
 
 
 def test_a_filesystem_that_was_taken_down_may_still_have_volumes(run_module, ceph, add_subvolumes):
@@ -194,7 +194,7 @@ def test_a_filesystem_that_was_taken_down_may_still_have_volumes(run_module, cep
     add_subvolumes()
     down = fs_map(info={}, stopped=[0], **{"in": []})
     ceph.answers["fs dump"] = {"filesystems": [down]}
-    result = run_module(ceph_filesystem, removed=[GONE], wait=0)
+    result = run_module(ceph_filesystem, removed=[FILESYSTEM_TO_REMOVE], wait=0)
     assert "no MDS is active" in result["msg"]
     assert [name for name, _ in ceph.changes() if name in ("fs rm", "osd pool delete")] == []
 

@@ -23,7 +23,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_host
 from tests.privileges import needs_root
 
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
-OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
+FOREIGN_FSID = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 DAEMONS = [{"type": "mon", "id": "a"}, {"type": "osd", "id": "0"}]
 
 
@@ -36,9 +36,9 @@ def host_root(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
         "etc/mon.keyring": "k",
         "data/mon/ceph-a/store.db/x": "",
         f"data/mon/removed-ceph-c-{FSID}-1/x": "",
-        f"data/mon/removed-ceph-c-{OTHER}-1/x": "",
+        f"data/mon/removed-ceph-c-{FOREIGN_FSID}-1/x": "",
         "data/osd/ceph-0/ceph_fsid": FSID,
-        "data/osd/ceph-7/ceph_fsid": OTHER,
+        "data/osd/ceph-7/ceph_fsid": FOREIGN_FSID,
         "tools/activate": "",
         "data/crash/2030-01-02T03:04:05_x/meta": "",
         "data/crash/posted/2030-01-02T03:04:06_y/meta": "",
@@ -77,7 +77,7 @@ def test_only_the_configuration_is_removed_by_default(run_module, host_root) -> 
         "data/crash/posted/2030-01-02T03:04:06_y/meta",
         "data/mon/ceph-a/store.db/x",
         f"data/mon/removed-ceph-c-{FSID}-1/x",
-        f"data/mon/removed-ceph-c-{OTHER}-1/x",
+        f"data/mon/removed-ceph-c-{FOREIGN_FSID}-1/x",
         "data/osd/ceph-0/ceph_fsid",
         "data/osd/ceph-7/ceph_fsid",
         "etc/admin.keyring",
@@ -91,7 +91,7 @@ def test_data_and_keys_are_removed_on_request(run_module, host_root) -> None:
     result = run_module(ceph_host_files, fsid=FSID, data=True, daemons=DAEMONS)
     assert result["removed"][-1] == str(host_root / "etc" / "ceph.conf")
     assert remaining_files(host_root) == [
-        f"data/mon/removed-ceph-c-{OTHER}-1/x",
+        f"data/mon/removed-ceph-c-{FOREIGN_FSID}-1/x",
         "data/osd/ceph-7/ceph_fsid",
     ]
     assert (host_root / "data" / "crash" / "posted").is_dir()
@@ -131,12 +131,12 @@ def test_check_mode_removes_nothing(run_module, host_root) -> None:
 
 def test_keys_and_conf_of_another_cluster_stay(run_module, host_root) -> None:
     conf = host_root / "etc" / "ceph.conf"
-    conf.write_text(f"[global]\nfsid = {OTHER}\n")
+    conf.write_text(f"[global]\nfsid = {FOREIGN_FSID}\n")
     result = run_module(ceph_host_files, fsid=FSID, data=True, daemons=DAEMONS)
     assert {"etc/admin.keyring", "etc/ceph.conf", "etc/mon.keyring"} <= set(
         remaining_files(host_root)
     )
-    assert result["kept"] == [f"{conf} of the cluster {OTHER}"]
+    assert result["kept"] == [f"{conf} of the cluster {FOREIGN_FSID}"]
 
 
 def test_data_of_another_cluster_is_refused_before_anything_is_removed(
@@ -145,7 +145,7 @@ def test_data_of_another_cluster_is_refused_before_anything_is_removed(
     before = remaining_files(host_root)
     result = run_module(ceph_host_files, fsid=FSID, data=True, daemons=[{"type": "osd", "id": "7"}])
     assert result["failed"]
-    assert OTHER in result["msg"]
+    assert FOREIGN_FSID in result["msg"]
     assert remaining_files(host_root) == before
 
 
@@ -187,7 +187,7 @@ def test_records_of_interrupted_preparations_stay_with_the_data(run_module, host
     assert not (host_root / "records").exists()
 
 
-@pytest.mark.parametrize("owner", [FSID, OTHER])
+@pytest.mark.parametrize("owner", [FSID, FOREIGN_FSID])
 def test_crashes_of_containers_go_only_with_their_own_cluster(
     run_module, host_root, monkeypatch, owner
 ):
@@ -202,4 +202,4 @@ def test_crashes_of_containers_go_only_with_their_own_cluster(
 
     run_module(ceph_host_files, fsid=FSID, data=True)
 
-    assert dump.exists() == (host_root / "etc/admin.keyring").exists() == (owner == OTHER)
+    assert dump.exists() == (host_root / "etc/admin.keyring").exists() == (owner == FOREIGN_FSID)

@@ -24,7 +24,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_host
 
 KEY = "AQAASYNTHETICMARKERAAAAAAAAAAAAAAAAAAAA=="
 MEMBER = monmap.Member(name="a", rank=0, addrs=("v2:10.1.2.3:3300/0",))
-LOST = monmap.MonView(fsid="f", epoch=1, state="probing", members=())
+PROBING_MON = monmap.MonView(fsid="f", epoch=1, state="probing", members=())
 LEADER = monmap.MonView(fsid="f", epoch=1, state="leader", quorum=(0,), members=(MEMBER,))
 PEON = monmap.MonView(fsid="f", epoch=1, state="peon", quorum=(0,), members=(MEMBER,))
 MON = found_daemons.Mon(
@@ -113,7 +113,7 @@ def test_only_the_leaders_host_describes_the_cluster(
     assert (facts["cluster"] is not None) is asks
 
 
-@pytest.mark.parametrize(("view", "asks"), [(LEADER, True), (PEON, True), (LOST, False)])
+@pytest.mark.parametrize(("view", "asks"), [(LEADER, True), (PEON, True), (PROBING_MON, False)])
 def test_a_follower_describes_the_cluster_on_request(
     mon_states: dict[str, monmap.MonView],
     monkeypatch: pytest.MonkeyPatch,

@@ -8,10 +8,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_identity
 
-OURS = "0a1b2c3d-1111-4222-8333-444455556666"
+OUR_FSID = "0a1b2c3d-1111-4222-8333-444455556666"
 ADMIN = "AQAASYNTHETICADMINKEYAAAAAAAAAAAAAAAAAA=="
 MON = "AQAASYNTHETICMONKEYAAAAAAAAAAAAAAAAAAAA=="
-GIVEN = {"fsid": OURS, "mon_key": MON, "admin_key": ADMIN}
+IDENTITY_ARGUMENTS = {"fsid": OUR_FSID, "mon_key": MON, "admin_key": ADMIN}
 
 
 @pytest.fixture(autouse=True)
@@ -26,7 +26,7 @@ def conf_dir(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def test_only_the_owner_can_read_the_keyrings(run_module, conf_dir: Path) -> None:
-    result = run_module(ceph_identity, **GIVEN)
+    result = run_module(ceph_identity, **IDENTITY_ARGUMENTS)
     assert result["written"] == [str(conf_dir / name) for name in ("ceph.conf", "admin", "mon")]
     assert keyring.key_of((conf_dir / "admin").read_text(), "client.admin") == ADMIN
     mon = (conf_dir / "mon").read_text()
@@ -35,27 +35,27 @@ def test_only_the_owner_can_read_the_keyrings(run_module, conf_dir: Path) -> Non
 
 
 def test_a_second_time_nothing_changes(run_module) -> None:
-    run_module(ceph_identity, **GIVEN)
-    assert run_module(ceph_identity, **GIVEN)["changed"] is False
+    run_module(ceph_identity, **IDENTITY_ARGUMENTS)
+    assert run_module(ceph_identity, **IDENTITY_ARGUMENTS)["changed"] is False
 
 
 def test_keys_are_not_shown(run_module) -> None:
-    result = run_module(ceph_identity, check=True, **GIVEN)
+    result = run_module(ceph_identity, check=True, **IDENTITY_ARGUMENTS)
     assert result["changed"]
     assert ADMIN not in str(result)
     assert MON not in str(result)
 
 
 def test_check_mode_writes_nothing(run_module, conf_dir: Path) -> None:
-    run_module(ceph_identity, check=True, **GIVEN)
+    run_module(ceph_identity, check=True, **IDENTITY_ARGUMENTS)
     assert list(conf_dir.iterdir()) == []
 
 
 def test_other_lines_of_ceph_conf_stay(run_module, conf_dir: Path) -> None:
     (conf_dir / "ceph.conf").write_text("# mine\n[global]\nms_bind_ipv6 = true\n")
-    run_module(ceph_identity, **GIVEN)
+    run_module(ceph_identity, **IDENTITY_ARGUMENTS)
     text = (conf_dir / "ceph.conf").read_text()
-    assert text == f"# mine\n[global]\nms_bind_ipv6 = true\nfsid = {OURS}\n"
+    assert text == f"# mine\n[global]\nms_bind_ipv6 = true\nfsid = {OUR_FSID}\n"
 
 
 @pytest.mark.parametrize(
@@ -70,7 +70,7 @@ def test_an_identity_of_another_cluster_is_never_replaced(
     run_module, conf_dir: Path, name: str, text: str
 ) -> None:
     (conf_dir / name).write_text(text)
-    result = run_module(ceph_identity, **GIVEN)
+    result = run_module(ceph_identity, **IDENTITY_ARGUMENTS)
     assert "refused" in result["msg"]
     assert MON not in result["msg"]
     assert [path.name for path in conf_dir.iterdir()] == [name]

@@ -17,8 +17,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_store
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_identity_info
 
-OURS = "0a1b2c3d-1111-4222-8333-444455556666"
-OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
+OUR_FSID = "0a1b2c3d-1111-4222-8333-444455556666"
+FOREIGN_FSID = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 KEY = "AQAASYNTHETICMARKERAAAAAAAAAAAAAAAAAAAA=="
 
 
@@ -36,7 +36,7 @@ def conf_dir(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def add_mon_data(
-    monkeypatch: pytest.MonkeyPatch, fsid: str = OURS, epoch: int = 1, **more: str
+    monkeypatch: pytest.MonkeyPatch, fsid: str = OUR_FSID, epoch: int = 1, **more: str
 ) -> None:
     """Give the host the data directory of mon.a, with this fsid and monmap epoch."""
     mon = mon_store.MonStore("a", "/var/lib/ceph/mon/ceph-a", fsid, epoch, ("a",), **more)
@@ -48,15 +48,15 @@ def test_an_empty_host_offers_a_new_identity(run_module) -> None:
     assert (result["fsid"], result["mon_key"], result["admin_key"]) == ("", "", "")
     assert (result["mons"], result["formed"]) == ([], False)
     assert result["offer"]["mon_key"] == "fresh"
-    assert len(result["offer"]["fsid"]) == len(OURS)
+    assert len(result["offer"]["fsid"]) == len(OUR_FSID)
 
 
 def test_the_identity_of_an_interrupted_creation_is_found(run_module, conf_dir: Path) -> None:
-    (conf_dir / "ceph.conf").write_text(f"[global]\nfsid = {OURS}\n")
+    (conf_dir / "ceph.conf").write_text(f"[global]\nfsid = {OUR_FSID}\n")
     (conf_dir / "admin").write_text(keyring.render("client.admin", KEY))
     (conf_dir / "mon").write_text(keyring.render("mon.", KEY))
     result = run_module(ceph_identity_info)
-    assert (result["fsid"], result["mon_key"], result["admin_key"]) == (OURS, KEY, KEY)
+    assert (result["fsid"], result["mon_key"], result["admin_key"]) == (OUR_FSID, KEY, KEY)
     assert result["offer"]["mon_key"] == ""
 
 
@@ -65,22 +65,22 @@ def test_a_cluster_counts_as_formed_unless_no_mon_had_a_quorum(
     run_module, monkeypatch: pytest.MonkeyPatch, epoch: int, formed: object
 ) -> None:
     add_mon_data(monkeypatch, epoch=epoch)
-    assert run_module(ceph_identity_info, fsid=OURS)["formed"] is formed
+    assert run_module(ceph_identity_info, fsid=OUR_FSID)["formed"] is formed
 
 
 def test_a_conf_of_another_cluster_is_refused_with_advice(run_module, conf_dir: Path) -> None:
-    (conf_dir / "ceph.conf").write_text(f"[global]\nfsid = {OTHER}\n")
-    message = run_module(ceph_identity_info, fsid=OURS)["msg"]
-    assert OURS in message
-    assert OTHER in message
+    (conf_dir / "ceph.conf").write_text(f"[global]\nfsid = {FOREIGN_FSID}\n")
+    message = run_module(ceph_identity_info, fsid=OUR_FSID)["msg"]
+    assert OUR_FSID in message
+    assert FOREIGN_FSID in message
     assert f"remove {conf_dir}/ceph.conf by hand" in message
 
 
 def test_old_data_of_another_cluster_is_refused(
     run_module, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    add_mon_data(monkeypatch, fsid=OTHER)
-    message = run_module(ceph_identity_info, fsid=OURS)["msg"]
+    add_mon_data(monkeypatch, fsid=FOREIGN_FSID)
+    message = run_module(ceph_identity_info, fsid=OUR_FSID)["msg"]
     assert "/var/lib/ceph/mon/ceph-a belongs to" in message
 
 
@@ -88,7 +88,7 @@ def test_two_clusters_on_one_host_are_refused_without_a_wanted_one(
     run_module, conf_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     add_mon_data(monkeypatch)
-    (conf_dir / "ceph.conf").write_text(f"[global]\nfsid = {OTHER}\n")
+    (conf_dir / "ceph.conf").write_text(f"[global]\nfsid = {FOREIGN_FSID}\n")
     assert run_module(ceph_identity_info)["failed"]
 
 
@@ -101,18 +101,20 @@ def test_an_unreadable_mon_is_accepted_if_the_conf_names_the_cluster(
     run_module, monkeypatch: pytest.MonkeyPatch, conf_dir: Path
 ) -> None:
     add_mon_data(monkeypatch, fsid="", epoch=-1, problem="no space left")
-    (conf_dir / "ceph.conf").write_text(f"[global]\nfsid = {OURS}\n")
-    result = run_module(ceph_identity_info, fsid=OURS)
-    assert (result["fsid"], result["formed"]) == (OURS, True)
-    assert run_module(ceph_identity_info, fsid=OTHER)["msg"].startswith("cluster state unknown")
+    (conf_dir / "ceph.conf").write_text(f"[global]\nfsid = {OUR_FSID}\n")
+    result = run_module(ceph_identity_info, fsid=OUR_FSID)
+    assert (result["fsid"], result["formed"]) == (OUR_FSID, True)
+    assert run_module(ceph_identity_info, fsid=FOREIGN_FSID)["msg"].startswith(
+        "cluster state unknown"
+    )
     assert run_module(ceph_identity_info)["msg"].startswith("cluster state unknown")
 
 
 def test_clusters_of_osds_are_listed(run_module, monkeypatch: pytest.MonkeyPatch) -> None:
-    label = {"id": 0, "uuid": "u", "fsid": OTHER}
+    label = {"id": 0, "uuid": "u", "fsid": FOREIGN_FSID}
     disk = devices.Device(name="sda", path="/dev/sda", type="disk", size=1, osd=label)
     monkeypatch.setattr(devices, "collect", lambda _seconds: [disk])
-    assert run_module(ceph_identity_info, fsid=OURS)["osd_fsids"] == [OTHER]
+    assert run_module(ceph_identity_info, fsid=OUR_FSID)["osd_fsids"] == [FOREIGN_FSID]
 
 
 def test_a_missing_program_is_reported_first(run_module, monkeypatch: pytest.MonkeyPatch) -> None:

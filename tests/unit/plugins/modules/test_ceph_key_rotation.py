@@ -20,7 +20,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_key_
 
 from tests.fakes.pg_maps import maps_with_pgs
 
-GIVEN = {"generation": 2, "group": "osd", "users": ["osd.0"]}
+ROTATION_ARGUMENTS = {"generation": 2, "group": "osd", "users": ["osd.0"]}
 
 
 @pytest.fixture
@@ -46,18 +46,27 @@ def user_keys(ceph, config_keys):
 
 
 def test_a_key_that_ceph_has_committed_by_itself_is_not_replaced_again(run_module, user_keys):
-    assert run_module(ceph_key_rotation, state="begun", **GIVEN)["new_keys"] == {"osd.0": "k+"}
+    assert run_module(ceph_key_rotation, state="begun", **ROTATION_ARGUMENTS)["new_keys"] == {
+        "osd.0": "k+"
+    }
     user_keys["key"] = user_keys.pop("pending_key")
-    assert run_module(ceph_key_rotation, state="begun", **GIVEN)["new_keys"] == {"osd.0": "k+"}
+    assert run_module(ceph_key_rotation, state="begun", **ROTATION_ARGUMENTS)["new_keys"] == {
+        "osd.0": "k+"
+    }
     assert user_keys == {"key": "k+"}
 
 
 @pytest.mark.usefixtures("user_keys")
 def test_a_group_gets_its_generation_with_its_last_member(run_module, config_keys):
-    run_module(ceph_key_rotation, state="begun", **GIVEN)
-    run_module(ceph_key_rotation, state="finished", groups={"osd": ["osd.0", "osd.1"]}, **GIVEN)
+    run_module(ceph_key_rotation, state="begun", **ROTATION_ARGUMENTS)
+    run_module(
+        ceph_key_rotation,
+        state="finished",
+        groups={"osd": ["osd.0", "osd.1"]},
+        **ROTATION_ARGUMENTS,
+    )
     assert list(config_keys) == ["ceph-orchestrator/intents/keys/osd/osd.0"]
-    run_module(ceph_key_rotation, state="finished", groups={"osd": ["osd.0"]}, **GIVEN)
+    run_module(ceph_key_rotation, state="finished", groups={"osd": ["osd.0"]}, **ROTATION_ARGUMENTS)
     assert {name: json.loads(text) for name, text in config_keys.items()} == {
         "ceph-orchestrator/intents/keys/osd": {"keyGeneration": 2, "keyCephVersion": "20.2.4-0"}
     }
@@ -70,8 +79,10 @@ def test_the_old_key_stays_valid_if_the_daemon_does_not_take_the_new_one(
         raise CephError(errno.EIO, "no answer")
 
     monkeypatch.setattr(key_rotation, "_tell", refuse)
-    run_module(ceph_key_rotation, state="begun", **GIVEN)
-    assert run_module(ceph_key_rotation, state="finished", live=["osd.0"], **GIVEN)["failed"]
+    run_module(ceph_key_rotation, state="begun", **ROTATION_ARGUMENTS)
+    assert run_module(ceph_key_rotation, state="finished", live=["osd.0"], **ROTATION_ARGUMENTS)[
+        "failed"
+    ]
     assert user_keys == {"key": "k", "pending_key": "k+"}
 
 
@@ -83,7 +94,7 @@ def test_a_key_type_that_was_just_allowed_is_waited_for(run_module, ceph, user_k
         raise CephError(errno.EINVAL, "creating key with insecure key type (aes) not allowed")
 
     ceph.answers["auth get-or-create-pending"] = refuse_once
-    run_module(ceph_key_rotation, state="begun", **GIVEN)
+    run_module(ceph_key_rotation, state="begun", **ROTATION_ARGUMENTS)
     assert user_keys == {"key": "k", "pending_key": "k+"}
 
 
@@ -114,7 +125,9 @@ def test_each_osd_that_does_not_take_its_key_is_named(
 
 def test_an_osd_that_may_not_restart_keeps_its_key(run_module, user_keys, ceph):
     ceph.answers |= maps_with_pgs([0, 1]).answers
-    result = run_module(ceph_key_rotation, state="begun", restarted="osd.0", wait=0, **GIVEN)
+    result = run_module(
+        ceph_key_rotation, state="begun", restarted="osd.0", wait=0, **ROTATION_ARGUMENTS
+    )
     assert result["msg"] == "osd.0 may not restart: pg 1.0 would become inactive"
     assert user_keys == {"key": "k"}
 
@@ -122,6 +135,6 @@ def test_an_osd_that_may_not_restart_keeps_its_key(run_module, user_keys, ceph):
 @pytest.mark.usefixtures("user_keys")
 def test_the_process_from_before_a_restart_does_not_count(run_module, ceph):
     ceph.answers["osd dump"] = {"osds": [{"osd": 0, "up": 1, "up_from": 7}]}
-    given = {**GIVEN, "state": "finished", "restarted": "osd.0", "wait": 0}
+    given = {**ROTATION_ARGUMENTS, "state": "finished", "restarted": "osd.0", "wait": 0}
     assert "is not back" in run_module(ceph_key_rotation, instances=["7"], **given)["msg"]
     assert "failed" not in run_module(ceph_key_rotation, instances=["5"], **given)

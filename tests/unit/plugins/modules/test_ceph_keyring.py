@@ -130,7 +130,7 @@ def test_an_absent_file_is_removed(run_module, tmp_path: Path) -> None:
     assert run_module(ceph_keyring, keyrings=absent)["changed"] is False
 
 
-OTHER = KEY.replace("MARKER", "BEFORE")
+OTHER_KEY = KEY.replace("MARKER", "BEFORE")
 
 
 @pytest.fixture
@@ -143,7 +143,7 @@ def crash_keyring_arguments(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> 
     return {"path": str(tmp_path / "keyring"), "entity": "client.crash", "service": "crash"}
 
 
-@pytest.mark.parametrize("key", [KEY, OTHER], ids=["the right key", "another key"])
+@pytest.mark.parametrize("key", [KEY, OTHER_KEY], ids=["the right key", "another key"])
 def test_a_keyring_that_others_wrote_is_found_again_when_its_service_goes(
     run_module, crash_keyring_arguments: dict[str, str], key: str
 ) -> None:
@@ -182,9 +182,9 @@ def test_a_keyring_of_ours_goes_and_one_that_was_changed_since_stays(
     assert not path.exists()
 
     run_module(ceph_keyring, keyrings=[present])
-    path.write_text(keyring.render("client.crash", OTHER))
+    path.write_text(keyring.render("client.crash", OTHER_KEY))
     run_module(ceph_keyring, keyrings=[absent])
-    assert keyring.key_of(path.read_text(), "client.crash") == OTHER
+    assert keyring.key_of(path.read_text(), "client.crash") == OTHER_KEY
 
 
 def test_a_keyring_of_a_service_that_was_set_up_without_a_record_goes(

@@ -7,15 +7,15 @@ from pathlib import Path
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_kubernetes_host_data
 
-OURS = "0a1b2c3d-1111-4222-8333-444455556666"
-THEIRS = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
+OUR_FSID = "0a1b2c3d-1111-4222-8333-444455556666"
+FOREIGN_FSID = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 
 
 @pytest.fixture
 def node_root(tmp_path: Path) -> Path:
     """Return a node's folder with our mon, OSD, logs and crashes, and another namespace's logs."""
     create_mon_data(tmp_path, "a", "our-key")
-    for name in (f"rook-ceph/{OURS}_u-1", "rook-ceph/log", "rook-ceph/crash", "elsewhere/log"):
+    for name in (f"rook-ceph/{OUR_FSID}_u-1", "rook-ceph/log", "rook-ceph/crash", "elsewhere/log"):
         (tmp_path / name).mkdir(parents=True)
         (tmp_path / name / "file").touch()
     return tmp_path
@@ -33,7 +33,7 @@ def remove_our_data(node_root: Path, *, check: bool = False) -> dict:
     parameters = {
         "root": str(node_root),
         "namespace": "rook-ceph",
-        "fsid": OURS,
+        "fsid": OUR_FSID,
         "mon_key": "our-key",
     }
     return ceph_kubernetes_host_data._remove_cluster_data(parameters, check=check)
@@ -76,7 +76,7 @@ def test_shared_folders_stay_beside_data_of_another_cluster(node_root: Path, oth
         create_mon_data(node_root, "b", "their-key")
         kept = node_root / "mon-b"
     else:
-        kept = node_root / "rook-ceph" / f"{THEIRS}_u-9"
+        kept = node_root / "rook-ceph" / f"{FOREIGN_FSID}_u-9"
         kept.mkdir()
         (kept / "file").touch()
     result = remove_our_data(node_root)

@@ -14,7 +14,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_mgr_
 
 from tests.unit.plugins.modules.conftest import Answer, timeout_answer
 
-LISTED = {
+MODULE_LISTING = {
     "enabled_modules": ["iostat", "restful"],
     "always_on_modules": ["balancer"],
     "disabled_modules": [{"name": "prometheus"}],
@@ -24,7 +24,7 @@ UNKNOWN = CephError(errno.ENOENT, "all mgr daemons do not support module 'promet
 
 @pytest.fixture(autouse=True)
 def cluster_with_a_mgr(ceph, monkeypatch: pytest.MonkeyPatch) -> None:
-    ceph.answers["mgr module ls"] = LISTED
+    ceph.answers["mgr module ls"] = MODULE_LISTING
     ceph.answers["mgr dump"] = {"available": True, "active_gid": 1}
     monkeypatch.setattr(ceph_mgr_module, "_PAUSE", 0)
 

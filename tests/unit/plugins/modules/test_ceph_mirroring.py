@@ -2,9 +2,9 @@
 
 tests/e2e/small/test_mirroring.py shows that mirroring works.
 
-The module stores a "record" for each pool or filesystem that it mirrors; `OURS` is the one of pool
-7. `taken` means that somebody else had enabled the mirroring. A peer that is `kept` stays when it
-is no longer listed. `ceph_error` returns a Ceph error.
+The module stores a "record" for each pool or filesystem that it mirrors; `OUR_RECORD` is the one of
+pool 7. `taken` means that somebody else had enabled the mirroring. A peer that is `kept` stays when
+it is no longer listed. `ceph_error` returns a Ceph error.
 """
 
 import base64
@@ -30,7 +30,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_mirr
 from tests.unit.plugins.modules.conftest import FSID, Answer, ceph_error
 
 IMAGES, FILES = "pool/images", "filesystem/files"
-OURS = {"id": 7, "taken": False, "mode": "image", "remote_namespace": ""}
+OUR_RECORD = {"id": 7, "taken": False, "mode": "image", "remote_namespace": ""}
 PEER = {"secret": "west", "digest": "", "kept": False, "site": "west", "uuid": "u"}
 
 
@@ -100,17 +100,17 @@ def test_nothing_is_turned_off_without_a_record(run_module, rbd):
 
 @pytest.mark.parametrize("entry", [{"state": "absent"}, {"mode": "init-only"}])
 def test_mirrored_images_keep_the_mirroring_and_its_peer(run_module, rbd, stored_records, entry):
-    stored_records[f"mirroring/{IMAGES}"], rbd.states = OURS, {"replaying": 1}
+    stored_records[f"mirroring/{IMAGES}"], rbd.states = OUR_RECORD, {"replaying": 1}
     result = run_module(ceph_mirroring, mirrored=[{"name": IMAGES, **entry}])
     assert result["msg"].startswith("mirroring of pool images: 1 image is still mirrored")
-    assert (rbd.changes, stored_records) == ([], {f"mirroring/{IMAGES}": OURS})
+    assert (rbd.changes, stored_records) == ([], {f"mirroring/{IMAGES}": OUR_RECORD})
 
 
 @pytest.mark.parametrize("check", [False, True])
 def test_without_images_the_peers_go_first_and_the_record_last(
     run_module, rbd, stored_records, check
 ):
-    stored_records[f"mirroring/{IMAGES}"] = OURS
+    stored_records[f"mirroring/{IMAGES}"] = OUR_RECORD
     result = run_module(ceph_mirroring, check=check, mirrored=[{"name": IMAGES, "state": "absent"}])
     words = ["mirror pool peer remove images u", "mirror pool disable images"]
     assert result["commands"] == [f"rbd {command}" for command in words]
@@ -135,7 +135,7 @@ def test_a_command_that_hangs_while_the_mgr_restarts_is_sent_on_a_new_connection
 
 
 def test_no_peer_is_removed_while_a_token_is_missing(run_module, rbd, stored_records):
-    stored_records[f"mirroring/{IMAGES}"] = {**OURS, "peers": [PEER]}
+    stored_records[f"mirroring/{IMAGES}"] = {**OUR_RECORD, "peers": [PEER]}
     run_module(ceph_mirroring, mirrored=[{"name": IMAGES, "peers": [{"secret": "renamed"}]}])
     assert (rbd.changes, stored_records[f"mirroring/{IMAGES}"]["peers"]) == ([], [PEER])
 
@@ -144,7 +144,7 @@ def test_no_peer_is_removed_while_a_token_is_missing(run_module, rbd, stored_rec
 def test_a_peer_that_leaves_is_removed_unless_it_is_kept(
     run_module, rbd, stored_records, kept, removed
 ):
-    stored_records[f"mirroring/{IMAGES}"] = {**OURS, "peers": [{**PEER, "kept": kept}]}
+    stored_records[f"mirroring/{IMAGES}"] = {**OUR_RECORD, "peers": [{**PEER, "kept": kept}]}
     run_module(ceph_mirroring, mirrored=[{"name": IMAGES}])
     assert (len(rbd.changes), stored_records[f"mirroring/{IMAGES}"]["peers"]) == (removed, [])
 
@@ -161,7 +161,7 @@ def test_a_peer_that_leaves_is_removed_unless_it_is_kept(
 def test_a_bad_token_is_named_by_its_secret_and_removes_no_peer(
     run_module, rbd, stored_records, given, words
 ):
-    stored_records[f"mirroring/{IMAGES}"] = {**OURS, "peers": [PEER]}
+    stored_records[f"mirroring/{IMAGES}"] = {**OUR_RECORD, "peers": [PEER]}
     message = with_peer(run_module, **given)["msg"]
     assert (words in message, given["token"] in message, rbd.changes) == (True, False, [])
 
@@ -170,7 +170,7 @@ def test_a_bad_token_is_named_by_its_secret_and_removes_no_peer(
 def test_copies_are_not_given_to_another_peer(run_module, rbd, stored_records, listed):
     rbd.info["peers"] += listed
     stored_records[f"mirroring/{IMAGES}"], rbd.images = (
-        {**OURS, "peers": [PEER]},
+        {**OUR_RECORD, "peers": [PEER]},
         [{"name": "disk"}],
     )
     message = with_peer(run_module, token=bootstrap_token(fsid="rebuilt"))["msg"]
@@ -180,7 +180,7 @@ def test_copies_are_not_given_to_another_peer(run_module, rbd, stored_records, l
 def test_a_peer_that_does_not_answer_fails_at_once_and_the_old_one_stays(
     run_module, rbd, stored_records
 ):
-    stored_records[f"mirroring/{IMAGES}"] = {**OURS, "peers": [{**PEER, "site": "north"}]}
+    stored_records[f"mirroring/{IMAGES}"] = {**OUR_RECORD, "peers": [{**PEER, "site": "north"}]}
     with socket.socket() as silent:
         silent.bind(("127.0.0.1", 0))
         mons = f"[v2:127.0.0.1:{silent.getsockname()[1]}]"
@@ -191,7 +191,7 @@ def test_a_peer_that_does_not_answer_fails_at_once_and_the_old_one_stays(
 
 def test_a_refused_schedule_leaves_the_old_one_and_can_be_undone(run_module, ceph, stored_records):
     good, bad = ({"interval": "1h", "start": start, "path": ""} for start in ("", "25:00"))
-    stored_records[f"mirroring/{IMAGES}"] = {**OURS, "schedules": [good]}
+    stored_records[f"mirroring/{IMAGES}"] = {**OUR_RECORD, "schedules": [good]}
     prefix = "rbd mirror snapshot schedule"
 
     def answer(start_time="", **_others):

@@ -74,7 +74,7 @@ def test_check_mode_removes_nothing(run_module, ceph) -> None:
 
 
 FEW = "{} would stay"
-LOST = "of those that stay ({}) only {} would be in quorum, which is no majority"
+NO_MAJORITY_MESSAGE = "of those that stay ({}) only {} would be in quorum, which is no majority"
 
 
 @pytest.mark.parametrize(
@@ -83,8 +83,8 @@ LOST = "of those that stay ({}) only {} would be in quorum, which is no majority
         (mon_dump("ab", "ab"), "b", FEW.format("1 of 2")),
         (mon_dump("abc", "abc"), "bc", FEW.format("1 of 3")),
         (mon_dump("a", "a"), "a", FEW.format("0 of 1")),
-        (mon_dump("abc", "ab"), "b", LOST.format("a, c", "a")),
-        (mon_dump("abcde", "abc"), "c", LOST.format("a, b, d, e", "a, b")),
+        (mon_dump("abc", "ab"), "b", NO_MAJORITY_MESSAGE.format("a, c", "a")),
+        (mon_dump("abcde", "abc"), "c", NO_MAJORITY_MESSAGE.format("a, b, d, e", "a, b")),
     ],
 )
 def test_a_removal_that_would_cost_the_majority_is_refused(

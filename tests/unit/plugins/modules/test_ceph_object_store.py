@@ -134,7 +134,7 @@ def store_pools(ceph, admin) -> list[dict]:
     return pools
 
 
-GONE = {"name": "objects", "pools": ["objects.rgw.meta", "objects.rgw.buckets.data"]}
+STORE_TO_REMOVE = {"name": "objects", "pools": ["objects.rgw.meta", "objects.rgw.buckets.data"]}
 
 
 def deleted_pools(ceph) -> list[str]:
@@ -146,36 +146,36 @@ def test_a_store_with_buckets_stays_and_some_of_them_are_named(
     run_module, ceph, store_pools, admin
 ):
     admin.buckets = [f"photos-{number}" for number in range(10_000)]
-    result = run_module(ceph_object_store, removed=[GONE])
+    result = run_module(ceph_object_store, removed=[STORE_TO_REMOVE])
     named = " ".join(admin.buckets[:5])
     assert result["msg"] == f"object store objects: it is not empty: buckets: [{named} …]"
     assert (admin.changes, deleted_pools(ceph)) == ([], [])
 
 
 def test_an_empty_store_goes_with_its_realm_and_its_pools(run_module, ceph, store_pools, admin):
-    assert run_module(ceph_object_store, check=True, removed=[GONE])["changed"]
+    assert run_module(ceph_object_store, check=True, removed=[STORE_TO_REMOVE])["changed"]
     assert (admin.changes, deleted_pools(ceph)) == ([], [])
-    run_module(ceph_object_store, removed=[GONE])
+    run_module(ceph_object_store, removed=[STORE_TO_REMOVE])
     steps = ("zone delete", "zonegroup delete", "realm rm")
     assert admin.changes == [step + FLAGS for step in steps]
-    assert deleted_pools(ceph) == GONE["pools"]
+    assert deleted_pools(ceph) == STORE_TO_REMOVE["pools"]
 
 
 def test_an_interrupted_removal_goes_on_without_the_zone(run_module, ceph, store_pools, admin):
     admin.names["zone"] = ["other"]
     admin.buckets = ["photos"]
-    assert "buckets: [photos]" in run_module(ceph_object_store, removed=[GONE])["msg"]
+    assert "buckets: [photos]" in run_module(ceph_object_store, removed=[STORE_TO_REMOVE])["msg"]
     admin.buckets = []
-    run_module(ceph_object_store, removed=[GONE])
+    run_module(ceph_object_store, removed=[STORE_TO_REMOVE])
     assert admin.changes == [f"zonegroup delete{FLAGS}", f"realm rm{FLAGS}"]
-    assert deleted_pools(ceph) == GONE["pools"]
+    assert deleted_pools(ceph) == STORE_TO_REMOVE["pools"]
 
 
 def test_the_pool_that_stores_share_goes_with_the_last_store(run_module, ceph, store_pools, admin):
     del store_pools[-1]
     admin.names = {noun: ["objects"] for noun in admin.names}
-    run_module(ceph_object_store, removed=[GONE])
-    assert deleted_pools(ceph) == [*GONE["pools"], ".rgw.root"]
+    run_module(ceph_object_store, removed=[STORE_TO_REMOVE])
+    assert deleted_pools(ceph) == [*STORE_TO_REMOVE["pools"], ".rgw.root"]
 
 
 def test_the_realm_of_another_store_stays_whatever_its_pools_are_for(
@@ -183,13 +183,13 @@ def test_the_realm_of_another_store_stays_whatever_its_pools_are_for(
 ):
     del store_pools[-1]
     assert "other" in admin.names["realm"]
-    run_module(ceph_object_store, removed=[GONE])
-    assert deleted_pools(ceph) == GONE["pools"]
+    run_module(ceph_object_store, removed=[STORE_TO_REMOVE])
+    assert deleted_pools(ceph) == STORE_TO_REMOVE["pools"]
 
 
 def test_pools_that_are_to_stay_stay(run_module, ceph, store_pools, admin):
     del store_pools[-1]
-    run_module(ceph_object_store, removed=[{**GONE, "pools": []}])
+    run_module(ceph_object_store, removed=[{**STORE_TO_REMOVE, "pools": []}])
     assert (len(admin.changes), deleted_pools(ceph)) == (3, [])
 
 
@@ -198,5 +198,5 @@ def test_without_its_pools_no_program_runs_that_would_make_them_again(
 ):
     """`radosgw-admin` creates missing pools, so it must not run after they were deleted."""
     store_pools.clear()
-    run_module(ceph_object_store, removed=[GONE])
+    run_module(ceph_object_store, removed=[STORE_TO_REMOVE])
     assert (admin.changes, deleted_pools(ceph)) == ([], [])

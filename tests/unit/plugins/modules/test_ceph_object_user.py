@@ -5,7 +5,7 @@ The keys of the users are never shown.
 The module stores a "record" for each user in the config-key store. In `5e-3`, 5e is the hash of the
 user's settings and 3 the id of the store's metadata pool; `4d-3` has an older hash. `new-3` marks a
 creation and `unfinished-3` an edit that has not ended. `taken-` marks a user that somebody else
-created. `FOUND` is a user as `radosgw-admin` prints it. Changes of the user `bad` fail.
+created. `EXISTING_USER` is a user as `radosgw-admin` prints it. Changes of the user `bad` fail.
 """
 
 import json
@@ -19,7 +19,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_obje
 
 ALICE = {"name": "alice", "store": "objects", "record": "5e"}
 KEYS = [{"user": "alice", "access_key": "ACCESS", "secret_key": "SECRET"}]
-FOUND = {
+EXISTING_USER = {
     "display_name": "alice",
     "max_buckets": 1000,
     "op_mask": "read, write, delete",
@@ -54,7 +54,7 @@ def write_calls(ceph, existing_users, monkeypatch) -> list[str]:
         changes.append(words)
         if "--uid=bad" in words:
             raise HostError(f"rc 5: {json.dumps({'keys': KEYS})}")
-        return json.dumps(FOUND)
+        return json.dumps(EXISTING_USER)
 
     monkeypatch.setattr(program, "run", run)
     return changes
@@ -77,7 +77,7 @@ def test_a_new_user_gets_caps_and_limits(run_module, ceph, write_calls):
 
 
 def test_a_user_as_described_is_left_alone(run_module, existing_users, write_calls):
-    existing_users["alice"] = FOUND
+    existing_users["alice"] = EXISTING_USER
     assert (
         run_module(ceph_object_user, users=[{**ALICE, "caps": {"users": "*"}}])["changed"] is False
     )
@@ -87,7 +87,7 @@ def test_a_user_as_described_is_left_alone(run_module, existing_users, write_cal
 def test_only_what_differs_is_changed(run_module, ceph, existing_users, write_calls):
     ceph.answers["config-key get"] = "4d-3"
     existing_users["alice"] = {
-        **FOUND,
+        **EXISTING_USER,
         "user_quota": {"enabled": True, "max_size": 5, "max_objects": -1},
     }
     run_module(ceph_object_user, users=[{**ALICE, "max_buckets": 5, "caps": {"usage": "read"}}])
@@ -120,7 +120,7 @@ def test_check_mode(run_module, write_calls):
 
 
 def test_a_removed_user_goes_with_our_record(run_module, ceph, existing_users, write_calls):
-    existing_users["alice"] = FOUND
+    existing_users["alice"] = EXISTING_USER
     gone = {"name": "alice", "store": "objects"}
     assert run_module(ceph_object_user, check=True, removed=[gone])["changed"]
     assert write_calls == []
@@ -131,7 +131,7 @@ def test_a_removed_user_goes_with_our_record(run_module, ceph, existing_users, w
 
 
 def test_a_user_with_buckets_stays_and_they_are_named(run_module, existing_users, write_calls):
-    existing_users["alice"] = {**FOUND, "buckets": ["photos", "films"]}
+    existing_users["alice"] = {**EXISTING_USER, "buckets": ["photos", "films"]}
     result = run_module(ceph_object_user, removed=[{"name": "alice", "store": "objects"}])
     why = "it is not empty: buckets: photos films"
     assert (result["msg"], write_calls) == (f"user alice of object store objects: {why}", [])
@@ -149,7 +149,7 @@ def test_a_user_who_is_gone_needs_no_command(run_module, write_calls, store):
 def test_a_user_of_others_is_changed_only_with_consent(
     run_module, ceph, existing_users, write_calls
 ):
-    existing_users["alice"] = FOUND
+    existing_users["alice"] = EXISTING_USER
     result = run_module(ceph_object_user, users=[ALICE])
     assert "caps rm --caps=users=*" in result["msg"]
     assert (write_calls, result["foreign"]) == ([], [{"name": "alice", "store": "objects"}])
@@ -160,13 +160,13 @@ def test_a_user_of_others_is_changed_only_with_consent(
 def test_an_interrupted_creation_is_ours(run_module, ceph, existing_users):
     run_module(ceph_object_user, users=[{**ALICE, "name": "bad"}])
     assert ceph.changes()[-1][1]["inbuf"] == b'"new-3"'
-    existing_users["alice"], ceph.answers["config-key get"] = FOUND, "new-3"
+    existing_users["alice"], ceph.answers["config-key get"] = EXISTING_USER, "new-3"
     run_module(ceph_object_user, users=[ALICE])
     assert ceph.changes()[-1][1]["inbuf"] == b'"5e-3"'
 
 
 def test_a_right_that_stays_is_never_taken_away(run_module, ceph, existing_users, write_calls):
-    ceph.answers["config-key get"], existing_users["alice"] = "4d-3", FOUND
+    ceph.answers["config-key get"], existing_users["alice"] = "4d-3", EXISTING_USER
     run_module(ceph_object_user, users=[{**ALICE, "caps": {"users": "read"}}])
     assert write_calls == ["caps rm --uid=alice --caps=users=write"]
 
@@ -174,7 +174,7 @@ def test_a_right_that_stays_is_never_taken_away(run_module, ceph, existing_users
 def test_a_refused_edit_takes_nothing_away_and_voids_the_record(
     run_module, ceph, existing_users, write_calls
 ):
-    ceph.answers["config-key get"], existing_users["bad"] = "4d-3", FOUND
+    ceph.answers["config-key get"], existing_users["bad"] = "4d-3", EXISTING_USER
     run_module(ceph_object_user, users=[{**ALICE, "name": "bad", "caps": {"accounts": "*"}}])
     assert write_calls == ["caps add --uid=bad --caps=accounts=*"]
     assert ceph.changes()[-1][1]["inbuf"] == b'"unfinished-3"'
@@ -184,7 +184,7 @@ def test_a_refused_edit_takes_nothing_away_and_voids_the_record(
 def test_only_a_user_of_ours_gets_a_new_key(run_module, ceph, existing_users, record, made):
     ceph.answers["config-key get"], existing_users["alice"] = (
         record,
-        {**FOUND, "keys": [], "caps": []},
+        {**EXISTING_USER, "keys": [], "caps": []},
     )
     assert str(run_module(ceph_object_user, users=[ALICE])["commands"]).count("key create") == made
 
@@ -205,6 +205,9 @@ def test_a_tenant_takes_over_only_an_ordinary_user_whose_keys_it_has(
     """A tenant is a namespace other than the cluster's. `proof` names its Secret with the keys."""
     secret_values = {"AccessKey": "ACCESS", "SecretKey": secret_key}
     monkeypatch.setattr(ceph_object_user.given_keys, "read_secret", lambda *_: secret_values)
-    existing_users["alice"], ceph.answers["config-key get"] = FOUND | {"caps": []} | present, record
+    existing_users["alice"], ceph.answers["config-key get"] = (
+        EXISTING_USER | {"caps": []} | present,
+        record,
+    )
     result = run_module(ceph_object_user, users=[ALICE | {"tenant": "shop", "proof": "keys"}])
     assert (not result.get("failed"), bool(ceph.changes())) == (taken, taken)

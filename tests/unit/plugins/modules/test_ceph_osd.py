@@ -25,7 +25,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import 
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_osd
 
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
-OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
+FOREIGN_FSID = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 UUID = "11111111-0000-4000-8000-000000000001"
 
 
@@ -65,7 +65,7 @@ def test_blank_devices_are_prepared_and_ours_are_left_alone() -> None:
 @pytest.mark.parametrize(
     ("fields", "words"),
     [
-        ({"label": osd_label(OTHER)}, f"of the cluster {OTHER}"),
+        ({"label": osd_label(FOREIGN_FSID)}, f"of the cluster {FOREIGN_FSID}"),
         (
             {"label": osd_label(ready="")},
             f"of the cluster {FSID}",
@@ -116,7 +116,7 @@ def lvm_osd(number: int, fsid: str = FSID) -> lvm_list.LvmOsd:
     ("osds", "prepared", "refused"),
     [
         ((), 0, 1),  # LVM volumes that are not ours
-        ((lvm_osd(1, OTHER),), 0, 1),
+        ((lvm_osd(1, FOREIGN_FSID),), 0, 1),
         ((lvm_osd(1),), 1, 0),
         ((lvm_osd(1), lvm_osd(2)), 0, 0),
     ],

@@ -19,7 +19,7 @@ from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, enco
 from tests.unit.plugins.module_utils.disk.test_sanitize import OTHER_FSID
 
 OSD = lvm_list.LvmOsd(id=0, uuid="u0", fsid=FSID, path="/dev/vg/a")
-THEIRS = lvm_list.LvmOsd(id=0, uuid="u1", fsid=OTHER_FSID, path="/dev/vg/b")
+FOREIGN_OSD = lvm_list.LvmOsd(id=0, uuid="u1", fsid=OTHER_FSID, path="/dev/vg/b")
 
 
 @pytest.fixture(autouse=True)
@@ -55,7 +55,7 @@ def host(monkeypatch: pytest.MonkeyPatch) -> list[list[str]]:
     )
     monkeypatch.setattr(ceph_osd_disk.sanitize, "clear", clear)
     monkeypatch.setattr(ceph_osd_disk.program, "run", lambda argv, _seconds: done.append(argv))
-    monkeypatch.setattr(lvm_list, "list_osds", lambda _seconds, _errors: [OSD, THEIRS])
+    monkeypatch.setattr(lvm_list, "list_osds", lambda _seconds, _errors: [OSD, FOREIGN_OSD])
     monkeypatch.setattr(prepare_records, "all_records", list)
     monkeypatch.setattr(ceph_osd_disk.prepare_volumes, "read_group_disks", dict)
     return done

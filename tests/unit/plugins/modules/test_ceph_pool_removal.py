@@ -16,7 +16,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_pool
 from orchestrator.kinds import states
 from tests.unit.plugins.module_utils.views.test_cluster_view import ANSWERS, REPLICATED_POOL
 
-NOTHING = {"images": {"count": 0, "snap_count": 0}, "trash": {"count": 0, "snap_count": 0}}
+EMPTY_POOL_STATS = {"images": {"count": 0, "snap_count": 0}, "trash": {"count": 0, "snap_count": 0}}
 READS = ("osd crush rule dump",)
 
 
@@ -31,7 +31,7 @@ def rbd_answers(ceph, monkeypatch):
     ceph.answers["osd crush rule dump"] = ANSWERS["osd crush rule dump"]
     prepared = {
         "namespace ls --pool images": [],
-        "pool stats --pool images": NOTHING,
+        "pool stats --pool images": EMPTY_POOL_STATS,
         "mirror pool info images": {"mode": "disabled"},
         "chunks": ["rbd_data.1.a.0", "rbd_data.1.a.1"],
     }
@@ -106,7 +106,10 @@ def test_objects_of_other_applications_keep_their_pool(run_module, ceph, rbd_ans
 
 def test_the_images_of_a_mirrored_pool_are_not_deleted(run_module, ceph, rbd_answers):
     rbd_answers["mirror pool info images"] = {"mode": "image"}
-    rbd_answers["pool stats --pool images"] = {**NOTHING, "images": {"count": 1, "snap_count": 0}}
+    rbd_answers["pool stats --pool images"] = {
+        **EMPTY_POOL_STATS,
+        "images": {"count": 1, "snap_count": 0},
+    }
     rbd_answers["ls --pool images"] = ["disk"]
     result = run_module(ceph_pool, removed=["images"], emptied=["images"])
     assert "images is mirrored" in result["msg"]
@@ -132,7 +135,10 @@ def test_images_are_deleted_first_if_that_is_wanted(run_module, ceph, rbd_answer
 def test_a_snapshot_with_a_clone_keeps_its_image(run_module, ceph, rbd_answers):
     rbd_answers |= {"ls images": ["disk"], "status images/disk": {}}
     rbd_answers["snap ls images/disk"] = HostError("rbd: has children")
-    rbd_answers["pool stats --pool images"] = {**NOTHING, "images": {"count": 1, "snap_count": 1}}
+    rbd_answers["pool stats --pool images"] = {
+        **EMPTY_POOL_STATS,
+        "images": {"count": 1, "snap_count": 1},
+    }
     rbd_answers["ls --pool images"] = ["disk"]
     result = run_module(ceph_pool, removed=["images"], emptied=["images"])
     assert "pool images: rbd: has children; pool images: it is not empty" in result["msg"]

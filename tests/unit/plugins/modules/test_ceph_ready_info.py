@@ -23,7 +23,7 @@ MONS = {
     "quorum": [0, 1],
     "mons": [{"name": name, "rank": rank, **MON} for rank, name in enumerate("abc")],
 }
-UP = {"osd": 0, "uuid": "u0", "up": 1, "in": 1}
+UP_OSD = {"osd": 0, "uuid": "u0", "up": 1, "in": 1}
 
 
 @pytest.fixture(autouse=True)
@@ -46,8 +46,8 @@ def test_a_mon_outside_the_quorum_is_named(run_module) -> None:
 
 
 def test_osds_are_returned_with_their_class(run_module, ceph) -> None:
-    down = {"osds": [{**UP, "up": 0}], "flags": "sortbitwise"}
-    ceph.answers["osd dump"] = [Answer(down), Answer(down), Answer({"osds": [UP], "flags": ""})]
+    down = {"osds": [{**UP_OSD, "up": 0}], "flags": "sortbitwise"}
+    ceph.answers["osd dump"] = [Answer(down), Answer(down), Answer({"osds": [UP_OSD], "flags": ""})]
     ceph.answers["osd tree"] = {"nodes": [{"id": 0, "type": "osd", "device_class": "hdd"}]}
     result = run_module(ceph_ready_info, osds=[{"id": 0, "uuid": "u0"}])
     assert result["osds"] == [
@@ -57,14 +57,14 @@ def test_osds_are_returned_with_their_class(run_module, ceph) -> None:
 
 @pytest.mark.parametrize("command", ["mon dump", "osd dump", "fsid", "osd tree"])
 def test_a_lost_answer_does_not_end_the_wait(run_module, ceph, command) -> None:
-    ceph.answers |= {"osd dump": {"osds": [UP], "flags": ""}, "osd tree": {"nodes": []}}
+    ceph.answers |= {"osd dump": {"osds": [UP_OSD], "flags": ""}, "osd tree": {"nodes": []}}
     ceph.answers[command] = [timeout_answer(), Answer(ceph.answers[command])]
     assert run_module(ceph_ready_info, osds=[{"id": 0}])["missing"] == []
     assert ceph.connections == 2
 
 
 def test_a_late_connection_does_not_end_the_wait(run_module, ceph, monkeypatch) -> None:
-    ceph.answers |= {"osd dump": {"osds": [UP], "flags": ""}, "osd tree": {"nodes": []}}
+    ceph.answers |= {"osd dump": {"osds": [UP_OSD], "flags": ""}, "osd tree": {"nodes": []}}
     monkeypatch.setattr(
         cluster, "connect", Mock(side_effect=[timeout_answer().value, nullcontext(ceph)])
     )
@@ -78,13 +78,13 @@ def test_a_refusal_or_the_time_limit_ends_the_wait(run_module, ceph, number, wai
 
 
 def test_a_purged_osd_is_not_waited_for(run_module, ceph) -> None:
-    ceph.answers["osd dump"] = {"osds": [UP], "flags": ""}
+    ceph.answers["osd dump"] = {"osds": [UP_OSD], "flags": ""}
     result = run_module(ceph_ready_info, osds=[{"id": 0, "uuid": "old"}, {"id": 7}])
     assert result["unknown_osds"] == [{"id": 0, "uuid": "old"}, {"id": 7, "uuid": ""}]
 
 
 def test_without_fail_missing_daemons_are_only_listed(run_module, ceph) -> None:
-    ceph.answers["osd dump"] = {"osds": [{**UP, "up": 0}], "flags": "noup"}
+    ceph.answers["osd dump"] = {"osds": [{**UP_OSD, "up": 0}], "flags": "noup"}
     ceph.answers["osd tree"] = {"nodes": []}
     result = run_module(ceph_ready_info, osds=[{"id": 0}], wait=0, fail=False)
     assert "failed" not in result
@@ -92,7 +92,7 @@ def test_without_fail_missing_daemons_are_only_listed(run_module, ceph) -> None:
 
 
 def test_check_mode_does_not_wait_or_fail(run_module, ceph) -> None:
-    ceph.answers["osd dump"] = {"osds": [{**UP, "up": 0}], "flags": ""}
+    ceph.answers["osd dump"] = {"osds": [{**UP_OSD, "up": 0}], "flags": ""}
     ceph.answers["osd tree"] = {"nodes": []}
     assert run_module(ceph_ready_info, check=True, osds=[{"id": 0}])["changed"] is False
 
@@ -113,7 +113,7 @@ def test_a_restarted_osd_is_awaited_until_its_placement_groups_are_active(run_mo
         pg = {"pgid": "1.0", "state": state, "reported_epoch": epoch, "acting_primary": 0}
         return Answer({"pg_ready": True, "pg_stats": [pg]})
 
-    ceph.answers["osd dump"] = {"osds": [{**UP, "up_from": 9}], "flags": ""}
+    ceph.answers["osd dump"] = {"osds": [{**UP_OSD, "up_from": 9}], "flags": ""}
     ceph.answers["osd tree"] = {"nodes": []}
     ceph.answers["flush_pg_stats"] = ""
     old = report("active+clean", 7)

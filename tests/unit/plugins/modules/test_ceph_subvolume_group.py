@@ -20,7 +20,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_subv
 TEAM = {"name": "team-a", "filesystem": "files"}
 PLACE = {"vol_name": "files", "group_name": "team-a", "target": "mgr"}
 INFO, DUMP = "fs subvolumegroup info", "fs dump"
-HELD = "fs subvolume ls"
+LIST_SUBVOLUMES = "fs subvolume ls"
 
 
 @pytest.fixture(autouse=True)
@@ -37,7 +37,9 @@ def written_records(ceph, monkeypatch) -> list[str]:
 
 def write_commands(ceph):
     """Return the commands that changed something, as (prefix, arguments)."""
-    return [command for command in ceph.changes() if command[0] not in (INFO, DUMP, HELD)]
+    return [
+        command for command in ceph.changes() if command[0] not in (INFO, DUMP, LIST_SUBVOLUMES)
+    ]
 
 
 def test_a_new_group_is_made_and_spread(run_module, ceph, written_records):
@@ -82,7 +84,7 @@ def test_check_mode_changes_nothing(run_module, ceph, written_records):
 
 
 def test_a_removed_group_goes_with_our_record(run_module, ceph):
-    ceph.answers.update({INFO: {"bytes_quota": 5}, HELD: []})
+    ceph.answers.update({INFO: {"bytes_quota": 5}, LIST_SUBVOLUMES: []})
     assert run_module(ceph_subvolume_group, check=True, removed=[TEAM])["changed"]
     assert write_commands(ceph) == []
     assert run_module(ceph_subvolume_group, removed=[TEAM])["changed"]
@@ -94,7 +96,7 @@ def test_a_removed_group_goes_with_our_record(run_module, ceph):
 
 
 def test_a_group_with_subvolumes_stays_and_they_are_named(run_module, ceph):
-    ceph.answers.update({INFO: {"bytes_quota": 5}, HELD: [{"name": "a"}, {"name": "b"}]})
+    ceph.answers.update({INFO: {"bytes_quota": 5}, LIST_SUBVOLUMES: [{"name": "a"}, {"name": "b"}]})
     result = run_module(ceph_subvolume_group, removed=[TEAM])
     why = "it is not empty: subvolumes: a b"
     assert (result["msg"], write_commands(ceph)) == (f"group team-a of filesystem files: {why}", [])

@@ -1,8 +1,8 @@
 """Test that hosts keep the names of their mons and mgrs, whatever happens to the inventory.
 
 An "answer" is what `ceph_members_info` reports for the host named in `item`. `FIRST_MEMBER` and
-`SECOND_MEMBER` are hosts with the mon and mgr a and b, `NEW_HOST` has no daemons, and `OFF` is host
-one when unreachable.
+`SECOND_MEMBER` are hosts with the mon and mgr a and b, `NEW_HOST` has no daemons, and
+`UNREACHABLE_MEMBER` is host one when unreachable.
 """
 
 import pytest
@@ -11,8 +11,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.plugin_utils import memb
 
 from tests.fakes.members import FIRST_MEMBER, MONMAP, NEW_HOST, SECOND_MEMBER
 
-OFF = {"item": "one", "unreachable": True}
-BOTH = [{"id": "a"}, {"id": "b"}]
+UNREACHABLE_MEMBER = {"item": "one", "unreachable": True}
+BOTH_DAEMONS = [{"id": "a"}, {"id": "b"}]
 
 
 def run_placed_mons(*answers, **options):
@@ -61,7 +61,10 @@ def without_quorum(answer):
         ),
         pytest.param((NEW_HOST, SECOND_MEMBER), "a: b:two c:new", "b:two c:new", id="removed"),
         pytest.param(
-            (OFF, NEW_HOST, SECOND_MEMBER), "a: b:two c:new", "b:two c:new", id="unreachable"
+            (UNREACHABLE_MEMBER, NEW_HOST, SECOND_MEMBER),
+            "a: b:two c:new",
+            "b:two c:new",
+            id="unreachable",
         ),
         pytest.param(
             (SECOND_MEMBER, without_ceph(FIRST_MEMBER)),
@@ -98,7 +101,9 @@ def test_commands_run_on_a_host_in_quorum():
 
 def test_doubled_mons_are_told_apart_by_their_addresses():
     assert (
-        mons_as_text({**SECOND_MEMBER, "mons": BOTH}, {**FIRST_MEMBER, "mons": BOTH})
+        mons_as_text(
+            {**SECOND_MEMBER, "mons": BOTH_DAEMONS}, {**FIRST_MEMBER, "mons": BOTH_DAEMONS}
+        )
         == "a:one b:two"
     )
 
@@ -114,14 +119,18 @@ def test_a_host_of_another_cluster_does_not_name_the_mons():
     ("name", "answers", "why"),
     [
         (mons_as_text, (), "fill the group mons"),
-        (mons_as_text, (NEW_HOST, OFF), "these gave none: one"),
+        (mons_as_text, (NEW_HOST, UNREACHABLE_MEMBER), "these gave none: one"),
         (
             mons_as_text,
             ({**NEW_HOST, "mons": [{"id": "a"}]}, SECOND_MEMBER),
             "mon.a, but not its address 192.0.2.1",
         ),
         (mons_as_text, ({**NEW_HOST, "addresses": []},), "new has no address"),
-        (mgrs_as_text, (FIRST_MEMBER, {**SECOND_MEMBER, "mgrs": BOTH}), "mgr.a is on one and two"),
+        (
+            mgrs_as_text,
+            (FIRST_MEMBER, {**SECOND_MEMBER, "mgrs": BOTH_DAEMONS}),
+            "mgr.a is on one and two",
+        ),
         (mgrs_as_text, (NEW_HOST, without_quorum(SECOND_MEMBER)), "no host reaches a quorum"),
     ],
 )

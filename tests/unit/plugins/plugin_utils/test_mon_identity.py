@@ -12,8 +12,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.plugin_utils.mon_identit
     mon_identity,
 )
 
-OURS = "0a1b2c3d-1111-4222-8333-444455556666"
-OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
+OUR_FSID = "0a1b2c3d-1111-4222-8333-444455556666"
+FOREIGN_FSID = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 REPORT: dict[str, Any] = {
     "fsid": "",
     "mons": [],
@@ -21,13 +21,13 @@ REPORT: dict[str, Any] = {
     "osd_fsids": [],
     "mon_key": "",
     "admin_key": "",
-    "offer": {"fsid": OURS, "mon_key": "k", "admin_key": "k"},
+    "offer": {"fsid": OUR_FSID, "mon_key": "k", "admin_key": "k"},
 }
 REFUSED = (
-    f"another Ceph cluster is on these hosts: {OTHER}. To make a new one anyway, list it in "
+    f"another Ceph cluster is on these hosts: {FOREIGN_FSID}. To make a new one anyway, list it in "
     "mon_new_cluster_despite"
 )
-FORMED = {"fsid": OTHER, "formed": True, "mon_key": "mon", "admin_key": "admin"}
+FORMED = {"fsid": FOREIGN_FSID, "formed": True, "mon_key": "mon", "admin_key": "admin"}
 
 
 def run_identity_filter(report, given=None, hosts="ab", **options):
@@ -40,12 +40,12 @@ def run_identity_filter(report, given=None, hosts="ab", **options):
     ("report", "despite", "problems"),
     [
         ({}, [], []),
-        ({"other_clusters": [OTHER]}, [], [REFUSED]),
-        ({"osd_fsids": [OTHER]}, [], [REFUSED]),
-        ({"osd_fsids": [OTHER]}, [OTHER], []),
-        ({"osd_fsids": [OTHER]}, None, []),
-        ({"other_clusters": [OTHER], "fsid": OTHER}, [], [REFUSED]),
-        ({"osd_fsids": [OTHER], "fsid": OURS}, [], []),
+        ({"other_clusters": [FOREIGN_FSID]}, [], [REFUSED]),
+        ({"osd_fsids": [FOREIGN_FSID]}, [], [REFUSED]),
+        ({"osd_fsids": [FOREIGN_FSID]}, [FOREIGN_FSID], []),
+        ({"osd_fsids": [FOREIGN_FSID]}, None, []),
+        ({"other_clusters": [FOREIGN_FSID], "fsid": FOREIGN_FSID}, [], [REFUSED]),
+        ({"osd_fsids": [FOREIGN_FSID], "fsid": OUR_FSID}, [], []),
     ],
 )
 def test_a_playbook_run_by_hand_makes_no_second_cluster(report, despite, problems):
@@ -58,8 +58,12 @@ def test_a_playbook_run_by_hand_makes_no_second_cluster(report, despite, problem
         ({}, {"hosts": ""}, "no mons are named"),
         ({}, {"hosts": "abc"}, "these gave none: c"),
         (FORMED, {"new": True}, "refused to make a new cluster"),
-        ({"osd_fsids": [OTHER]}, {"given": {"fsid": OTHER.upper()}}, "refused to make new keys"),
-        (FORMED, {"given": {"fsid": OURS}}, "no reachable mon host has the keys"),
+        (
+            {"osd_fsids": [FOREIGN_FSID]},
+            {"given": {"fsid": FOREIGN_FSID.upper()}},
+            "refused to make new keys",
+        ),
+        (FORMED, {"given": {"fsid": OUR_FSID}}, "no reachable mon host has the keys"),
     ],
 )
 def test_refusals(report, options, words):

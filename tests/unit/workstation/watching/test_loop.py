@@ -23,7 +23,7 @@ from orchestrator.workstation.watching.systemd import Notifier
 from tests.fakes import facts
 from tests.fakes.clusters import make_ceph_cluster
 
-DONE = Result(plan=Plan())
+CONVERGED_RESULT = Result(plan=Plan())
 CANCELED = Result(plan=Plan(), outcome=Outcome(ok=False, run="1", playbook="", canceled=True))
 INTERVAL = 100.0
 
@@ -91,7 +91,8 @@ class Scene:
                 build_workstation=Station,
                 run=self.run,
                 conclude=lambda _station, result: Conclusion(
-                    text="converged" if result is DONE else "blocked", converged=result is DONE
+                    text="converged" if result is CONVERGED_RESULT else "blocked",
+                    converged=result is CONVERGED_RESULT,
                 ),
                 print_line=self.told.append,
                 pause=self.pause,
@@ -104,11 +105,13 @@ class Scene:
 
 def converging_run(_scene, _station):
     """Play a run that converges."""
-    return DONE
+    return CONVERGED_RESULT
 
 
 def blocked_run(_scene, _station):
-    """Play a run that does not converge: the scene counts only `DONE` itself as converged."""
+    """Play a run that does not converge: the scene counts only `CONVERGED_RESULT` itself as
+    converged.
+    """
     return Result(plan=Plan())
 
 
@@ -124,7 +127,7 @@ def invalid_inventory_run(_scene, _station):
 
 def until_cut_off(workstation):
     """Wait up to 10 s for the loop to cancel the run, and return the run's result."""
-    return CANCELED if workstation.interruption.event.wait(10) else DONE
+    return CANCELED if workstation.interruption.event.wait(10) else CONVERGED_RESULT
 
 
 def run_that_writes(text, *, inventory=False):
@@ -267,7 +270,7 @@ def test_a_changed_inventory_cuts_the_run_off_too(make_scene):
 def test_a_manifest_that_says_the_same_in_other_words_ends_no_run(make_scene):
     def same(scene, _station):
         scene.manifest.write_text("1 ")
-        return DONE
+        return CONVERGED_RESULT
 
     watcher = make_scene(same, converging_run)
     watcher.run_until_signal()
@@ -279,7 +282,7 @@ def test_a_manifest_that_says_the_same_in_other_words_ends_no_run(make_scene):
 def test_a_manifest_that_is_not_understood_ends_no_run_and_starts_none(make_scene):
     def spoil(scene, _station):
         scene.manifest.write_text("bad")
-        return DONE
+        return CONVERGED_RESULT
 
     def much_later(scene):
         scene.time += 100 * INTERVAL
@@ -299,7 +302,7 @@ def test_a_manifest_that_is_not_understood_ends_no_run_and_starts_none(make_scen
 def test_a_manifest_of_another_cluster_is_not_run(make_scene):
     def rename(scene, _station):
         scene.manifest.write_text("5")
-        return DONE
+        return CONVERGED_RESULT
 
     watcher = make_scene(
         rename, converging_run, resting=[*[lambda _scene: None] * 3, interrupt_loop]

@@ -7,7 +7,7 @@ import pytest
 
 from tests.fakes.manifests import UP_TO_SPEC, error_messages, parse_text
 
-USED = "  storage: {useAllNodes: true}\n"
+STORAGE_LINE = "  storage: {useAllNodes: true}\n"
 
 
 @pytest.mark.parametrize(
@@ -24,7 +24,7 @@ USED = "  storage: {useAllNodes: true}\n"
     ],
 )
 def test_sections_that_ceph_has_are_accepted(section: str) -> None:
-    parse_text(f'{UP_TO_SPEC}  cephConfig: {{"{section}": {{debug_ms: "1"}}}}\n{USED}')
+    parse_text(f'{UP_TO_SPEC}  cephConfig: {{"{section}": {{debug_ms: "1"}}}}\n{STORAGE_LINE}')
 
 
 @pytest.mark.parametrize(
@@ -48,7 +48,7 @@ def test_sections_that_ceph_has_are_accepted(section: str) -> None:
 def test_an_unknown_section_is_refused_with_a_suggestion(section: str, remedy: str) -> None:
     path = f'["{section}"]' if {".", "/"} & set(section) else f".{section}"
     (problem,) = error_messages(
-        f'{UP_TO_SPEC}  cephConfig: {{"{section}": {{debug_ms: "1"}}}}\n{USED}'
+        f'{UP_TO_SPEC}  cephConfig: {{"{section}": {{debug_ms: "1"}}}}\n{STORAGE_LINE}'
     )
     assert problem == (
         f"f.yaml:5: spec.cephConfig{path}: is no section of Ceph's options; remedy: {remedy}"
@@ -60,7 +60,7 @@ def test_options_that_mons_do_not_store_are_refused() -> None:
         '  cephConfig: {global: {fsid: x, "mon host": y}}\n'
         "  cephConfigFromSecret: {osd: {host: {name: a, key: b}}}\n"
     )
-    assert error_messages(text + USED) == [
+    assert error_messages(text + STORAGE_LINE) == [
         (
             "f.yaml:5: spec.cephConfig.global.fsid: is an option that Ceph's mons do not store; "
             "remedy: leave it out"

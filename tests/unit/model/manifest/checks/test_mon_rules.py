@@ -7,7 +7,7 @@ import pytest
 
 from tests.fakes.manifests import UP_TO_SPEC, error_messages, parse_text, warning_messages
 
-REST = "  storage: {useAllNodes: true}\n"
+STORAGE_LINE = "  storage: {useAllNodes: true}\n"
 
 
 @pytest.mark.parametrize(
@@ -24,7 +24,7 @@ REST = "  storage: {useAllNodes: true}\n"
     ],
 )
 def test_without_a_count_there_are_three_mons_and_odd_counts_are_accepted(text, count):
-    parsed = parse_text(UP_TO_SPEC + text + REST)
+    parsed = parse_text(UP_TO_SPEC + text + STORAGE_LINE)
 
     assert parsed.cluster.spec.mon.count == count
     assert parsed.warnings == ()
@@ -32,7 +32,7 @@ def test_without_a_count_there_are_three_mons_and_odd_counts_are_accepted(text, 
 
 @pytest.mark.parametrize("count", [2, 4, 8])
 def test_an_even_count_is_accepted_with_a_warning(count):
-    text = f"{UP_TO_SPEC}  mon: {{count: {count}}}\n{REST}"
+    text = f"{UP_TO_SPEC}  mon: {{count: {count}}}\n{STORAGE_LINE}"
 
     assert parse_text(text).cluster.spec.mon.count == count
     assert any(f"spec.mon.count: {count}: is even" in warning for warning in warning_messages(text))
@@ -41,9 +41,8 @@ def test_an_even_count_is_accepted_with_a_warning(count):
 @pytest.mark.parametrize("value", ["abc", "10", "-5m"])
 @pytest.mark.parametrize("name", ["mon", "osd", "status"])
 def test_an_invalid_timeout_is_replaced_by_the_default_with_a_warning(name, value):
-    text = (
-        f'{UP_TO_SPEC}  healthCheck: {{daemonHealth: {{{name}: {{timeout: "{value}"}}}}}}\n{REST}'
-    )
+    text = f'{UP_TO_SPEC}  healthCheck: {{daemonHealth: {{{name}: {{timeout: "{value}"}}}}}}\n'
+    text += STORAGE_LINE
 
     duration_warnings = [
         warning for warning in warning_messages(text) if "is no duration" in warning
@@ -55,7 +54,8 @@ def test_an_invalid_timeout_is_replaced_by_the_default_with_a_warning(name, valu
 
 @pytest.mark.parametrize("value", ["0", "0s", "10m", "1h30m", ""])
 def test_a_valid_timeout_is_accepted_without_a_warning(value):
-    text = f'{UP_TO_SPEC}  healthCheck: {{daemonHealth: {{mon: {{timeout: "{value}"}}}}}}\n{REST}'
+    text = f'{UP_TO_SPEC}  healthCheck: {{daemonHealth: {{mon: {{timeout: "{value}"}}}}}}\n'
+    text += STORAGE_LINE
 
     assert warning_messages(text) == []
 
@@ -78,7 +78,7 @@ def test_a_valid_timeout_is_accepted_without_a_warning(value):
     ],
 )
 def test_ranges_without_the_wanted_family_are_refused(network, problem):
-    (refusal,) = error_messages(f"{UP_TO_SPEC}  network: {{{network}}}\n{REST}")
+    (refusal,) = error_messages(f"{UP_TO_SPEC}  network: {{{network}}}\n{STORAGE_LINE}")
 
     assert problem in refusal
 
@@ -94,4 +94,4 @@ def test_ranges_without_the_wanted_family_are_refused(network, problem):
     ],
 )
 def test_matching_ranges_are_accepted(network):
-    assert parse_text(f"{UP_TO_SPEC}  network: {{{network}}}\n{REST}").warnings == ()
+    assert parse_text(f"{UP_TO_SPEC}  network: {{{network}}}\n{STORAGE_LINE}").warnings == ()

@@ -11,7 +11,7 @@ TERM = (
     "{nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{%s}]}}}"
 )
 APART = "{podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [%s]}}"
-LIKED = (
+PREFERRED_POD_AFFINITY = (
     "{podAffinity: {preferredDuringSchedulingIgnoredDuringExecution: "
     "[{weight: 500, podAffinityTerm: {topologyKey: a}}]}}"
 )
@@ -53,7 +53,7 @@ TOLERATION = "{tolerations: [{%s}]}"
             % "{key: a, operator: Gt, values: ['3']}",
             'operator: "Gt": must be one of In, NotIn, Exists, DoesNotExist',
         ),
-        (LIKED, "[0].weight: 500: must be from 1 to 100"),
+        (PREFERRED_POD_AFFINITY, "[0].weight: 500: must be from 1 to 100"),
         (SPREAD % (0, "a", "DoNotSchedule"), "[0].maxSkew: 0: must be at least 1"),
         (SPREAD % (1, "''", "DoNotSchedule"), "[0].topologyKey: is required"),
         (SPREAD % (1, "a", "Never"), '[0].whenUnsatisfiable: "Never": must be one of'),

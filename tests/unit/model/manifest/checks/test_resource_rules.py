@@ -8,14 +8,13 @@ import pytest
 from orchestrator.model.manifest import Platform
 from tests.fakes.manifests import UP_TO_SPEC, error_messages, parse_text
 
-USED = "  storage: {useAllNodes: true, useAllDevices: true}\n"
+STORAGE_LINE = "  storage: {useAllNodes: true, useAllDevices: true}\n"
 
 
 def manifest_with_limits(kind, limits, requests="{}"):
     """Return a manifest with these limits and requests for one kind of daemon."""
-    return (
-        f"{UP_TO_SPEC}  resources: {{{kind}: {{limits: {limits}, requests: {requests}}}}}\n{USED}"
-    )
+    resources = f"  resources: {{{kind}: {{limits: {limits}, requests: {requests}}}}}\n"
+    return UP_TO_SPEC + resources + STORAGE_LINE
 
 
 @pytest.mark.parametrize("platform", Platform)

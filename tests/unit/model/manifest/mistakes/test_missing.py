@@ -10,7 +10,7 @@ VALUES = (
     "of `helm template`"
 )
 RELEASE = "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nspec:\n  values:\n"
-FOUND = [
+CASES = [
     (
         f"{NAMESPACE}apiVersion: ceph.rook.io/v1beta1\nkind: Cluster\n",
         (
@@ -48,6 +48,6 @@ FOUND = [
 ]
 
 
-@pytest.mark.parametrize(("text", "problem"), FOUND)
+@pytest.mark.parametrize(("text", "problem"), CASES)
 def test_the_message_is_about_the_object_that_was_meant(text, problem):
     assert error_messages(text) == [problem]

@@ -19,7 +19,7 @@ from tests.fakes.manifests import (
 
 REMEDY = "remedy: run it through `flux envsubst` first"
 RENDER = "is a template; remedy: render it first, as `helm template` does"
-USED = "  storage: {useAllNodes: true, useAllDevices: true}\n"
+STORAGE_LINE = "  storage: {useAllNodes: true, useAllDevices: true}\n"
 
 
 def test_each_placeholder_is_refused_once():
@@ -56,7 +56,7 @@ def test_each_placeholder_is_refused_once():
 
 @pytest.mark.parametrize("form", ["${MONS}", "$MONS", "$(MONS)"])
 def test_a_placeholder_for_a_number_is_not_called_a_wrong_type(form):
-    assert error_messages(f"{UP_TO_SPEC}{USED}  mon: {{count: '{form}'}}\n") == [
+    assert error_messages(f"{UP_TO_SPEC}{STORAGE_LINE}  mon: {{count: '{form}'}}\n") == [
         f'f.yaml:6: spec.mon.count: "{form}": contains {form}, which no tool has replaced; {REMEDY}'
     ]
 
@@ -72,14 +72,14 @@ def test_a_placeholder_in_a_filter_is_refused_because_no_disk_would_match():
 def test_variables_that_ceph_and_other_programs_replace_are_accepted():
     options = "{log_file: '/var/log/$cluster/${type}.$id', x: 'pa$SSWORD'}"
     annotations = "  annotations: {all: {command: 'echo ${HOME}'}}\n"
-    text = f"{UP_TO_SPEC}{USED}  cephConfig: {{global: {options}}}\n{annotations}"
+    text = f"{UP_TO_SPEC}{STORAGE_LINE}  cephConfig: {{global: {options}}}\n{annotations}"
 
     assert parse_text(text).cluster.spec.ceph_config["global"]["x"] == "pa$SSWORD"
 
 
 def test_a_placeholder_in_an_option_is_refused_without_showing_the_value():
     (refusal,) = error_messages(
-        f"{UP_TO_SPEC}{USED}  cephConfig: {{global: {{x: 'secret ${{NET}}'}}}}\n"
+        f"{UP_TO_SPEC}{STORAGE_LINE}  cephConfig: {{global: {{x: 'secret ${{NET}}'}}}}\n"
     )
 
     assert refusal == (
@@ -101,7 +101,9 @@ def test_an_unrendered_chart_is_called_a_template(text, line):
 
 
 def test_a_template_in_quotes_is_called_a_template():
-    (refusal,) = error_messages(f"{UP_TO_SPEC}{USED}  dataDirHostPath: '{{{{ data_dir }}}}'\n")
+    (refusal,) = error_messages(
+        f"{UP_TO_SPEC}{STORAGE_LINE}  dataDirHostPath: '{{{{ data_dir }}}}'\n"
+    )
 
     assert refusal == f'f.yaml:6: spec.dataDirHostPath: "{{{{ data_dir }}}}": {RENDER}'
 

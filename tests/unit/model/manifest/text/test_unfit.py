@@ -12,7 +12,7 @@ from tests.fakes.manifests import UP_TO_SPEC, error_messages, parse_text
 
 KINDS = {kind.name: kind for kind in CHILDREN}
 USER, CLIENT, STORE = "CephObjectStoreUser", "CephClient", "CephObjectStore"
-USED = "  storage: {useAllNodes: true, useAllDevices: true}\n"
+STORAGE_LINE = "  storage: {useAllNodes: true, useAllDevices: true}\n"
 
 
 def resource_errors(kind, spec, **metadata):
@@ -64,7 +64,9 @@ def test_the_value_of_an_option_is_not_shown_because_it_may_be_a_password():
 
 def test_a_key_is_one_line_also_where_the_value_is_a_document():
     """The value of a Ceph option may have several lines, but its name may not."""
-    assert error_messages(UP_TO_SPEC + USED + '  cephConfig: {global: {"a\\n": "1"}}\n') == [
+    assert error_messages(
+        UP_TO_SPEC + STORAGE_LINE + '  cephConfig: {global: {"a\\n": "1"}}\n'
+    ) == [
         (
             'f.yaml:6: spec.cephConfig.global["a\\n"]: holds a line break at position 2; '
             "remedy: write it on one line"
@@ -94,6 +96,6 @@ def test_documents_block_scalars_and_text_for_others_stay_allowed():
         resource_errors(USER, {"store": "s", "displayName": "Jo\n", "later": {"field": "a\nb"}})
         == []
     )
-    assert parse_text(UP_TO_SPEC + USED + options).cluster.spec.ceph_config == {
+    assert parse_text(UP_TO_SPEC + STORAGE_LINE + options).cluster.spec.ceph_config == {
         "global": {"motd": "a\nb\n"}
     }

@@ -20,7 +20,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.client i
 
 BINDING = {"bucket": "b", "user": "u", "granted": False, "own_user": False, "retain": False}
 LOCK, RETENTION = "bucketObjectLock", "bucketDefaultRetention"
-ON = (
+LOCK_ENABLED_XML = (
     "<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled>{}"
     "</ObjectLockConfiguration>"
 )
@@ -66,7 +66,11 @@ def test_the_lock_is_written_only_when_it_is_asked_for(locked, config, changed, 
     """`rule` is the retention XML in the expected request. None means that none is sent."""
     object_store = mock_store(locked=locked)
     permanent_settings.set_versioning_and_lock(object_store, {}, "b", config, changed)
-    sent = [] if rule is None else [call("PUT", "b", {"object-lock": ""}, ON.format(rule).encode())]
+    sent = (
+        []
+        if rule is None
+        else [call("PUT", "b", {"object-lock": ""}, LOCK_ENABLED_XML.format(rule).encode())]
+    )
     assert object_store.s3().bucket.mock_calls == sent
 
 

@@ -8,11 +8,11 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
 
-OURS = "0a1b2c3d-1111-4222-8333-444455556666"
+OUR_FSID = "0a1b2c3d-1111-4222-8333-444455556666"
 
 
 class Client:
-    """A fake connection to the cluster whose fsid is OURS."""
+    """A fake connection to the cluster whose fsid is OUR_FSID."""
 
     def __init__(self, timeout: float) -> None:
         self.timeout = timeout
@@ -23,7 +23,7 @@ class Client:
     def __exit__(self, *_error: object) -> None: ...
 
     def command(self, _prefix: str) -> Any:
-        return {"fsid": OURS}
+        return {"fsid": OUR_FSID}
 
 
 @pytest.fixture(autouse=True)
@@ -31,7 +31,7 @@ def client(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(cluster, "CephClient", Client)
 
 
-@pytest.mark.parametrize("fsid", [OURS, ""])
+@pytest.mark.parametrize("fsid", [OUR_FSID, ""])
 def test_the_expected_cluster_is_connected(fsid: str) -> None:
     with cluster.connect({"fsid": fsid, "timeout": 3.0}) as connected:
         assert connected.timeout == 3.0
@@ -45,13 +45,13 @@ def test_a_host_with_an_old_admin_key_connects_as_its_mon(monkeypatch: pytest.Mo
 
     monkeypatch.setattr(cluster, "CephClient", only_mons)
     monkeypatch.setattr(cluster.local_mon, "mon_user_arguments", lambda: {"name": "mon."})
-    with cluster.connect({"fsid": OURS, "timeout": 3.0}) as connected:
+    with cluster.connect({"fsid": OUR_FSID, "timeout": 3.0}) as connected:
         assert connected.timeout == 3.0
 
 
 def test_another_cluster_is_refused_with_both_fsids() -> None:
     with (
-        pytest.raises(CephError, match=f"{OURS}, not to other"),
+        pytest.raises(CephError, match=f"{OUR_FSID}, not to other"),
         cluster.connect({"fsid": "other", "timeout": 3.0}),
     ):
         pass

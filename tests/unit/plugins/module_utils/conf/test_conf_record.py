@@ -2,7 +2,7 @@
 
 The record is a JSON file that lists the lines that we wrote and those that they replaced. The
 fixture `record` is its path. FROM_NOTHING is a ceph.conf that we generated, SOMEBODYS is one
-written by hand, and OURS has the settings that we write.
+written by hand, and OUR_SETTINGS has the settings that we write.
 """
 
 from pathlib import Path
@@ -35,7 +35,7 @@ public network = 192.0.2.0/24
 [osd]
 osd max scrubs = 1
 """
-OURS = {
+OUR_SETTINGS = {
     "global": {"fsid": "x", "mon_host": "[v2:192.0.2.1:3300]", "public_network": "192.0.2.0/24"},
     "osd": {"crush_location": "root=default host=a"},
     "mon.a": {"public_addrv": "[v2:192.0.2.1:3300]"},
@@ -53,21 +53,23 @@ def test_a_file_that_existed_before_is_restored(tmp_path: Path) -> None:
     path = tmp_path / "ceph.conf"
     path.write_text(SOMEBODYS)
     for mon_host in ("[v2:192.0.2.1:3300]", "[v2:192.0.2.1:3300],[v2:192.0.2.2:3300]"):
-        text = write_settings(path, {**OURS, "global": {**OURS["global"], "mon_host": mon_host}})
+        text = write_settings(
+            path, {**OUR_SETTINGS, "global": {**OUR_SETTINGS["global"], "mon_host": mon_host}}
+        )
         assert f"mon_host = {mon_host}\n" in text
     assert conf_record.revert_our_lines(text) == SOMEBODYS
 
 
 @needs_root
 def test_a_file_that_we_made_keeps_only_lines_of_others(tmp_path: Path) -> None:
-    text = write_settings(tmp_path / "ceph.conf", OURS)
+    text = write_settings(tmp_path / "ceph.conf", OUR_SETTINGS)
     assert conf_record.revert_our_lines(text) == ""
     assert conf_record.revert_our_lines(f"{text}note = 1\n") == "[mon.a]\nnote = 1\n"
 
 
 @needs_root
 def test_a_line_that_somebody_changed_stays(tmp_path: Path) -> None:
-    text = write_settings(tmp_path / "ceph.conf", OURS).replace("host=a", "host=b")
+    text = write_settings(tmp_path / "ceph.conf", OUR_SETTINGS).replace("host=a", "host=b")
     assert conf_record.revert_our_lines(text) == "[osd]\ncrush_location = root=default host=b\n"
 
 
@@ -91,7 +93,7 @@ def test_without_a_record_only_a_file_with_our_heading_is_ours(text: str, left: 
 
 @needs_root
 def test_a_mon_address_that_others_wrote_stays(tmp_path: Path, record: Path) -> None:
-    text = write_settings(tmp_path / "ceph.conf", OURS)
+    text = write_settings(tmp_path / "ceph.conf", OUR_SETTINGS)
     theirs = text.replace("mon.a", "mon.b")
     gone = {"mon.a": ["public_addrv"], "mon.b": ["public_addrv"]}
     assert "mon.a" not in conf_record.remove_daemon_options(text, gone)

@@ -110,7 +110,7 @@ def make_unit(active: str = "active") -> daemon_setup.systemctl.Unit:
     )
 
 
-def state(one: daemon_description.Daemon, **changes: object) -> daemon_setup.State:
+def make_host_state(one: daemon_description.Daemon, **changes: object) -> daemon_setup.State:
     """Return a host on which the daemon `one` runs as described, except for `changes`.
 
     `files` and `records` are the files that must be written, and `missing` the absent paths.
@@ -127,7 +127,7 @@ def state(one: daemon_description.Daemon, **changes: object) -> daemon_setup.Sta
 
 def test_nothing_is_done_for_a_daemon_that_runs_as_described() -> None:
     daemon = mgr_description("5f1d0c2a")
-    assert daemon_setup.difference(state(daemon), [daemon]).actions() == []
+    assert daemon_setup.difference(make_host_state(daemon), [daemon]).actions() == []
 
 
 def test_a_stopped_daemon_is_started_and_a_failed_one_also_reset() -> None:
@@ -137,7 +137,7 @@ def test_a_stopped_daemon_is_started_and_a_failed_one_also_reset() -> None:
         daemon.target: make_unit(),
         "ceph.target": make_unit(),
     }
-    changes = daemon_setup.difference(state(daemon, units=units), [daemon])
+    changes = daemon_setup.difference(make_host_state(daemon, units=units), [daemon])
     assert (changes.reset_failed, changes.start, changes.restart) == (
         [daemon.unit],
         [daemon.unit],
@@ -159,7 +159,7 @@ def test_whether_a_daemon_starts_with_its_host(
 ) -> None:
     daemon = mgr_description("5f1d0c2a")
     current_unit = dataclasses.replace(make_unit(), enabled=enabled)
-    host_state = state(
+    host_state = make_host_state(
         daemon,
         units={daemon.unit: current_unit, daemon.target: make_unit(), "ceph.target": make_unit()},
     )
@@ -169,14 +169,16 @@ def test_whether_a_daemon_starts_with_its_host(
 
 def test_a_written_file_alone_restarts_nothing() -> None:
     daemon = mgr_description("5f1d0c2a")
-    changes = daemon_setup.difference(state(daemon, files_to_write=[daemon.drop_in()]), [daemon])
+    changes = daemon_setup.difference(
+        make_host_state(daemon, files_to_write=[daemon.drop_in()]), [daemon]
+    )
     assert (changes.reload, changes.restart, changes.start) == (True, [], [])
 
 
 def test_only_a_change_that_needs_a_restart_restarts() -> None:
     daemon = mgr_description("5f1d0c2a")
     changes = daemon_setup.difference(
-        state(daemon, saved_restart_hashes={daemon.name: "another"}), [daemon]
+        make_host_state(daemon, saved_restart_hashes={daemon.name: "another"}), [daemon]
     )
     assert changes.restart == [daemon.unit]
 
@@ -201,7 +203,7 @@ def any_owner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 def set_up_new_daemon(one: daemon_description.Daemon) -> daemon_setup.Changes:
     """Set up the daemon `one` as if it had no data yet, and return the changes."""
     missing = frozenset({step.creates for step in one.init_commands})
-    changes = daemon_setup.difference(state(one, missing_paths=missing), [one])
+    changes = daemon_setup.difference(make_host_state(one, missing_paths=missing), [one])
     daemon_setup.begin(changes, [one])
     daemon_setup.finish(changes, [one], 0, 0)
     return changes
@@ -230,14 +232,16 @@ def test_commands_before_a_start_run_at_once_for_a_running_daemon(tmp_path: Path
     step = daemon_description.SetupCommand(("true",), str(tmp_path / "keyring"))
     daemon = dataclasses.replace(mgr_description(""), before_start_commands=(step,))
     missing = frozenset({step.creates})
-    running = daemon_setup.difference(state(daemon, missing_paths=missing), [daemon])
+    running = daemon_setup.difference(make_host_state(daemon, missing_paths=missing), [daemon])
     assert running.steps == [(daemon, step)]
     units = {
         daemon.unit: make_unit(active="inactive"),
         daemon.target: make_unit(),
         "ceph.target": make_unit(),
     }
-    stopped = daemon_setup.difference(state(daemon, missing_paths=missing, units=units), [daemon])
+    stopped = daemon_setup.difference(
+        make_host_state(daemon, missing_paths=missing, units=units), [daemon]
+    )
     assert stopped.steps == []
 
 
@@ -248,7 +252,7 @@ def test_a_unit_that_is_not_installed_is_refused(
     daemon = mgr_description("")
     units = {daemon.unit: dataclasses.replace(make_unit(), loaded=False)}
     with pytest.raises(daemon_setup.HostError, match=r"ceph-mgr@a\.service"):
-        daemon_setup.check(state(daemon, units=units), [daemon])
+        daemon_setup.check(make_host_state(daemon, units=units), [daemon])
 
 
 def store_outdated_settings(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, active: str) -> None:

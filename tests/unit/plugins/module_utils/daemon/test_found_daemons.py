@@ -1,7 +1,8 @@
 """Test the facts about the daemons on a host.
 
 `record` is the configuration hash in a daemon's state file. `data` says whether it has data. A
-mon's `store` names the kind of trouble with its store, or is "". OURS and OTHER are fsids.
+mon's `store` names the kind of trouble with its store, or is "". OUR_FSID and FOREIGN_FSID are
+fsids.
 """
 
 import errno
@@ -22,10 +23,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon impo
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import monmap
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import unit_states
 
-OURS = "0a1b2c3d-1111-4222-8333-444455556666"
-OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
+OUR_FSID = "0a1b2c3d-1111-4222-8333-444455556666"
+FOREIGN_FSID = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 LEADER = monmap.MonView(
-    fsid=OURS,
+    fsid=OUR_FSID,
     epoch=2,
     state="leader",
     quorum=(0,),
@@ -126,15 +127,15 @@ def test_data_records_and_units_are_combined(host: Host) -> None:
 
 
 def test_data_put_aside_is_listed_once_with_its_cluster(host: Host) -> None:
-    stores = (f"d-{OURS}-1", f"d-{OURS}-2", "d-2", f"store-1-{OURS}-1")
+    stores = (f"d-{OUR_FSID}-1", f"d-{OUR_FSID}-2", "d-2", f"store-1-{OUR_FSID}-1")
     for name in stores:
         host.put(f"mon/removed-ceph-{name}/store.db")
-    host.put(f"osd/removed-ceph-3-{OURS}-1/fsid")
+    host.put(f"osd/removed-ceph-3-{OUR_FSID}-1/fsid")
     assert found_daemons.removed_with_kept_data() == [
         {"type": "mon", "id": "d", "fsid": ""},
-        {"type": "mon", "id": "d", "fsid": OURS},
-        {"type": "mon", "id": "store-1", "fsid": OURS},
-        {"type": "osd", "id": "3", "fsid": OURS},
+        {"type": "mon", "id": "d", "fsid": OUR_FSID},
+        {"type": "mon", "id": "store-1", "fsid": OUR_FSID},
+        {"type": "osd", "id": "3", "fsid": OUR_FSID},
     ]
 
 
@@ -144,17 +145,17 @@ def test_a_running_mon_is_asked(host: Host) -> None:
     host.running["a"] = LEADER
     daemons, views, _errors = host.collect()
     mon = daemons["mon.a"]
-    assert (mon["fsid"], mon["mon_state"], mon["monmap_epoch"]) == (OURS, "leader", 2)
+    assert (mon["fsid"], mon["mon_state"], mon["monmap_epoch"]) == (OUR_FSID, "leader", 2)
     assert mon["monmap"] == ({"name": "a", "addr": "10.1.2.3", "addrs": ["v2:10.1.2.3:3300/0"]},)
     assert views == {"a": LEADER}
 
 
 def test_a_stopped_mons_store_names_its_cluster(host: Host) -> None:
     host.put("mon/ceph-a/store.db/CURRENT")
-    host.stopped["a"] = monmap.MonView(fsid=OTHER, epoch=0)
+    host.stopped["a"] = monmap.MonView(fsid=FOREIGN_FSID, epoch=0)
     daemons, views, errors = host.collect()
     mon = daemons["mon.a"]
-    assert (mon["fsid"], mon["monmap_epoch"], mon["mon_state"]) == (OTHER, 0, "")
+    assert (mon["fsid"], mon["monmap_epoch"], mon["mon_state"]) == (FOREIGN_FSID, 0, "")
     assert (views, errors) == ({}, [])
 
 
@@ -182,9 +183,9 @@ def test_the_store_of_a_mon_between_two_starts_is_read(host: Host) -> None:
     pausing = unit_states.Unit(active="activating", enabled=True, awaits_restart=True)
     host.units = {"ceph-mon@a.service": pausing}
     host.running["a"] = CephError(errno.ECONNREFUSED, "nobody listens")
-    host.stopped["a"] = monmap.MonView(fsid=OURS, epoch=2)
+    host.stopped["a"] = monmap.MonView(fsid=OUR_FSID, epoch=2)
     daemons, _views, errors = host.collect()
-    assert (daemons["mon.a"]["fsid"], errors) == (OURS, [])
+    assert (daemons["mon.a"]["fsid"], errors) == (OUR_FSID, [])
 
 
 def test_a_mon_that_has_just_started_is_looked_at_when_it_answers_or_has_ended(
@@ -220,7 +221,7 @@ def test_an_unfinished_mon_has_no_data(host: Host) -> None:
 def test_the_store_of_a_mon_that_may_run_is_not_opened(host: Host, active: str) -> None:
     host.put("mon/ceph-a/store.db/CURRENT")
     host.units = {"ceph-mon@a.service": unit_states.Unit(active=active, enabled=True)}
-    host.stopped["a"] = monmap.MonView(fsid=OTHER)
+    host.stopped["a"] = monmap.MonView(fsid=FOREIGN_FSID)
     daemons, _views, errors = host.collect()
     assert daemons["mon.a"]["fsid"] == ""
     assert errors == ["mon.a: a: nobody there"]
@@ -229,7 +230,7 @@ def test_the_store_of_a_mon_that_may_run_is_not_opened(host: Host, active: str) 
 def test_a_hanging_mon_does_not_count_as_stopped(host: Host) -> None:
     host.put("mon/ceph-a/store.db/CURRENT")
     host.running["a"] = CephError(errno.ETIMEDOUT, "no answer within 2 s")
-    host.stopped["a"] = monmap.MonView(fsid=OTHER)
+    host.stopped["a"] = monmap.MonView(fsid=FOREIGN_FSID)
     daemons, _views, errors = host.collect()
     assert daemons["mon.a"]["fsid"] == ""
     assert errors == ["mon.a: no answer within 2 s"]
@@ -237,12 +238,12 @@ def test_a_hanging_mon_does_not_count_as_stopped(host: Host) -> None:
 
 def test_without_systemd_states_are_unknown(host: Host) -> None:
     host.put("osd/ceph-3/fsid", "11111111-0000-4000-8000-000000000001\n")
-    host.put("osd/ceph-3/ceph_fsid", f"{OURS}\n")
+    host.put("osd/ceph-3/ceph_fsid", f"{OUR_FSID}\n")
     host.units = unit_states.UnitsError("systemctl: not there")
     daemons, _views, errors = host.collect()
     osd = daemons["osd.3"]
     assert osd["active"] == "unknown"
-    assert (osd["osd_uuid"], osd["fsid"]) == ("11111111-0000-4000-8000-000000000001", OURS)
+    assert (osd["osd_uuid"], osd["fsid"]) == ("11111111-0000-4000-8000-000000000001", OUR_FSID)
     assert errors == ["systemctl: not there"]
 
 
@@ -274,25 +275,27 @@ def osd_label(osd_id: int, uuid: str, fsid: str) -> dict[str, Any]:
 
 @pytest.mark.parametrize("order", [1, -1])
 def test_two_clusters_on_one_host(order: int) -> None:
-    labels = [osd_label(0, "ours", OURS), osd_label(0, "theirs", OTHER), osd_label(-1, "db", OURS)][
-        ::order
-    ]
+    labels = [
+        osd_label(0, "ours", OUR_FSID),
+        osd_label(0, "theirs", FOREIGN_FSID),
+        osd_label(-1, "db", OUR_FSID),
+    ][::order]
     daemon = stopped_osd("0")
-    found_daemons.fill_osd_uuids([daemon], labels, OURS)
-    assert (daemon.osd_uuid, daemon.fsid) == ("ours", OURS)
+    found_daemons.fill_osd_uuids([daemon], labels, OUR_FSID)
+    assert (daemon.osd_uuid, daemon.fsid) == ("ours", OUR_FSID)
 
 
 @pytest.mark.parametrize(
     "labels",
     [
         [],
-        [osd_label(0, "theirs", OTHER)],
-        [osd_label(0, "one", OURS), osd_label(0, "two", OURS)],
+        [osd_label(0, "theirs", FOREIGN_FSID)],
+        [osd_label(0, "one", OUR_FSID), osd_label(0, "two", OUR_FSID)],
     ],
 )
 def test_an_osd_needs_a_single_matching_label_for_its_uuid(labels: list[dict[str, Any]]) -> None:
     daemon = stopped_osd("0")
-    found_daemons.fill_osd_uuids([daemon], labels, OURS)
+    found_daemons.fill_osd_uuids([daemon], labels, OUR_FSID)
     assert daemon.osd_uuid == ""
 
 

@@ -1,7 +1,7 @@
 """Undoing an adoption restores a host's files, even if it is interrupted at any step.
 
-FOUND has the host's files before the adoption, and ADDED those that the orchestrator added. OPTIONS
-are taken out of ceph.conf by the adoption, and put back by the release.
+ORIGINAL_FILES has the host's files before the adoption, and ADDED_FILES those that the orchestrator
+added. OPTIONS are taken out of ceph.conf by the adoption, and put back by the release.
 """
 
 import json
@@ -28,12 +28,12 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd imp
 )
 
 OPTIONS = {"osd": {"osd_max_scrubs": "2"}}
-FOUND = {
+ORIGINAL_FILES = {
     "etc/ceph.conf": "[global]\nmon host = a\n[osd]\nosd max scrubs = 2 ; why\n",
     "data/osd/ceph-0/fsid": "first",
     "units/ceph-osd@0.service.d/own.conf": "[Service]\n",
 }
-ADDED = {
+ADDED_FILES = {
     "units/ceph-osd@0.service.d/orchestrator.conf": "",
     "units/ceph-osd.target.wants/ceph-osd@0.service": "",
     "tools/activate": "",
@@ -79,18 +79,18 @@ def systemctl_calls(tmp_path, monkeypatch):
         (systemctl, "run", lambda *words: calls.append(words)),
     ):
         monkeypatch.setattr(*place)
-    write(FOUND)
+    write(ORIGINAL_FILES)
     for step in (adoption.original_state_files, lambda: adoption.files_after_option_move(OPTIONS)):
         for file in step():
             managed_file.write(file)
     managed_file.write(managed_file.conf_file(cluster.CONF, {"global": {"mon_host": "[v2:a]"}}))
-    write(ADDED)
+    write(ADDED_FILES)
     return calls
 
 
 def test_everything_is_as_it_was_found(systemctl_calls):
     give_back()
-    assert file_contents() == FOUND
+    assert file_contents() == ORIGINAL_FILES
     assert ("disable", ["ceph-crash.service"], "--now") in systemctl_calls
 
 
@@ -108,7 +108,7 @@ def test_an_interrupted_release_continues(removals, monkeypatch):
         give_back()
     assert adoption.facts([])["recorded"], "or else the next release would skip this host"
     give_back()
-    assert file_contents() == FOUND
+    assert file_contents() == ORIGINAL_FILES
 
 
 @pytest.mark.parametrize("name", ["fsid", "keyring.first"])
@@ -118,7 +118,9 @@ def test_an_osd_that_was_replaced_or_got_a_new_key_can_still_start(name):
     for file in adoption.original_state_files():  # a second adoption must not count it as found
         managed_file.write(file)
     give_back()
-    assert file_contents().keys() >= {path for path in ADDED if path.startswith(("units", "tools"))}
+    assert file_contents().keys() >= {
+        path for path in ADDED_FILES if path.startswith(("units", "tools"))
+    }
 
 
 def test_a_damaged_record_stops_the_release():

@@ -3,7 +3,7 @@
 The removal can be interrupted at any step.
 
 A daemon's record is its state file. `data` says what happens to its data folder: `keep`, `aside`
-(rename) or `delete`. OURS and OTHER are fsids.
+(rename) or `delete`. OUR_FSID and FOREIGN_FSID are fsids.
 """
 
 import contextlib
@@ -19,8 +19,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon impo
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_store
 
-OURS = "0a1b2c3d-1111-4222-8333-444455556666"
-OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
+OUR_FSID = "0a1b2c3d-1111-4222-8333-444455556666"
+FOREIGN_FSID = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 Unit = removal.systemctl.Unit
 
 
@@ -159,8 +159,8 @@ def test_only_the_store_of_a_removed_mon_is_left(fake_host: Path) -> None:
 
 def test_data_put_aside_is_complete_and_overwrites_nothing(fake_host: Path) -> None:
     for number in (1, 2):
-        take_away(create_mon_files(fake_host, data="aside"), OURS)
-        aside = fake_host / "mon" / f"removed-ceph-a-{OURS}-{number}"
+        take_away(create_mon_files(fake_host, data="aside"), OUR_FSID)
+        aside = fake_host / "mon" / f"removed-ceph-a-{OUR_FSID}-{number}"
         assert (aside / "store.db" / "x").read_text() == "x"
     assert not (fake_host / "mon" / "ceph-a").exists()
 
@@ -208,31 +208,31 @@ def report_mon_store(monkeypatch: pytest.MonkeyPatch, **values: Any) -> None:
 def test_a_mon_of_another_cluster_is_refused_with_both_fsids(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    report_mon_store(monkeypatch, fsid=OTHER)
+    report_mon_store(monkeypatch, fsid=FOREIGN_FSID)
     with pytest.raises(
-        removal.HostError, match=f"mon.a belongs to the cluster {OTHER}, not to {OURS}"
+        removal.HostError, match=f"mon.a belongs to the cluster {FOREIGN_FSID}, not to {OUR_FSID}"
     ):
-        removal.check([description_of()], OURS)
+        removal.check([description_of()], OUR_FSID)
 
 
 def test_a_mon_with_unreadable_data_is_stopped_only_if_its_data_is_kept(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     report_mon_store(monkeypatch, problem="no answer")
-    removal.check([description_of()], OURS)
+    removal.check([description_of()], OUR_FSID)
     for data in ("aside", "delete"):
         with pytest.raises(removal.HostError, match=r"its fsid cannot be read \(no answer\)"):
-            removal.check([description_of(data=data)], OURS)
+            removal.check([description_of(data=data)], OUR_FSID)
 
 
 @pytest.mark.parametrize(
     ("fsid", "known", "ours"),
     [
-        (OURS, "ours", True),
-        (OURS, "", True),
+        (OUR_FSID, "ours", True),
+        (OUR_FSID, "", True),
         ("", "ours", True),
-        (OTHER, "ours", False),
-        (OURS, "theirs", False),
+        (FOREIGN_FSID, "ours", False),
+        (OUR_FSID, "theirs", False),
         ("", "", False),
     ],
     ids=["ours", "no key here", "conf emptied", "another conf", "another key", "no word"],
@@ -256,17 +256,17 @@ def test_a_damaged_store_is_put_aside_if_other_files_prove_that_it_is_ours(
     monkeypatch.setattr(cluster, "MON_KEYRING", str(tmp_path / "ceph.mon.keyring"))
     report_mon_store(monkeypatch, problem="Corruption")
     with contextlib.nullcontext() if ours else pytest.raises(removal.HostError):
-        removal.check([description_of(data="aside", data_dir=str(tmp_path / "store"))], OURS)
+        removal.check([description_of(data="aside", data_dir=str(tmp_path / "store"))], OUR_FSID)
     with pytest.raises(removal.HostError):
-        removal.check([description_of(data="delete", data_dir=str(tmp_path / "store"))], OURS)
+        removal.check([description_of(data="delete", data_dir=str(tmp_path / "store"))], OUR_FSID)
 
 
 def test_an_osd_of_another_cluster_is_refused(tmp_path: Path) -> None:
-    (tmp_path / "ceph_fsid").write_text(f"{OTHER}\n")
+    (tmp_path / "ceph_fsid").write_text(f"{FOREIGN_FSID}\n")
     daemon = dataclasses.replace(description_of("osd"), data_dir=str(tmp_path))
     with pytest.raises(removal.HostError, match=r"osd\.a belongs to the cluster"):
-        removal.check([daemon], OURS)
-    removal.check([daemon], OTHER)
+        removal.check([daemon], OUR_FSID)
+    removal.check([daemon], FOREIGN_FSID)
     removal.check([daemon], "")
 
 
@@ -279,10 +279,10 @@ def test_a_file_and_a_link_to_nothing_are_deleted_too(tmp_path):
     assert {file, link}.isdisjoint(tmp_path.iterdir())
 
 
-@pytest.mark.parametrize("uuid_in_folder", [OURS, ""])
+@pytest.mark.parametrize("uuid_in_folder", [OUR_FSID, ""])
 def test_ceph_volume_no_longer_starts_a_removed_osd(tmp_path, monkeypatch, uuid_in_folder):
-    own = f"ceph-volume@lvm-1-{OURS}.service"
-    for name in (own, f"ceph-volume@lvm-11-{OTHER}.service"):
+    own = f"ceph-volume@lvm-1-{OUR_FSID}.service"
+    for name in (own, f"ceph-volume@lvm-11-{FOREIGN_FSID}.service"):
         (tmp_path / name).touch()
     (tmp_path / "fsid").write_text(uuid_in_folder)
     osd = description_of("osd", id="1", data_dir=str(tmp_path))

@@ -17,7 +17,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import service_setup
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
 
-PLAIN = {
+PLAIN_SERVICE = {
     "state": "present",
     "record": "r",
     "unit": "",
@@ -27,9 +27,14 @@ PLAIN = {
     "files": [],
     "folders": [],
 }
-CRASH = {**PLAIN, "name": "crash", "unit": "ceph-crash.service"}
+CRASH = {**PLAIN_SERVICE, "name": "crash", "unit": "ceph-crash.service"}
 RULES = {"path": "/etc/logrotate.d/00-x", "content": "rules\n", "mode": "0644"}
-LOGS = {**PLAIN, "name": "logrotate", "command": ["/usr/sbin/logrotate", "/a b"], "files": [RULES]}
+LOGS = {
+    **PLAIN_SERVICE,
+    "name": "logrotate",
+    "command": ["/usr/sbin/logrotate", "/a b"],
+    "files": [RULES],
+}
 DROP_IN = "/etc/systemd/system/ceph-crash.service.d/orchestrator.conf"
 TIMER = "ceph-orchestrator-logrotate.timer"
 

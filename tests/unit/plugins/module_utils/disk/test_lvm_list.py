@@ -9,8 +9,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import
 
 from orchestrator.shared import lvm_layout
 
-OURS = "0a1b2c3d-1111-4222-8333-444455556666"
-OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
+OUR_FSID = "0a1b2c3d-1111-4222-8333-444455556666"
+FOREIGN_FSID = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 OUR_OSD = "11111111-0000-4000-8000-000000000001"
 
 
@@ -33,9 +33,9 @@ def listed_volume(
     }
 
 
-OUR_VOLUME = listed_volume("/dev/ceph-aa11/osd-block-1", "/dev/sdb", OURS, OUR_OSD)
+OUR_VOLUME = listed_volume("/dev/ceph-aa11/osd-block-1", "/dev/sdb", OUR_FSID, OUR_OSD)
 THEIR_VOLUME = listed_volume(
-    "/dev/ceph-zz99/osd-block-9", "/dev/sdc", OTHER, "99999999-0000-4000-8000-000000000009"
+    "/dev/ceph-zz99/osd-block-9", "/dev/sdc", FOREIGN_FSID, "99999999-0000-4000-8000-000000000009"
 )
 
 
@@ -43,15 +43,15 @@ THEIR_VOLUME = listed_volume(
 def test_two_clusters_have_an_osd_of_the_same_number(volumes: list[dict[str, Any]]) -> None:
     osds, messages = lvm_list.parse(json.dumps({"0": volumes, "oops": []}))
     assert messages == ["ceph-volume lvm list: 'oops' is no OSD and is skipped"]
-    (ours,) = lvm_list.filter_by_cluster(osds, OURS)
+    (ours,) = lvm_list.filter_by_cluster(osds, OUR_FSID)
     assert ours == lvm_list.LvmOsd(
         id=0,
         uuid=OUR_OSD,
-        fsid=OURS,
+        fsid=OUR_FSID,
         path="/dev/ceph-aa11/osd-block-1",
         devices=("/dev/sdb",),
     )
-    assert [osd.fsid for osd in osds] == [OURS, OTHER]
+    assert [osd.fsid for osd in osds] == [OUR_FSID, FOREIGN_FSID]
     assert lvm_list.filter_by_cluster(osds, "") == []
 
 
@@ -93,9 +93,9 @@ def test_a_list_from_a_real_host() -> None:
 
 def test_an_encrypted_osd_with_a_db() -> None:
     block = listed_volume(
-        "/dev/vg/block", "/dev/sdb", OURS, OUR_OSD, encrypted="1", crush_device_class="ssd"
+        "/dev/vg/block", "/dev/sdb", OUR_FSID, OUR_OSD, encrypted="1", crush_device_class="ssd"
     )
-    db = listed_volume("/dev/vg2/db", "/dev/nvme0n1", OURS, OUR_OSD, kind="db")
+    db = listed_volume("/dev/vg2/db", "/dev/nvme0n1", OUR_FSID, OUR_OSD, kind="db")
     for volumes in ([block, db], [db, block]):
         ((osd,), messages) = lvm_list.parse(json.dumps({"0": volumes}))
         assert messages == []
@@ -119,7 +119,7 @@ def test_an_encrypted_osd_with_a_db() -> None:
             "must have exactly one data volume",
         ),
         (
-            {"0": [listed_volume("/dev/a", "/dev/b", OURS, OUR_OSD, osd_id="x")]},
+            {"0": [listed_volume("/dev/a", "/dev/b", OUR_FSID, OUR_OSD, osd_id="x")]},
             "must have exactly one data volume",
         ),
     ],

@@ -23,8 +23,8 @@ from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, OSD_
 
 OTHER_FSID = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 SIZE = 24 << 20
-OURS = sanitize.Owner(FSID)
-QUICK = sanitize.WipeOptions()
+OUR_OWNER = sanitize.Owner(FSID)
+QUICK_WIPE = sanitize.WipeOptions()
 
 
 def inspection_of_our_osd(**values: Any) -> blank.Inspection:
@@ -34,13 +34,13 @@ def inspection_of_our_osd(**values: Any) -> blank.Inspection:
 
 
 def test_an_osd_of_the_cluster_is_cleared() -> None:
-    assert sanitize.decide_wipe(inspection_of_our_osd(), OURS) == sanitize.WipeDecision(
+    assert sanitize.decide_wipe(inspection_of_our_osd(), OUR_OWNER) == sanitize.WipeDecision(
         "/dev/by/link", "/dev/sdb", clear=True
     )
 
 
 def test_a_blank_device_needs_no_clearing() -> None:
-    decision = sanitize.decide_wipe(inspection_of_our_osd(label=None), OURS)
+    decision = sanitize.decide_wipe(inspection_of_our_osd(label=None), OUR_OWNER)
     assert (decision.clear, decision.refusal) == (False, "")
 
 
@@ -62,7 +62,7 @@ def test_a_blank_device_needs_no_clearing() -> None:
     ],
 )
 def test_any_other_device_is_refused_with_the_reason(values: dict[str, Any], text: str) -> None:
-    decision = sanitize.decide_wipe(inspection_of_our_osd(**values), OURS)
+    decision = sanitize.decide_wipe(inspection_of_our_osd(**values), OUR_OWNER)
     assert not decision.clear
     assert decision.refusal.startswith(text.format(FSID))
 
@@ -77,7 +77,7 @@ def test_another_clusters_osd_is_refused_with_both_fsids() -> None:
 
 def test_an_unfinished_osd_is_ours_if_we_created_its_uuid() -> None:
     nameless = bluestore_label.Label(osd_uuid=OSD_UUID, size=SIZE, description="main")
-    assert not sanitize.decide_wipe(inspection_of_our_osd(label=nameless), OURS).clear
+    assert not sanitize.decide_wipe(inspection_of_our_osd(label=nameless), OUR_OWNER).clear
     assert sanitize.decide_wipe(
         inspection_of_our_osd(label=nameless), sanitize.Owner(FSID, frozenset([OSD_UUID]))
     ).clear
@@ -108,7 +108,7 @@ def used_disk(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def test_quick_clears_only_labels_and_signatures(used_disk: Path) -> None:
-    sanitize.clear(str(used_disk), OURS, QUICK)
+    sanitize.clear(str(used_disk), OUR_OWNER, QUICK_WIPE)
     data = used_disk.read_bytes()
     assert not any(data[: 10 << 20])
     assert not any(data[16 << 20 : (16 << 20) + 4096])
@@ -119,7 +119,7 @@ def test_quick_clears_only_labels_and_signatures(used_disk: Path) -> None:
 
 @pytest.mark.parametrize("source", ["zero", "random"])
 def test_complete_leaves_a_blank_disk(used_disk: Path, source: str) -> None:
-    sanitize.clear(str(used_disk), OURS, sanitize.WipeOptions("complete", source, 2))
+    sanitize.clear(str(used_disk), OUR_OWNER, sanitize.WipeOptions("complete", source, 2))
     data = used_disk.read_bytes()
     assert b"\xaa" * 64 not in data
     assert not any(data[: 10 << 20])
@@ -140,9 +140,9 @@ def test_the_label_is_cleared_last_so_that_interrupted_work_can_go_on(
 
     monkeypatch.setattr(sanitize, "_fill", fill)
     with pytest.raises(sanitize.HostError, match="cannot be cleared: Input/output error"):
-        sanitize.clear(str(used_disk), OURS, sanitize.WipeOptions("complete", "zero", 1))
+        sanitize.clear(str(used_disk), OUR_OWNER, sanitize.WipeOptions("complete", "zero", 1))
     monkeypatch.undo()
-    sanitize.clear(str(used_disk), OURS, QUICK)
+    sanitize.clear(str(used_disk), OUR_OWNER, QUICK_WIPE)
     assert bluestore_label.read(str(used_disk)) is None
 
 
@@ -153,17 +153,17 @@ def test_the_label_is_cleared_last_so_that_interrupted_work_can_go_on(
             sanitize.Owner(OTHER_FSID),
             f"its label is of {FSID} now, not of {OTHER_FSID}, so it is left alone",
         ),
-        (OURS, "its label is gone now"),
+        (OUR_OWNER, "its label is gone now"),
     ],
 )
 def test_a_disk_that_changed_since_it_was_judged_is_left_alone(
     used_disk: Path, owner: sanitize.Owner, text: str
 ) -> None:
-    if owner is OURS:
+    if owner is OUR_OWNER:
         used_disk.write_bytes(b"\xaa" * SIZE)
     before = used_disk.read_bytes()
     with pytest.raises(sanitize.HostError, match=text):
-        sanitize.clear(str(used_disk), owner, QUICK)
+        sanitize.clear(str(used_disk), owner, QUICK_WIPE)
     assert used_disk.read_bytes() == before
 
 
@@ -175,13 +175,13 @@ def test_a_disk_that_another_program_uses_is_left_alone(
 
     monkeypatch.setattr(device_lock.os, "open", busy)
     with pytest.raises(sanitize.HostError, match="another program uses it, so it is left alone"):
-        sanitize.clear(str(used_disk), OURS, QUICK)
+        sanitize.clear(str(used_disk), OUR_OWNER, QUICK_WIPE)
 
 
 def test_a_disk_with_a_running_osd_is_left_alone(used_disk: Path) -> None:
     before = used_disk.read_bytes()
     running = device_lock.open_exclusively(str(used_disk))  # as the OSD would
     with pytest.raises(sanitize.HostError, match="an OSD runs on it, so it is left alone"):
-        sanitize.clear(str(used_disk), OURS, QUICK)
+        sanitize.clear(str(used_disk), OUR_OWNER, QUICK_WIPE)
     os.close(running)
     assert used_disk.read_bytes() == before

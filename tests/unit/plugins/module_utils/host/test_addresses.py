@@ -54,7 +54,7 @@ def test_the_addresses_of_this_machine() -> None:
     assert all(ipaddress.ip_interface(address.text) for address in addresses.collect())
 
 
-KNOWN = (
+KNOWN_ADDRESSES = (
     addresses.Address("10.1.2.3/24", moves=False, interface=2),
     addresses.Address("10.1.2.9/24", moves=True, interface=2),
     addresses.Address("10.8.0.1/24", moves=False, interface=3),
@@ -101,7 +101,7 @@ def test_the_connection_is_found_above_sudo(
     )
     (fake_proc / "net" / "route").write_text(ROUTE + "wg0 00000000 0 3 0 0 50 00000000\n" + lines)
 
-    assert addresses.connection_address(KNOWN) == expected
+    assert addresses.connection_address(KNOWN_ADDRESSES) == expected
 
 
 def test_a_host_without_ipv4_is_reached_at_its_ipv6_address(fake_proc: Path) -> None:
@@ -111,9 +111,9 @@ def test_a_host_without_ipv4_is_reached_at_its_ipv6_address(fake_proc: Path) -> 
         f"{zero} 00 {zero} 00 fe80{zero[4:]} 00000400 00000001 00000000 00450003 eth0\n"
     )
 
-    assert addresses.connection_address(KNOWN[3:]) == "2001:db8::7"
+    assert addresses.connection_address(KNOWN_ADDRESSES[3:]) == "2001:db8::7"
     (fake_proc / "net" / "ipv6_route").unlink()
-    assert addresses.connection_address(KNOWN[3:]) == ""
+    assert addresses.connection_address(KNOWN_ADDRESSES[3:]) == ""
 
 
 def test_a_hanging_resolver_costs_only_the_full_name(monkeypatch: pytest.MonkeyPatch) -> None:

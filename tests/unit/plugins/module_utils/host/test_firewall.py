@@ -6,7 +6,7 @@ The first argument of `closed_ports` and `closed_ranges` is a list that collects
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import firewall
 
-LISTED = """\
+FIREWALLD_ZONES = """\
 block
   target: %%REJECT%%
   services: 
@@ -47,14 +47,14 @@ class Firewalld:
 @pytest.fixture
 def firewalld(monkeypatch):
     """Return a running fake firewalld. It prints `listed`, and `told` has the other calls."""
-    fake = Firewalld(LISTED)
+    fake = Firewalld(FIREWALLD_ZONES)
     monkeypatch.setattr(firewall, "is_running", lambda: True)
     monkeypatch.setattr(firewall.program, "run", fake.run)
     return fake
 
 
 def test_only_active_zones_count():
-    assert firewall.parse(LISTED) == {
+    assert firewall.parse(FIREWALLD_ZONES) == {
         "public": ["dhcpv6-client", "ssh", "3300/tcp", "6800-6900/tcp", "53/udp"],
         "storage": ["ceph", "ceph-mon"],
     }

@@ -11,7 +11,7 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child, records
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import found_services
 
-SHOWN = """Id=ceph-crash.service
+SYSTEMCTL_OUTPUT = """Id=ceph-crash.service
 LoadState=loaded
 ActiveState=active
 UnitFileState=enabled
@@ -26,7 +26,7 @@ UnitFileState=
 @pytest.fixture
 def systemctl_answer(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> list[tuple[int, str, str]]:
     """Return a list whose one item is the exit code, stdout and stderr of `systemctl show`."""
-    given = [(0, SHOWN, "")]
+    given = [(0, SYSTEMCTL_OUTPUT, "")]
     monkeypatch.setattr(child, "run_with_timeout", lambda _command, _seconds: given[0])
     monkeypatch.setattr(records, "FOLDER", tmp_path)
     monkeypatch.setattr(found_services, "CRASH_KEYRING", tmp_path / "keyring")

@@ -1,9 +1,9 @@
 """Test the OSDs' disruption budgets, and Rook's ConfigMap about the drained domain.
 
-`USUAL` and `DRAINED` are drain settings. `draining` is the failure domain that is being drained,
-`level` its CRUSH type, and `domains` are the others. `most` is maxUnavailable while nothing is
-drained. In a report, `record` is the hash of the applied settings, and `drifted` lists missing or
-edited budgets.
+`NO_DRAIN` and `NODE_1_DRAINING` are drain settings. `draining` is the failure domain that is being
+drained, `level` its CRUSH type, and `domains` are the others. `most` is maxUnavailable while
+nothing is drained. In a report, `record` is the hash of the applied settings, and `drifted` lists
+missing or edited budgets.
 """
 
 import pytest
@@ -20,8 +20,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.
 
 RAW = {"metadata": {"name": "c", "namespace": "rook-ceph", "uid": "u-1"}, "spec": {}}
 CLUSTER = kubernetes_cluster.parse(RAW)
-USUAL = {"level": "host", "draining": "", "most": 1, "domains": [], "noout": False}
-DRAINED = {
+NO_DRAIN = {"level": "host", "draining": "", "most": 1, "domains": [], "noout": False}
+NODE_1_DRAINING = {
     "level": "host",
     "draining": "node-1",
     "most": 0,
@@ -33,7 +33,7 @@ NOON_SECONDS = 1893585600.0
 
 
 def test_one_budget_covers_all_osds():
-    (budget,) = kubernetes_budgets.budgets(CLUSTER, "policy/v1", USUAL)
+    (budget,) = kubernetes_budgets.budgets(CLUSTER, "policy/v1", NO_DRAIN)
     assert budget["metadata"]["name"] == "rook-ceph-osd"
     assert budget["spec"] == {
         "maxUnavailable": 1,
@@ -42,7 +42,7 @@ def test_one_budget_covers_all_osds():
 
 
 def test_while_a_domain_is_drained_the_others_are_protected():
-    budgets = kubernetes_budgets.budgets(CLUSTER, "policy/v1", DRAINED)
+    budgets = kubernetes_budgets.budgets(CLUSTER, "policy/v1", NODE_1_DRAINING)
     assert {budget["metadata"]["name"]: budget["spec"] for budget in budgets} == {
         f"rook-ceph-osd-host-{name}": {
             "maxUnavailable": 0,
@@ -56,7 +56,11 @@ def test_while_a_domain_is_drained_the_others_are_protected():
 
 
 def test_a_budget_has_a_valid_name_for_any_domain():
-    drain = {**DRAINED, "level": "rack", "domains": ["Rack-2", "rack_3", "rack-3", "r" * 200]}
+    drain = {
+        **NODE_1_DRAINING,
+        "level": "rack",
+        "domains": ["Rack-2", "rack_3", "rack-3", "r" * 200],
+    }
     budgets = kubernetes_budgets.budgets(CLUSTER, "policy/v1", drain)
     assert [budget["metadata"]["name"] for budget in budgets] == [
         "rook-ceph-osd-rack-rack-2",
@@ -77,7 +81,7 @@ def drain_config_map(asked, live=None, now=NOON):
 
 
 def test_the_start_of_a_drain_stays():
-    first = drain_config_map(DRAINED)
+    first = drain_config_map(NODE_1_DRAINING)
     assert first["metadata"]["name"] == "rook-ceph-pdbstatemap"
     assert first["data"] == {
         "draining-failure-domain": "node-1",
@@ -86,9 +90,14 @@ def test_the_start_of_a_drain_stays():
         "budgets": "rook-ceph-osd-host-node-2,rook-ceph-osd-host-node-3",
     }
     since = "draining-failure-domain-duration"
-    assert drain_config_map({**DRAINED, "noout": False}, first, LATER)["data"][since] == NOON
-    assert drain_config_map({**DRAINED, "draining": "node-2"}, first, LATER)["data"][since] == LATER
-    assert drain_config_map(USUAL, first, LATER)["data"][since] == ""
+    assert (
+        drain_config_map({**NODE_1_DRAINING, "noout": False}, first, LATER)["data"][since] == NOON
+    )
+    assert (
+        drain_config_map({**NODE_1_DRAINING, "draining": "node-2"}, first, LATER)["data"][since]
+        == LATER
+    )
+    assert drain_config_map(NO_DRAIN, first, LATER)["data"][since] == ""
 
 
 def applied_budgets(asked):
@@ -101,12 +110,12 @@ def applied_budgets(asked):
 
 def test_the_state_of_budgets_is_reported():
     report = kubernetes_budgets.report_state(
-        drain_config_map(DRAINED), applied_budgets(DRAINED), NOON_SECONDS + 90
+        drain_config_map(NODE_1_DRAINING), applied_budgets(NODE_1_DRAINING), NOON_SECONDS + 90
     )
     assert (report["name"], report["record"], report["drifted"]) == ("budgets", "r1", [])
     assert report["notes"] == {"draining": "node-1", "seconds": "90", "noout": "true"}
     usual = kubernetes_budgets.report_state(
-        drain_config_map(USUAL), applied_budgets(USUAL), NOON_SECONDS
+        drain_config_map(NO_DRAIN), applied_budgets(NO_DRAIN), NOON_SECONDS
     )
     assert usual["notes"] == {"draining": "", "seconds": "0", "noout": ""}
     none = kubernetes_budgets.report_state(None, {}, NOON_SECONDS)
@@ -114,12 +123,12 @@ def test_the_state_of_budgets_is_reported():
 
 
 def test_missing_or_edited_budgets_are_reported():
-    live_budgets = applied_budgets(DRAINED)
+    live_budgets = applied_budgets(NODE_1_DRAINING)
     live_budgets["rook-ceph-osd-host-node-2"]["spec"]["maxUnavailable"] = 5
     del live_budgets["rook-ceph-osd-host-node-3"]
-    assert kubernetes_budgets.report_state(drain_config_map(DRAINED), live_budgets, NOON_SECONDS)[
-        "drifted"
-    ] == [
+    assert kubernetes_budgets.report_state(
+        drain_config_map(NODE_1_DRAINING), live_budgets, NOON_SECONDS
+    )["drifted"] == [
         "PodDisruptionBudget rook-ceph-osd-host-node-2 was edited: spec.maxUnavailable",
         "PodDisruptionBudget rook-ceph-osd-host-node-3: missing",
     ]
@@ -138,7 +147,7 @@ def test_a_mon_in_maintenance_may_go_and_uses_up_its_part_of_the_budget(count, m
         {"key": "mon", "operator": "NotIn", "values": ["b"]}
     ]
 
-    drain = {**USUAL, "draining": "node-2", "mons_away": ["b"]}
+    drain = {**NO_DRAIN, "draining": "node-2", "mons_away": ["b"]}
     state = kubernetes_budgets.drain_config_map(cluster, drain, "r", None, NOON)
 
     def drift(budget):

@@ -1,7 +1,7 @@
 """Run the real step that creates a mon's store. Shell scripts replace Ceph's programs.
 
-The step is the init container init-mon-fs. `OURS` and `THEIRS` are the fsids of two clusters.
-`REFUSED` is the step's exit code after a permanent error.
+The step is the init container init-mon-fs. `OUR_FSID` and `FOREIGN_FSID` are the fsids of two
+clusters. `REFUSED` is the step's exit code after a permanent error.
 """
 
 import os
@@ -19,8 +19,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.
     mon as kubernetes_mon,
 )
 
-OURS = "0a1b2c3d-1111-4222-8333-444455556666"
-THEIRS = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
+OUR_FSID = "0a1b2c3d-1111-4222-8333-444455556666"
+FOREIGN_FSID = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 PROGRAMS = {
     # ceph-authtool FILE --name=mon. --print-key
     "ceph-authtool": 'cat "$1"',
@@ -95,7 +95,7 @@ def run_init_container(
         "spec": {"dataDirHostPath": "/var/lib/rook"},
     }
     cluster = kubernetes_cluster.parse(raw)
-    deployment = kubernetes_mon.deployment(cluster, {"id": "a"}, OURS, "10.96.0.11", "node-1")
+    deployment = kubernetes_mon.deployment(cluster, {"id": "a"}, OUR_FSID, "10.96.0.11", "node-1")
     step = deployment["spec"]["template"]["spec"]["initContainers"][1]
     argv = [*step["command"], *step["args"]]
     script_name_index = argv.index("init-mon-fs")
@@ -123,7 +123,7 @@ def test_a_new_store_knows_all_mons_by_name(programs_dir: Path, data_dir: Path) 
     assert run_init_container(programs_dir, data_dir).returncode == 0
     words = (data_dir / "store.db" / "map").read_text().split()[:-1]
     assert words == [
-        *("--create", "--fsid", OURS),
+        *("--create", "--fsid", OUR_FSID),
         *("--addv", "a", "[v2:10.96.0.11:3300,v1:10.96.0.11:6789]"),
         *("--addv", "b", "[v2:[fd00::1]:3300]"),
     ]
@@ -147,7 +147,7 @@ def test_without_all_addresses_no_map_is_made(
     assert not (data_dir / "store.db" / "map").exists()
 
 
-@pytest.mark.parametrize(("key", "fsid"), [("our key", THEIRS), ("a rotated key", OURS)])
+@pytest.mark.parametrize(("key", "fsid"), [("our key", FOREIGN_FSID), ("a rotated key", OUR_FSID)])
 def test_a_store_of_this_cluster_is_used(
     programs_dir: Path, data_dir: Path, key: str, fsid: str
 ) -> None:
@@ -157,7 +157,9 @@ def test_a_store_of_this_cluster_is_used(
     assert file_contents(data_dir) == {**before, "keyring": "our key"}
 
 
-@pytest.mark.parametrize(("fsid", "whose"), [(THEIRS, THEIRS), ("", "which never had a quorum")])
+@pytest.mark.parametrize(
+    ("fsid", "whose"), [(FOREIGN_FSID, FOREIGN_FSID), ("", "which never had a quorum")]
+)
 def test_a_store_of_another_cluster_is_refused_and_not_changed(
     programs_dir: Path, data_dir: Path, fsid: str, whose: str
 ) -> None:

@@ -175,15 +175,22 @@ def test_only_the_service_uses_a_low_port_of_the_dashboard(dashboard, port, insi
     assert (service_port["port"], service_port["targetPort"]) == (port, inside)
 
 
-LOST = {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute"}
+UNREACHABLE_TOLERATION = {
+    "key": "node.kubernetes.io/unreachable",
+    "operator": "Exists",
+    "effect": "NoExecute",
+}
 
 
 @pytest.mark.parametrize(
     ("asked", "wanted"),
     [
-        ([], [{**LOST, "tolerationSeconds": 5}]),
-        ([{"key": "x"}], [{"key": "x"}, {**LOST, "tolerationSeconds": 5}]),
-        ([{**LOST, "tolerationSeconds": 60}], [{**LOST, "tolerationSeconds": 60}]),
+        ([], [{**UNREACHABLE_TOLERATION, "tolerationSeconds": 5}]),
+        ([{"key": "x"}], [{"key": "x"}, {**UNREACHABLE_TOLERATION, "tolerationSeconds": 5}]),
+        (
+            [{**UNREACHABLE_TOLERATION, "tolerationSeconds": 60}],
+            [{**UNREACHABLE_TOLERATION, "tolerationSeconds": 60}],
+        ),
     ],
 )
 def test_a_mgr_soon_leaves_a_lost_node(asked, wanted):

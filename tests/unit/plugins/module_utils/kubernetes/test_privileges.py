@@ -1,7 +1,7 @@
 """Test which pods ROOK_HOSTPATH_REQUIRES_PRIVILEGED changes.
 
-`TOLD` has the operator's settings with that variable on, and `SELINUX` is a cluster with these
-settings. The imported `parsed_cluster()` lacks them. The second argument of
+`PRIVILEGED_SETTINGS` has the operator's settings with that variable on, and `SELINUX` is a cluster
+with these settings. The imported `parsed_cluster()` lacks them. The second argument of
 `with_privileges_if_needed` is the live Deployment, or None.
 """
 
@@ -19,8 +19,8 @@ from orchestrator.model import operator_settings
 from tests.fakes.deployments import mon_deployment, parsed_cluster, pod_spec
 from tests.unit.ansible.kubernetes.test_nodes import CLUSTER
 
-TOLD = operator_settings.read({"ROOK_HOSTPATH_REQUIRES_PRIVILEGED": "true"}).told
-SELINUX = replace(parsed_cluster(), operator=TOLD)
+PRIVILEGED_SETTINGS = operator_settings.read({"ROOK_HOSTPATH_REQUIRES_PRIVILEGED": "true"}).told
+SELINUX = replace(parsed_cluster(), operator=PRIVILEGED_SETTINGS)
 
 
 def privileged_flags(deployment):
@@ -77,5 +77,5 @@ def test_the_search_for_the_data_of_mons_may_read_the_node():
         (search,) = pod_spec(job)["initContainers"]
         return search["securityContext"]
 
-    assert context(TOLD) == {"runAsUser": 0, "privileged": True}
+    assert context(PRIVILEGED_SETTINGS) == {"runAsUser": 0, "privileged": True}
     assert context({}) == {"runAsUser": 0}

@@ -11,7 +11,7 @@ PORTS = [
     {"name": "https", "port": 443, "targetPort": 443},
 ]
 SERVICES = {"rook-ceph-rgw-s3": {"spec": {"ports": PORTS}}}
-PLAIN, SECURE = "beast port=8080", "beast port=8080 ssl_port=443"
+HTTP_FRONTEND, SECURE = "beast port=8080", "beast port=8080 ssl_port=443"
 
 
 def make_pod(frontends, ready="True", **metadata):
@@ -26,10 +26,10 @@ def make_pod(frontends, ready="True", **metadata):
     ("pods", "services", "ports"),
     [
         ([make_pod(SECURE), make_pod(SECURE)], SERVICES, {"http": 80, "https": 443}),
-        ([make_pod(PLAIN), make_pod(SECURE)], SERVICES, {"http": 80}),
-        ([make_pod(PLAIN), make_pod(SECURE, ready="False")], SERVICES, {"http": 80}),
+        ([make_pod(HTTP_FRONTEND), make_pod(SECURE)], SERVICES, {"http": 80}),
+        ([make_pod(HTTP_FRONTEND), make_pod(SECURE, ready="False")], SERVICES, {"http": 80}),
         (
-            [make_pod(PLAIN, deletionTimestamp="now"), make_pod(SECURE)],
+            [make_pod(HTTP_FRONTEND, deletionTimestamp="now"), make_pod(SECURE)],
             SERVICES,
             {"http": 80, "https": 443},
         ),

@@ -2,8 +2,8 @@
 
 A shell script replaces monmaptool.
 
-In `PRINTED`, mon.b has the lowest rank. With `timeout="cat"`, a fake `timeout` prints the addresses
-that the script would wait for.
+In `MONMAPTOOL_OUTPUT`, mon.b has the lowest rank. With `timeout="cat"`, a fake `timeout` prints the
+addresses that the script would wait for.
 """
 
 import os
@@ -14,7 +14,7 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.filter import ceph
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_election
 
-PRINTED = """monmaptool: monmap file /run/map
+MONMAPTOOL_OUTPUT = """monmaptool: monmap file /run/map
 epoch 0
 fsid 0a1b2c3d-1111-4222-8333-444455556666
 min_mon_release 20 (tentacle)
@@ -23,7 +23,7 @@ election_strategy: 1
 1: {first} mon.a
 2: {second} mon.c
 """
-OTHERS = {
+OTHER_MONS = {
     "first": "[v2:10.0.0.12:3300/0,v1:10.0.0.12:6789/0]",
     "second": "[v2:[fd00::13]:3301/0]",
 }
@@ -69,13 +69,16 @@ def wait_for_output(process) -> str:
 
 
 def test_the_lowest_rank_waits_for_all_others_at_their_addresses(start_script):
-    waiting = start_script("b", PRINTED.format(**OTHERS), timeout="cat")
+    waiting = start_script("b", MONMAPTOOL_OUTPUT.format(**OTHER_MONS), timeout="cat")
     assert wait_for_output(waiting) == "10.0.0.12 3300\nfd00::13 3301\n"
 
 
 @pytest.mark.parametrize("mon", ["a", "c", "d", "xb"])
 def test_any_other_mon_starts_at_once(start_script, mon):
-    assert wait_for_output(start_script(mon, PRINTED.format(**OTHERS), timeout="cat")) == ""
+    assert (
+        wait_for_output(start_script(mon, MONMAPTOOL_OUTPUT.format(**OTHER_MONS), timeout="cat"))
+        == ""
+    )
 
 
 @pytest.mark.parametrize("printed", ["", "0: [v2:10.0.0.11:3300/0] mon.b\n"])
@@ -89,7 +92,9 @@ def test_it_starts_when_all_others_listen(start_script):
         second_peer.close()
         waiting = start_script(
             "b",
-            PRINTED.format(first=addresses_at_port(ports[0]), second=addresses_at_port(ports[1])),
+            MONMAPTOOL_OUTPUT.format(
+                first=addresses_at_port(ports[0]), second=addresses_at_port(ports[1])
+            ),
         )
         first_peer.accept()[0].close()
         assert waiting.poll() is None
@@ -103,7 +108,7 @@ def test_the_wait_is_limited_and_never_fails(start_script):
     wait_for_output(
         start_script(
             "b",
-            PRINTED.format(first=addresses_at_port(port), second=addresses_at_port(port)),
+            MONMAPTOOL_OUTPUT.format(first=addresses_at_port(port), second=addresses_at_port(port)),
             seconds=0.2,
         )
     )

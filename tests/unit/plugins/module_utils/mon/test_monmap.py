@@ -37,7 +37,7 @@ STATUS: dict[str, Any] = {
         ],
     },
 }
-PRINTED = f"""\
+MONMAPTOOL_OUTPUT = f"""\
 monmaptool: monmap file /tmp/x
 epoch 0
 fsid {FSID}
@@ -95,7 +95,7 @@ def test_old_releases_give_one_address() -> None:
 
 
 def test_a_map_out_of_a_store() -> None:
-    view = monmap.parse_monmaptool_output(PRINTED)
+    view = monmap.parse_monmaptool_output(MONMAPTOOL_OUTPUT)
     assert (view.fsid, view.epoch, view.state) == (FSID, 0, "")
     assert [(m.name, m.address) for m in view.members] == [
         ("a", "10.1.2.3"),
@@ -105,7 +105,7 @@ def test_a_map_out_of_a_store() -> None:
 
 
 def test_a_mon_of_a_stretch_cluster_keeps_its_name() -> None:
-    located = PRINTED.replace("mon.a\n", "mon.a; crush_location {datacenter=DC1}\n")
+    located = MONMAPTOOL_OUTPUT.replace("mon.a\n", "mon.a; crush_location {datacenter=DC1}\n")
     names = [member.name for member in monmap.parse_monmaptool_output(located).members]
     assert names == ["a", "host-b.example", "c"]
 

@@ -12,7 +12,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import 
     monmap,
 )
 
-WHOLE = "[global]\nfsid = 0a1b2c3d-1111-4222-8333-444455556666\nmon_host = 10.1.2.1\n"
+COMPLETE_CONF = "[global]\nfsid = 0a1b2c3d-1111-4222-8333-444455556666\nmon_host = 10.1.2.1\n"
 VIEW = monmap.MonView(
     state="leader",
     quorum=(0, 1),
@@ -33,7 +33,7 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     (tmp_path / "mon").symlink_to(tmp_path)
     monkeypatch.setattr(layout, "DATA", tmp_path)
     monkeypatch.setattr(monmap, "read_from_socket", lambda _mon_id: VIEW)
-    (tmp_path / "ceph.conf").write_text(WHOLE)
+    (tmp_path / "ceph.conf").write_text(COMPLETE_CONF)
     (tmp_path / "admin.keyring").touch()
     (tmp_path / "ceph-a" / "store.db").mkdir(parents=True)
     (tmp_path / "ceph-a" / "keyring").touch()

@@ -3,9 +3,9 @@
 The tests cover the stored record of the attempt, ceph-volume's output, the check afterwards, and
 failures.
 
-The imported `encode_label` builds the bytes of a BlueStore label with `OSD_UUID`. `MADE` is the
-label of a finished osd.3. An `Attempt` has a device's path, and an error message (`reason`) if it
-failed.
+The imported `encode_label` builds the bytes of a BlueStore label with `OSD_UUID`. `PREPARED_LABEL`
+is the label of a finished osd.3. An `Attempt` has a device's path, and an error message (`reason`)
+if it failed.
 """
 
 import contextlib
@@ -50,7 +50,9 @@ PARAMETERS: dict[str, Any] = {
 }
 Order = ceph_volume_commands.PrepareSettings
 SHARE = osd_volumes.DeviceShare("block", "/dev/sdb", 2)
-MADE = bluestore_label.parse(encode_label({"ceph_fsid": FSID, "whoami": "3", "ready": "ready"}))
+PREPARED_LABEL = bluestore_label.parse(
+    encode_label({"ceph_fsid": FSID, "whoami": "3", "ready": "ready"})
+)
 
 
 class Host:
@@ -72,7 +74,7 @@ class Host:
     def __init__(self, root: Path) -> None:
         self.keyring = root / "keyring"
         self.look = blank.Inspection("/dev/sdb", "/dev/sdb", type="disk", size=6 << 30)
-        self.label: bluestore_label.Label | Exception | None = MADE
+        self.label: bluestore_label.Label | Exception | None = PREPARED_LABEL
         self.failure = ""
         self.during: list[tuple[str, int]] = []
         self.settled: list[str] = []

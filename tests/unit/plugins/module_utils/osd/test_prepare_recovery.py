@@ -3,8 +3,8 @@
 Files replace the devices.
 
 The imported `encode_label` builds the bytes of a BlueStore label, by default with `OSD_UUID`, the
-uuid of the interrupted OSD. `OTHER` is any other uuid. `NEW` is osd.4 in the OSD map, which has
-never been up.
+uuid of the interrupted OSD. `OTHER_UUID` is any other uuid. `NEW` is osd.4 in the OSD map, which
+has never been up.
 """
 
 import os
@@ -31,10 +31,10 @@ from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, OSD_
 
 GIB = 1 << 30
 SIZE = 2 * GIB
-OTHER = "99999999-0000-4000-8000-000000000009"
+OTHER_UUID = "99999999-0000-4000-8000-000000000009"
 META = {"ceph_fsid": FSID, "whoami": "4"}
-UNFINISHED = encode_label(META)
-FINISHED = encode_label({**META, "ready": "ready"})
+UNFINISHED_LABEL = encode_label(META)
+FINISHED_LABEL = encode_label({**META, "ready": "ready"})
 
 
 class Osds:
@@ -111,7 +111,7 @@ NEW = prepare_cleanup.OsdInMap(4, new=True)
 
 
 def test_an_interrupted_mkfs_is_cleaned_up(host: Host) -> None:
-    host.write(UNFINISHED, UNFINISHED)
+    host.write(UNFINISHED_LABEL, UNFINISHED_LABEL)
     folder = host.folder(4)
     osds = Osds(ours=NEW)
     assert "was cut off" in prepare_recovery.recover_attempt(host.record, osds)
@@ -122,7 +122,7 @@ def test_an_interrupted_mkfs_is_cleaned_up(host: Host) -> None:
 
 
 def test_a_complete_osd_is_kept(host: Host) -> None:
-    host.write(FINISHED, FINISHED)
+    host.write(FINISHED_LABEL, FINISHED_LABEL)
     folder = host.folder(4, OSD_UUID)
     osds = Osds(ours=NEW)
     assert prepare_recovery.recover_attempt(host.record, osds) == "osd.4 is complete"
@@ -135,9 +135,9 @@ def test_a_complete_osd_is_kept(host: Host) -> None:
 @pytest.mark.parametrize(
     ("head", "copy", "left"),
     [
-        (UNFINISHED[:200].ljust(4096, b"\0"), b"", (False, False)),  # damaged
-        (bytes(4096), UNFINISHED, (False, False)),  # only a copy is left
-        (UNFINISHED, encode_label(uuid=OTHER), (False, True)),  # a copy of an older OSD
+        (UNFINISHED_LABEL[:200].ljust(4096, b"\0"), b"", (False, False)),  # damaged
+        (bytes(4096), UNFINISHED_LABEL, (False, False)),  # only a copy is left
+        (UNFINISHED_LABEL, encode_label(uuid=OTHER_UUID), (False, True)),  # a copy of an older OSD
     ],
 )
 def test_only_labels_with_our_uuid_are_removed(
@@ -149,7 +149,7 @@ def test_only_labels_with_our_uuid_are_removed(
 
 
 @pytest.mark.parametrize(
-    "head", [encode_label(uuid=OTHER), encode_label(META, uuid=OTHER), b"\x53\xef" * 2048]
+    "head", [encode_label(uuid=OTHER_UUID), encode_label(META, uuid=OTHER_UUID), b"\x53\xef" * 2048]
 )
 def test_other_data_is_left_alone(host: Host, head: bytes) -> None:
     host.write(head)
@@ -161,7 +161,7 @@ def test_other_data_is_left_alone(host: Host, head: bytes) -> None:
 
 
 def test_another_size_is_another_disk(host: Host) -> None:
-    host.write(UNFINISHED)
+    host.write(UNFINISHED_LABEL)
     os.truncate(host.disk, SIZE * 2)
     osds = Osds(ours=NEW)
     assert prepare_recovery.recover_attempt(host.record, osds) == "its device is not here"
@@ -177,7 +177,7 @@ def test_the_record_of_a_missing_disk_is_kept(host: Host) -> None:
 def test_an_interruption_at_any_step_is_repaired(
     host: Host, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    host.write(UNFINISHED, UNFINISHED)
+    host.write(UNFINISHED_LABEL, UNFINISHED_LABEL)
     osds = Osds(ours=NEW)
     real, writes = os.pwrite, []
 
@@ -197,7 +197,7 @@ def test_an_interruption_at_any_step_is_repaired(
 
 
 def test_a_device_in_use_is_left_alone(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
-    host.write(UNFINISHED)
+    host.write(UNFINISHED_LABEL)
 
     def busy(*_arguments: object) -> int:
         raise OSError(16, "Device or resource busy")
@@ -232,8 +232,8 @@ def _recover_with(host: Host, monkeypatch: pytest.MonkeyPatch, refuse: object) -
 
 
 def test_attempts_for_other_clusters_are_left_alone(host: Host) -> None:
-    host.write(UNFINISHED)
-    assert prepare_recovery.recover(OTHER, Osds(ours=NEW), [host.record]) == []
+    host.write(UNFINISHED_LABEL)
+    assert prepare_recovery.recover(OTHER_UUID, Osds(ours=NEW), [host.record]) == []
     assert not host.is_forgotten
 
 
@@ -253,7 +253,7 @@ def test_programs_that_still_run_are_waited_for(
 
 
 def test_other_folders_are_left_alone(host: Host) -> None:
-    mine, other, plain = host.folder(4, OSD_UUID), host.folder(5, OTHER), host.osds / "ceph-6"
+    mine, other, plain = host.folder(4, OSD_UUID), host.folder(5, OTHER_UUID), host.osds / "ceph-6"
     plain.mkdir()
     prepare_recovery.clear_folders([OSD_UUID], [OSD_UUID], str(host.disk))
     assert (mine.exists(), other.exists(), plain.exists()) == (False, True, True)

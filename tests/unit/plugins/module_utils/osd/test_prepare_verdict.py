@@ -2,8 +2,8 @@
 
 `decide` gets the OSD uuids that ceph-volume printed, the disk's content, and the OSD map (`known`).
 In the map, a `NEW` OSD has never been up. On the disk, `CUT` is our OSD with an interrupted mkfs,
-`WHOLE` is our finished OSD, and `OTHER` is data without a label. The decision's `purge` has the OSD
-ids to release, and `dead` the uuids whose folders may be deleted.
+`FINISHED_CONTENT` is our finished OSD, and `OTHER_CONTENT` is data without a label. The decision's
+`purge` has the OSD ids to release, and `dead` the uuids whose folders may be deleted.
 """
 
 import pytest
@@ -14,16 +14,16 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd.prepare
     OsdInMap,
 )
 
-OURS = "11111111-0000-4000-8000-000000000001"
+OUR_UUID = "11111111-0000-4000-8000-000000000001"
 RETRY = "11111111-0000-4000-8000-000000000002"
 FOREIGN = "99999999-0000-4000-8000-000000000009"
 
-NEW = {OURS: OsdInMap(4, new=True)}
-STARTED = {OURS: OsdInMap(4, new=False)}
-CUT = DeviceContent(uuid=OURS)
-WHOLE = DeviceContent(uuid=OURS, finished=True)
+NEW = {OUR_UUID: OsdInMap(4, new=True)}
+STARTED = {OUR_UUID: OsdInMap(4, new=False)}
+CUT = DeviceContent(uuid=OUR_UUID)
+FINISHED_CONTENT = DeviceContent(uuid=OUR_UUID, finished=True)
 BLANK = DeviceContent(blank=True)
-OTHER = DeviceContent()
+OTHER_CONTENT = DeviceContent()
 
 
 # The expected values: the OSD ids to release, whether to wipe, and whether to keep the record of
@@ -33,33 +33,38 @@ OTHER = DeviceContent()
     [
         # before `osd new`: nothing exists yet
         ((), BLANK, {}, ((), False, False)),
-        ((), OTHER, NEW, ((), False, False)),
+        ((), OTHER_CONTENT, NEW, ((), False, False)),
         # ceph-volume printed the uuid, but Ceph never received it
-        ((OURS,), BLANK, {}, ((), False, False)),
+        ((OUR_UUID,), BLANK, {}, ((), False, False)),
         # after `osd new`, before mkfs
-        ((OURS,), BLANK, NEW, ((4,), False, False)),
+        ((OUR_UUID,), BLANK, NEW, ((4,), False, False)),
         # in mkfs
-        ((OURS,), CUT, NEW, ((4,), True, False)),
+        ((OUR_UUID,), CUT, NEW, ((4,), True, False)),
         # the OSD id was released, then the wipe was interrupted
-        ((OURS,), CUT, {}, ((), True, False)),
+        ((OUR_UUID,), CUT, {}, ((), True, False)),
         # after mkfs
-        ((OURS,), WHOLE, NEW, ((), False, False)),
+        ((OUR_UUID,), FINISHED_CONTENT, NEW, ((), False, False)),
         # the OSD has been up since it was created
-        ((OURS,), WHOLE, STARTED, ((), False, False)),
-        ((OURS,), CUT, STARTED, ((), False, False)),
+        ((OUR_UUID,), FINISHED_CONTENT, STARTED, ((), False, False)),
+        ((OUR_UUID,), CUT, STARTED, ((), False, False)),
         # the OSD is complete, but somebody purged it; it may have held data
-        ((OURS,), WHOLE, {}, ((), False, False)),
+        ((OUR_UUID,), FINISHED_CONTENT, {}, ((), False, False)),
         # the disk has other content now
-        ((OURS,), OTHER, NEW, ((4,), False, False)),
-        ((OURS,), DeviceContent(uuid=FOREIGN), NEW, ((4,), False, False)),
-        ((OURS,), DeviceContent(uuid=FOREIGN, finished=True), {}, ((), False, False)),
-        ((OURS,), BLANK, STARTED, ((), False, False)),
+        ((OUR_UUID,), OTHER_CONTENT, NEW, ((4,), False, False)),
+        ((OUR_UUID,), DeviceContent(uuid=FOREIGN), NEW, ((4,), False, False)),
+        ((OUR_UUID,), DeviceContent(uuid=FOREIGN, finished=True), {}, ((), False, False)),
+        ((OUR_UUID,), BLANK, STARTED, ((), False, False)),
         # the disk was pulled
-        ((OURS,), DeviceContent(present=False), NEW, ((), False, True)),
-        ((OURS,), DeviceContent(present=False), {}, ((), False, True)),
+        ((OUR_UUID,), DeviceContent(present=False), NEW, ((), False, True)),
+        ((OUR_UUID,), DeviceContent(present=False), {}, ((), False, True)),
         # one attempt printed two uuids; only the id of the OSD without a label is released
-        ((RETRY, OURS), WHOLE, {**NEW, RETRY: OsdInMap(5, new=True)}, ((5,), False, False)),
-        ((RETRY, OURS), CUT, {**NEW, RETRY: OsdInMap(5, new=True)}, ((5, 4), True, False)),
+        (
+            (RETRY, OUR_UUID),
+            FINISHED_CONTENT,
+            {**NEW, RETRY: OsdInMap(5, new=True)},
+            ((5,), False, False),
+        ),
+        ((RETRY, OUR_UUID), CUT, {**NEW, RETRY: OsdInMap(5, new=True)}, ((5, 4), True, False)),
     ],
 )
 def test_raw(
@@ -74,17 +79,21 @@ def test_raw(
 
 
 def test_only_an_abandoned_osd_loses_its_folder() -> None:
-    assert prepare_cleanup.decide((OURS,), CUT, NEW).discarded_uuids == (OURS,)
-    assert prepare_cleanup.decide((OURS,), BLANK, NEW).discarded_uuids == (OURS,)
+    assert prepare_cleanup.decide((OUR_UUID,), CUT, NEW).discarded_uuids == (OUR_UUID,)
+    assert prepare_cleanup.decide((OUR_UUID,), BLANK, NEW).discarded_uuids == (OUR_UUID,)
     for known in (NEW, STARTED, {}):
-        assert prepare_cleanup.decide((OURS,), WHOLE, known).discarded_uuids == ()
-    assert prepare_cleanup.decide((OURS,), BLANK, STARTED).discarded_uuids == ()
-    assert prepare_cleanup.decide((OURS,), DeviceContent(present=False), NEW).discarded_uuids == ()
+        assert prepare_cleanup.decide((OUR_UUID,), FINISHED_CONTENT, known).discarded_uuids == ()
+    assert prepare_cleanup.decide((OUR_UUID,), BLANK, STARTED).discarded_uuids == ()
+    assert (
+        prepare_cleanup.decide((OUR_UUID,), DeviceContent(present=False), NEW).discarded_uuids == ()
+    )
 
 
-@pytest.mark.parametrize("found", [CUT, WHOLE, BLANK, OTHER, DeviceContent(present=False)])
+@pytest.mark.parametrize(
+    "found", [CUT, FINISHED_CONTENT, BLANK, OTHER_CONTENT, DeviceContent(present=False)]
+)
 def test_the_number_of_an_osd_that_has_run_is_kept(found: DeviceContent) -> None:
-    assert prepare_cleanup.decide((OURS,), found, STARTED).ids_to_purge == ()
+    assert prepare_cleanup.decide((OUR_UUID,), found, STARTED).ids_to_purge == ()
 
 
 @pytest.mark.parametrize(
@@ -92,16 +101,16 @@ def test_the_number_of_an_osd_that_has_run_is_kept(found: DeviceContent) -> None
     [
         ({}, {}, ((), ())),
         ({}, NEW, ((), (4,))),
-        ({OURS: False}, NEW, ((OURS,), (4,))),
-        ({OURS: True}, NEW, ((), ())),
-        ({OURS: False}, STARTED, ((), ())),
-        ({OURS: False}, {}, ((OURS,), ())),
-        ({OURS: None}, NEW, ((OURS,), (4,))),
-        ({OURS: None}, STARTED, ((), ())),
+        ({OUR_UUID: False}, NEW, ((OUR_UUID,), (4,))),
+        ({OUR_UUID: True}, NEW, ((), ())),
+        ({OUR_UUID: False}, STARTED, ((), ())),
+        ({OUR_UUID: False}, {}, ((OUR_UUID,), ())),
+        ({OUR_UUID: None}, NEW, ((OUR_UUID,), (4,))),
+        ({OUR_UUID: None}, STARTED, ((), ())),
         # Ceph does not know the OSD, for example after a restore of the mons; it may have held data
-        ({OURS: True}, {}, ((), ())),
-        ({OURS: None}, {}, ((), ())),
-        ({OURS: True, RETRY: False}, {**NEW, RETRY: OsdInMap(5, new=True)}, ((RETRY,), (5,))),
+        ({OUR_UUID: True}, {}, ((), ())),
+        ({OUR_UUID: None}, {}, ((), ())),
+        ({OUR_UUID: True, RETRY: False}, {**NEW, RETRY: OsdInMap(5, new=True)}, ((RETRY,), (5,))),
     ],
 )
 def test_volumes(
@@ -113,7 +122,7 @@ def test_volumes(
 
     The result has the uuids whose volumes are wiped, and the ids that are removed from Ceph.
     """
-    assert prepare_cleanup.decide_volumes((OURS, RETRY), finished, known) == expected
+    assert prepare_cleanup.decide_volumes((OUR_UUID, RETRY), finished, known) == expected
 
 
 def test_the_default_verdict_does_nothing() -> None:

@@ -19,7 +19,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import 
 from tests.unit.plugins.module_utils.disk.test_bluestore_label import encode_label
 
 UUID = "11111111-0000-4000-8000-000000000001"
-OTHER = "99999999-0000-4000-8000-000000000009"
+OTHER_UUID = "99999999-0000-4000-8000-000000000009"
 BLOCK = f"ceph-a/osd-block-{UUID}"
 DATABASE = "ceph-db/osd-db-7"
 DISKS = {"ceph-a": ["/dev/sdb"], "ceph-db": ["/dev/nvme0n1"], "debian": ["/dev/sda3"]}
@@ -73,7 +73,7 @@ REMOVE_GROUP = [["vgremove", "--yes", "ceph-a"], ["pvremove", "--yes", "/dev/sdb
             [DATABASE],
             [],
             [],
-            {DATABASE: [], "ceph-db/osd-db-8": lvm_tags(OTHER)},
+            {DATABASE: [], "ceph-db/osd-db-8": lvm_tags(OTHER_UUID)},
             [["lvremove", "--yes", DATABASE]],
         ),
         # nothing is left
@@ -96,7 +96,7 @@ def test_unfinished_osds_are_zapped_by_their_uuid(
     monkeypatch: pytest.MonkeyPatch, mode: str, options: list[str]
 ) -> None:
     osd = lvm_list.LvmOsd(id=4, uuid=UUID, fsid="f", path="/does/not/exist")
-    other = lvm_list.LvmOsd(id=4, uuid=OTHER, fsid="g", path="/does/not/exist")
+    other = lvm_list.LvmOsd(id=4, uuid=OTHER_UUID, fsid="g", path="/does/not/exist")
     ran: list[list[str]] = []
 
     def run(argv: list[str], _seconds: float) -> str:
@@ -109,7 +109,7 @@ def test_unfinished_osds_are_zapped_by_their_uuid(
     record = prepare_records.PrepareRecord("x", "/dev/sdb", "/dev/sdb", 1, "f", mode)
     known = {
         UUID: prepare_cleanup.OsdInMap(4, new=True),
-        OTHER: prepare_cleanup.OsdInMap(9, new=True),
+        OTHER_UUID: prepare_cleanup.OsdInMap(9, new=True),
     }
     verdict = prepare_volumes.destroy_unfinished(record, known)
     assert (verdict.ids_to_purge, verdict.discarded_uuids) == ((4,), (UUID,))

@@ -1,7 +1,7 @@
 """A zone in shared pools gets Rook's names. The location of its data never changes.
 
-`NEW` is the JSON of a zone with pools of its own. `layouts.apply_to_zone` applies a layout to such
-JSON. Its `used` says that the zone is in use.
+`NEW_ZONE` is the JSON of a zone with pools of its own. `layouts.apply_to_zone` applies a layout to
+such JSON. Its `used` says that the zone is in use.
 """
 
 import pytest
@@ -13,11 +13,11 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites impor
 from orchestrator.kinds.object_stores import shared_pools
 from orchestrator.kinds.object_stores.spec import SharedPools
 
-OWN = {"index_pool": "paris.rgw.buckets.index", "storage_classes": {}}
-NEW = {
+OWN_POOLS = {"index_pool": "paris.rgw.buckets.index", "storage_classes": {}}
+NEW_ZONE = {
     "name": "paris",
     "domain_root": "paris.rgw.meta:root",
-    "placement_pools": [{"key": "default-placement", "val": OWN}],
+    "placement_pools": [{"key": "default-placement", "val": OWN_POOLS}],
 }
 COLD = {"name": "cold", "metadataPoolName": "m", "dataPoolName": "slow"}
 
@@ -37,7 +37,7 @@ def data_pools(zone):
 
 
 def test_a_used_zone_gets_another_placement_and_keeps_one_that_left_the_manifest():
-    zone = layouts.apply_to_zone(NEW, zone_layout(), used=False)
+    zone = layouts.apply_to_zone(NEW_ZONE, zone_layout(), used=False)
     assert (zone["domain_root"], "dedup_pool" in zone) == ("m:paris.meta.root", False)
     zone = layouts.apply_to_zone(zone, zone_layout(poolPlacements=(COLD,)), used=True)
     assert data_pools(zone) == {
@@ -53,10 +53,10 @@ def test_a_used_zone_gets_another_placement_and_keeps_one_that_left_the_manifest
 def test_a_used_zone_does_not_move_to_other_pools(after):
     with pytest.raises(HostError, match="would not find it"):
         layouts.apply_to_zone(
-            layouts.apply_to_zone(NEW, zone_layout(), used=False), after, used=True
+            layouts.apply_to_zone(NEW_ZONE, zone_layout(), used=False), after, used=True
         )
 
 
 def test_a_used_zone_with_its_own_pools_does_not_move_to_shared_ones():
     with pytest.raises(HostError, match=r"it has data in paris\.rgw\.meta:root"):
-        layouts.apply_to_zone(NEW, zone_layout(), used=True)
+        layouts.apply_to_zone(NEW_ZONE, zone_layout(), used=True)

@@ -1,8 +1,8 @@
 """What keeps a running unit from starting again.
 
-`next_start.start_blocker` returns the reason, or nothing if the unit can start. `SOUND` has the
-properties of a healthy unit. The fake host's `inspect_code` is the exit code of the check for the
-container's image.
+`next_start.start_blocker` returns the reason, or nothing if the unit can start. `HEALTHY_UNIT` has
+the properties of a healthy unit. The fake host's `inspect_code` is the exit code of the check for
+the container's image.
 """
 
 import os
@@ -23,7 +23,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd imp
 
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
 MON, OSD, CONTAINER = "ceph-mon@a.service", "ceph-osd@0.service", f"ceph-{FSID}@mgr.a.service"
-SOUND = {"LoadState": "loaded", "ExecStart": "{ path=/bin/sh ; argv[]=/bin/sh }"}
+HEALTHY_UNIT = {"LoadState": "loaded", "ExecStart": "{ path=/bin/sh ; argv[]=/bin/sh }"}
 
 
 @pytest.fixture
@@ -39,7 +39,7 @@ def host(tmp_path, monkeypatch):
     (tmp_path / "osd/ceph-0/block").symlink_to(tmp_path / "disk")
     (tmp_path / FSID / "mgr.a/unit.image").write_text("ceph:20")
     disk = SimpleNamespace(f_flag=0, f_blocks=100, f_bavail=50, f_bfree=50, f_files=9, f_ffree=9)
-    state = SimpleNamespace(folder=tmp_path, disk=disk, unit=dict(SOUND), inspect_code=0)
+    state = SimpleNamespace(folder=tmp_path, disk=disk, unit=dict(HEALTHY_UNIT), inspect_code=0)
     monkeypatch.setattr(os, "statvfs", lambda _folder: disk)
     monkeypatch.setattr(child, "run_with_timeout", lambda *_: (state.inspect_code, "", ""))
     return state

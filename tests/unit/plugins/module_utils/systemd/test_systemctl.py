@@ -7,7 +7,7 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd.systemctl import Unit
 
-SHOWN = """\
+SYSTEMCTL_OUTPUT = """\
 Id=ceph-osd@1.service
 LoadState=loaded
 ActiveState=active
@@ -17,13 +17,13 @@ NeedDaemonReload=yes
 NRestarts=3
 Result=success
 """
-UP = Unit(name="u", loaded=True, active="active", sub="running")
-STARTING = replace(UP, active="activating", sub="start-pre")
-RETRYING = replace(UP, active="activating", sub="auto-restart")
+RUNNING_UNIT = Unit(name="u", loaded=True, active="active", sub="running")
+STARTING = replace(RUNNING_UNIT, active="activating", sub="start-pre")
+RETRYING = replace(RUNNING_UNIT, active="activating", sub="auto-restart")
 
 
 def test_the_output_of_systemctl_is_read() -> None:
-    unit = systemctl.parse(SHOWN)
+    unit = systemctl.parse(SYSTEMCTL_OUTPUT)
     assert (unit.running, unit.enabled, unit.needs_reload, unit.restarts) == (True, True, True, 3)
 
 
@@ -60,12 +60,15 @@ def hurry(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def test_a_slow_start_is_waited_for() -> None:
-    assert systemctl.wait_running(["u"], 5, Script(STARTING, STARTING, UP)) == {}
+    assert systemctl.wait_running(["u"], 5, Script(STARTING, STARTING, RUNNING_UNIT)) == {}
 
 
 def test_a_second_try_may_succeed() -> None:
     assert (
-        systemctl.wait_running(["u"], 5, Script(STARTING, RETRYING, replace(UP, restarts=1))) == {}
+        systemctl.wait_running(
+            ["u"], 5, Script(STARTING, RETRYING, replace(RUNNING_UNIT, restarts=1))
+        )
+        == {}
     )
 
 
@@ -75,11 +78,13 @@ def test_two_failed_starts_end_the_wait() -> None:
 
 
 def test_earlier_restarts_do_not_count() -> None:
-    assert systemctl.wait_running(["u"], 5, Script(replace(STARTING, restarts=7), UP)) == {}
+    assert (
+        systemctl.wait_running(["u"], 5, Script(replace(STARTING, restarts=7), RUNNING_UNIT)) == {}
+    )
 
 
 def test_a_failed_unit_is_not_waited_for() -> None:
-    failed = replace(UP, active="failed", sub="failed")
+    failed = replace(RUNNING_UNIT, active="failed", sub="failed")
     assert systemctl.wait_running(["u"], 60, Script(failed)) == {"u": failed}
 
 
@@ -95,4 +100,4 @@ def test_the_time_starts_after_the_commands_before_a_start(
     """The time spent in ExecStartPre does not count against the timeout of 60 seconds."""
     clock = iter(range(0, 10_000, 50))
     monkeypatch.setattr(systemctl.time, "monotonic", lambda: float(next(clock)))
-    assert systemctl.wait_running(["u"], 60, Script(*[STARTING] * 9, UP)) == {}
+    assert systemctl.wait_running(["u"], 60, Script(*[STARTING] * 9, RUNNING_UNIT)) == {}

@@ -14,7 +14,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd.sup
     SUPERVISOR,
 )
 
-SHOWN = """\
+SYSTEMCTL_OUTPUT = """\
 Id=ceph-mon@a.service
 LoadState=loaded
 ActiveState=active
@@ -38,7 +38,7 @@ ActiveState=active
 
 
 def test_states() -> None:
-    units = unit_states.parse(SHOWN)
+    units = unit_states.parse(SYSTEMCTL_OUTPUT)
     assert units == {
         "ceph-mon@a.service": unit_states.Unit(active="active", enabled=True, started=120.5),
         "ceph-osd@3.service": unit_states.Unit(
@@ -86,7 +86,7 @@ def test_one_command_covers_all_units(monkeypatch: pytest.MonkeyPatch) -> None:
 
     def output(command: list[str], _seconds: float) -> tuple[int, str, str]:
         commands.append(command)
-        return 0, SHOWN, ""
+        return 0, SYSTEMCTL_OUTPUT, ""
 
     monkeypatch.setattr(child, "run_with_timeout", output)
     assert len(unit_states.show(["ceph-mon@a.service", "ceph-osd@3.service"])) == 3

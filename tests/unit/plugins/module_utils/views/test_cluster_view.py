@@ -43,7 +43,7 @@ REPLICATED_POOL = {
     "options": {"pg_num_min": 8, "target_size_ratio": 0.5, "compression_mode": "none"},
     "application_metadata": {"rbd": {"ceph-orchestrator": "CephBlockPool=images"}},
 }
-CODED = {
+ERASURE_POOL = {
     **REPLICATED_POOL,
     "pool": 2,
     "pool_name": "archive",
@@ -68,7 +68,7 @@ ANSWERS: dict[str, Any] = {
             {"osd": 1, "uuid": "u1", "up": 0, "in": 0},
             {"osd": 2, "uuid": "u2", "up": 0, "in": 1},
         ],
-        "pools": [REPLICATED_POOL, CODED],
+        "pools": [REPLICATED_POOL, ERASURE_POOL],
         "full_ratio": 0.949999988079071,
         "backfillfull_ratio": 0.8999999761581421,
         "nearfull_ratio": 0.8500000238418579,

@@ -3,7 +3,12 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.
     rollout,
 )
 
-DONE = {"observedGeneration": 2, "replicas": 2, "updatedReplicas": 2, "availableReplicas": 2}
+FINISHED_ROLLOUT = {
+    "observedGeneration": 2,
+    "replicas": 2,
+    "updatedReplicas": 2,
+    "availableReplicas": 2,
+}
 CRASHING = {"status": {"containerStatuses": [{"state": {"waiting": {"reason": "BackOff"}}}]}}
 
 
@@ -17,5 +22,9 @@ CRASHING = {"status": {"containerStatuses": [{"state": {"waiting": {"reason": "B
     ],
 )
 def test_a_deployment_serves_when_all_its_pods_are_new_and_ready(status, why):
-    deployment = {"metadata": {"generation": 2}, "spec": {"replicas": 2}, "status": DONE | status}
+    deployment = {
+        "metadata": {"generation": 2},
+        "spec": {"replicas": 2},
+        "status": FINISHED_ROLLOUT | status,
+    }
     assert rollout.why_not_serving(deployment, [CRASHING]) == why
