@@ -77,7 +77,7 @@ def group(cluster: CephCluster, facts: Facts) -> Group:
     )
 
 
-def restarts(addons: Sequence[Addon], facts: Facts) -> dict[str, Any]:
+def mgr_restart_role(addons: Sequence[Addon], facts: Facts) -> dict[str, Any]:
     """Return the role that requests a restart of the mgrs whose module files change, or {}.
 
     A mgr reads its modules only when it starts.

@@ -28,7 +28,7 @@ from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.options import config_hashes
 from orchestrator.planning.proposals import NOTHING, Proposal
 
-Work = tuple[Change, Addon | None]
+AddonChange = tuple[Change, Addon | None]
 """A change, with the add-on that it sets up. The add-on is None for a removal."""
 _SOURCES = {
     "ceph-prometheus-alerts": "set ceph_package_repository in the inventory (such as: upstream)",
@@ -37,7 +37,7 @@ _SOURCES = {
 """How to get the packages that are not in EPEL, on RHEL-like systems."""
 
 
-def with_options(objects: Objects, facts: Facts) -> Objects:
+def with_mgr_options(objects: Objects, facts: Facts) -> Objects:
     """Add the mgr options that add-ons need. Options in the manifest take precedence."""
     cluster, config = objects.cluster, objects.cluster.spec.ceph_config
     if facts.platform.has_services:  # Kubernetes, where there are no add-ons
@@ -67,9 +67,11 @@ def propose(inputs: Inputs) -> Proposal:
     if planned_daemons := new_daemons.with_own_ports(
         inputs.outlook.new_daemons, inputs.spec, layout.mons
     ):
-        refused = {name for group in groups if group.validation_errors for name in group.names}
+        invalid_names = {
+            name for group in groups if group.validation_errors for name in group.names
+        }
         return _with_later_work(
-            proposal, refused, objects, new_daemons.with_daemons(view, planned_daemons)
+            proposal, invalid_names, objects, new_daemons.with_daemons(view, planned_daemons)
         )
     return proposal
 
@@ -95,10 +97,10 @@ def _groups(objects: Objects, facts: Facts) -> Iterator[Group]:
 
 
 def _with_later_work(
-    proposal: Proposal, refused: Collection[str], objects: Objects, view: View
+    proposal: Proposal, invalid_names: Collection[str], objects: Objects, view: View
 ) -> Proposal:
     """Add the changes and blockers that a later plan will have. `view` has the new daemons."""
-    groups = [group for group in _groups(objects, view) if group.names[0] not in refused]
+    groups = [group for group in _groups(objects, view) if group.names[0] not in invalid_names]
     addon_changes = (
         change for group in groups for part in _now_and_later(view, group) for change, _ in part
     )
@@ -166,7 +168,7 @@ def _is_usable(view: View, host: Host) -> bool:
 
 
 def _with_port_conflicts(group: Group, reserved: Mapping[HostName, Sequence[HeldPort]]) -> Group:
-    """Return the group, or a refused group if another program has the port of an add-on."""
+    """Return the group, with validation errors if another program has the port of an add-on."""
     conflicts = []
     for addon in group.addons:
         installed = _installed(addon)
@@ -234,7 +236,7 @@ def _missing_text(addon: Addon) -> str:
     return text if names else ""
 
 
-def _now_and_later(view: View, group: Group) -> tuple[list[Work], list[Work]]:
+def _now_and_later(view: View, group: Group) -> tuple[list[AddonChange], list[AddonChange]]:
     """Return the work for the next step, and the work that must wait until after it."""
     pending = [
         (change, addon)
@@ -242,8 +244,10 @@ def _now_and_later(view: View, group: Group) -> tuple[list[Work], list[Work]]:
         if _is_usable(view, addon.host) and (change := _change(addon))
     ]
     # Such an add-on waits until the other add-ons of its group need no more work.
-    early: list[Work] = [(change, addon) for change, addon in pending if not addon.changes_last]
-    late: list[Work] = [(change, addon) for change, addon in pending if addon.changes_last]
+    early: list[AddonChange] = [
+        (change, addon) for change, addon in pending if not addon.changes_last
+    ]
+    late: list[AddonChange] = [(change, addon) for change, addon in pending if addon.changes_last]
     if early or any(addon.host.failed_in_run for addon in group.addons):
         return early, late
     return late, []
@@ -254,17 +258,13 @@ def _change(addon: Addon) -> Change | None:
     change = Change(
         action=Action.CREATE, subject=subject, host=addon.host.name, reason=addon.reason
     )
-    news = (
-        f"; {addon.secret_changes_text}" if addon.secret_changes_text else ""
-    )  # what has changed in its Secrets
+    secret_changes = f"; {addon.secret_changes_text}" if addon.secret_changes_text else ""
     if installed is None:
         packages = f"; from the package {' and '.join(addon.packages)}" if addon.packages else ""
-        return replace(change, reason=f"{addon.reason}{packages}{news}")
-    if (
-        installed.config_hash != addon.config_hash
-    ):  # the hashes of the applied and the desired config
+        return replace(change, reason=f"{addon.reason}{packages}{secret_changes}")
+    if installed.config_hash != addon.config_hash:
         text, differs = config_hashes.compare(addon.config_hash, installed.hashed_settings)
-        return replace(change, action=Action.UPDATE, reason=text + news, differs=differs)
+        return replace(change, action=Action.UPDATE, reason=text + secret_changes, differs=differs)
     if installed.drifted:
         return replace(change, action=Action.REPAIR, reason="; ".join(installed.drifted))
     if addon.unit and not (installed.running and installed.enabled):
@@ -294,7 +294,7 @@ def _outages(view: View, group: Group) -> Iterator[Reason]:
             yield Reason(code="NotServing", host=addon.host.name, message=text, transient=True)
 
 
-def _removals(groups: Sequence[Group], objects: Objects, view: View) -> Iterator[Work]:
+def _removals(groups: Sequence[Group], objects: Objects, view: View) -> Iterator[AddonChange]:
     protected_names = {name for group in groups if group.validation_errors for name in group.names}
     protected_names |= virtual_addresses.addons_of_unlisted_resources(objects, view)
     desired = {(addon.host.name, addon.name) for group in groups for addon in group.addons}
@@ -307,15 +307,14 @@ def _removals(groups: Sequence[Group], objects: Objects, view: View) -> Iterator
                 yield change, None
 
 
-def _step(work: Sequence[Work], layout: Layout, facts: Facts) -> AddonStep:
+def _step(work: Sequence[AddonChange], layout: Layout, facts: Facts) -> AddonStep:
     """Build the step that runs the role `addons`, with the variables for each host."""
     hosts: dict[HostName, dict[str, Any]] = {}
     for change, addon in work:
         host = facts.hosts[change.host or HostName("")]
         variables = hosts.setdefault(host.name, {"addons_release": _release(host)})
         if addon:
-            # `entry` describes the add-on in the format of the module `ceph_addon`.
-            variables.setdefault("addons_wanted", []).append(addon.entry)
+            variables.setdefault("addons_wanted", []).append(addon.module_input)
         else:
             variables.setdefault("addons_removed", []).append(change.subject.name)
     return AddonStep(
@@ -323,7 +322,10 @@ def _step(work: Sequence[Work], layout: Layout, facts: Facts) -> AddonStep:
         fsid=layout.fsid,
         mons=layout.mons,
         admin_host=layout.admin_host or HostName(""),
-        # If our mgr module changes, `restarts` adds a role that requests a restart of the mgrs.
-        roles={**orch_backend.restarts([addon for _, addon in work if addon], facts), "addons": {}},
+        # If our mgr module changes, a further role requests a restart of the mgrs.
+        roles={
+            **orch_backend.mgr_restart_role([addon for _, addon in work if addon], facts),
+            "addons": {},
+        },
         hosts=hosts,
     )

@@ -70,7 +70,7 @@ class Addon:
         return Description(config_hash, config_hashes.as_texts(shown))
 
     @property
-    def entry(self) -> dict[str, Any]:
+    def module_input(self) -> dict[str, Any]:
         """The add-on as an item of the module's option `addons`."""
         plain = ("name", "record", "unit", "files", "owner", "probe", "protocol", "peers")
         return {

@@ -90,5 +90,5 @@ def start_gathering_facts(
         # The normal start will hit the same error and report it.
         with suppress(OSError, InventoryError):
             if launch.has_launcher():
-                started = stack.enter_context(HeadStart(Setup.of(inventories), request))
+                started = stack.enter_context(HeadStart(Setup.load(inventories), request))
         yield started

@@ -90,17 +90,17 @@ class Setup:
     """What the runs of one command share.
 
     - `environment`: extra environment variables, added to those from `ansible_environment`
-    - `keys`: the repaired SSH key of each host that needs one
+    - `repaired_ssh_keys`: the repaired SSH key of each host that needs one
     """
 
     inventories: tuple[str, ...]
     ansible_environment: AnsibleEnvironment
     passwords: Passwords = NONE
     environment: Mapping[str, str] = field(default_factory=dict)
-    keys: Mapping[str, str] = field(default_factory=dict, repr=False)
+    repaired_ssh_keys: Mapping[str, str] = field(default_factory=dict, repr=False)
 
     @classmethod
-    def of(cls, inventories: Sequence[Path], **more: Any) -> Self:  # noqa: ANN401 - the other fields
+    def load(cls, inventories: Sequence[Path], **more: Any) -> Self:  # noqa: ANN401 - the other fields
         """Read the user's ansible.cfg. Raises ConfigError if it is broken."""
         return cls(
             inventories=tuple(str(path.resolve()) for path in inventories),
@@ -178,7 +178,7 @@ class Launch:
             {**request.extra, "ceph_descriptions": descriptions} if descriptions else request.extra
         )
         overlay, extra = unsafe.mark_strings((request.overlay, extra_variables))
-        overlay = write_key_files(folder, overlay, setup.keys)
+        overlay = write_key_files(folder, overlay, setup.repaired_ssh_keys)
         overlay_inventories = variable_files.write_variables(folder, overlay, extra)
         limit = folder / "env" / "limit"
         options = [

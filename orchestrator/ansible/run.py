@@ -85,7 +85,7 @@ class Runner:
         head_start: Launch | None = None,
     ) -> None:
         self._on_trouble = on_trouble
-        self._setup = Setup.of(inventories, passwords=passwords, environment=environment or {})
+        self._setup = Setup.load(inventories, passwords=passwords, environment=environment or {})
         self._head_start = head_start
         self._overrides: dict[str, Any] = {} if reads_secrets else {"ceph_secrets": {}}
         self._artifacts = artifacts
@@ -122,7 +122,7 @@ class Runner:
         listing = json.loads(result.output)
         variables = listing.get("_meta", {}).get("hostvars", {})
         self.variables = variables
-        self._setup = replace(self._setup, keys=self._repaired_ssh_keys(variables))
+        self._setup = replace(self._setup, repaired_ssh_keys=self._repaired_ssh_keys(variables))
         self._restored_defaults = {
             name: role_defaults.defaults_to_restore(host_variables)
             for name, host_variables in variables.items()
@@ -159,7 +159,7 @@ class Runner:
         request = launch.facts_request(extra | self._late_hosts.variables())
         if query.only_hosts:
             request = replace(request, limit=query.only_hosts, lists_inventory=False)
-        ssh_keys_before = self._setup.keys
+        ssh_keys_before = self._setup.repaired_ssh_keys
         outcome = self.run(request)
         # ssh may have refused a key file. Reading the inventory repairs such keys, so try again.
         if outcome.unreachable and not outcome.canceled and not query.only_hosts:
@@ -167,7 +167,7 @@ class Runner:
                 self._read_inventory()
             unreachable_hosts = (failure.host for failure in outcome.unreachable)
             if any(
-                self._setup.keys.get(host) != ssh_keys_before.get(host)
+                self._setup.repaired_ssh_keys.get(host) != ssh_keys_before.get(host)
                 for host in unreachable_hosts
             ):
                 outcome = self.run(request)  # now these hosts have a corrected key
@@ -247,8 +247,8 @@ class Runner:
             playbook=variables.playbook,
             extra=variables.extra,
             overlay=inventory.step_inventory(variables),
-            limit=[str(name) for name in (*variables.hosts, *variables.if_listed)],
-            targets=(*variables.targets, *variables.if_listed),
+            limit=[str(name) for name in (*variables.hosts, *variables.optional_hosts)],
+            targets=(*variables.targets, *variables.optional_hosts),
             forks=fork_count(variables),
             check=check,
         )

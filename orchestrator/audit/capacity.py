@@ -119,7 +119,7 @@ def _lower_ratios(names: Sequence[str], cluster: Cluster) -> list[Remedy]:
         suggestions.append(
             Remedy(
                 goal=f"a lower ratio {name}",
-                commands=(remedies.ceph("osd", f"set-{name}-ratio", default),),
+                commands=(remedies.ceph_command("osd", f"set-{name}-ratio", default),),
                 obstacle="" if is_safe else obstacle,
             )
         )
@@ -206,7 +206,7 @@ def _unequal_domains(
         min(weights, key=weights.__getitem__),
         max(weights, key=weights.__getitem__),
     )
-    subject = (
+    weights_text = (
         f"{level} {heaviest} weighs {weights[heaviest]:.3g}, and {lightest} {weights[lightest]:.3g}"
     )
     names, affected = join_limited(pools, state.MAX_NAMES), [heaviest, lightest, *pools]
@@ -218,10 +218,10 @@ def _unequal_domains(
         measured = [usage[osd.id] for osd in osds if osd.id in usage and usage[osd.id].size]
         is_filling = bool(measured) and _fill(measured) >= _FILL_FOR_WARNING * usable
         is_serious = is_filling and usable <= 1 - _LOST_SHARE_FOR_WARNING
-        text = f"{subject}: {names} cannot use {1 - usable:.0%} of the disks"
+        text = f"{weights_text}: {names} cannot use {1 - usable:.0%} of the disks"
         yield Problem(Severity.WARNING if is_serious else Severity.HINT, text, [_TREE], affected)
     elif has_few_domains and weights[heaviest] >= _UNEQUAL_FACTOR * weights[lightest]:
-        text = f"{subject}: CRUSH gives the lighter ones more than their share of {names}"
+        text = f"{weights_text}: CRUSH gives the lighter ones more than their share of {names}"
         yield Problem(Severity.HINT, text, [_TREE], affected)
 
 

@@ -51,7 +51,7 @@ def old_tunables(inputs: CheckInputs) -> Iterator[Problem]:
         )
         remedy = Remedy(
             goal=f"the flag {_HARD_LIMIT}",
-            commands=(remedies.ceph("osd", "set", _HARD_LIMIT),),
+            commands=(remedies.ceph_command("osd", "set", _HARD_LIMIT),),
             obstacle=(
                 ""
                 if all_support_flag and not state.down_osds(inputs.cluster)
@@ -69,7 +69,7 @@ def leftover_reweights(inputs: CheckInputs) -> Iterator[Problem]:
         text = f"the reweight is below 1 for {pluralize(len(osds), 'OSD')}"
         remedy = Remedy(
             goal="a reweight of 1",
-            commands=tuple(remedies.ceph("osd", "reweight", osd, 1) for osd in osds),
+            commands=tuple(remedies.ceph_command("osd", "reweight", osd, 1) for osd in osds),
             # From `edits`, the audit predicts whether the data fits after these commands.
             edits=tuple({"osd": osd, "reweight": 1.0} for osd in osds),
             obstacle=remedies.broken_pgs_obstacle(inputs.cluster),

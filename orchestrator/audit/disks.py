@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from orchestrator.audit import state
 from orchestrator.audit.findings import CheckInputs, Problem, Severity
-from orchestrator.audit.remedies import ceph
+from orchestrator.audit.remedies import ceph_command
 from orchestrator.model.facts.details import OsdMetadata
 from orchestrator.shared.wording import format_bytes, pluralize
 
@@ -20,7 +20,7 @@ def worn_disks(inputs: CheckInputs) -> Iterator[Problem]:
     disks = [disk for disk in inputs.cluster.details.disks or () if disk.daemons]
     for disk in sorted(disks, key=lambda disk: -(disk.wear or 0)):
         name = f"the disk {disk.id} of {', '.join(disk.daemons)}"
-        commands = [ceph("device", "get-health-metrics", disk.id)]
+        commands = [ceph_command("device", "get-health-metrics", disk.id)]
         if disk.fails_by[:1] not in {"", "0"}:  # Ceph writes 0.000000 for an open end
             text = f"Ceph expects {name} to fail by {disk.fails_by}"
             yield Problem(Severity.WARNING, text, commands, disk.daemons)
@@ -60,4 +60,6 @@ def _osds_in_use(inputs: CheckInputs) -> list[OsdMetadata]:
 def _problem(severity: Severity, text: str, osds: Sequence[OsdMetadata]) -> Problem:
     ids = [osd.id for osd in osds]
     evidence = f"{text} {pluralize(len(ids), 'OSD')}: {state.list_osds(ids)}"
-    return Problem(severity, evidence, [ceph("osd", "metadata", ids[0])], state.osd_names(ids))
+    return Problem(
+        severity, evidence, [ceph_command("osd", "metadata", ids[0])], state.osd_names(ids)
+    )

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping
 
 from orchestrator.audit import state
 from orchestrator.audit.findings import CheckInputs, Problem, Severity
-from orchestrator.audit.remedies import ceph
+from orchestrator.audit.remedies import ceph_command
 from orchestrator.model.facts import Cluster, DaemonType, Filesystem
 from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.shared.wording import join_limited, pluralize
@@ -139,7 +139,7 @@ def stopped_filesystems(inputs: CheckInputs) -> Iterator[Problem]:
     }
     for name, cause in causes.items():
         text = f"filesystem {name} is stopped: {cause}"
-        yield Problem(Severity.CRITICAL, text, [ceph("fs", "status", name)], [name])
+        yield Problem(Severity.CRITICAL, text, [ceph_command("fs", "status", name)], [name])
     checks = state.health_checks(cluster)
     for code in () if causes else _OF_STOPPED_FILESYSTEMS:
         if code in checks:
@@ -276,4 +276,4 @@ def muted_checks(inputs: CheckInputs) -> Iterator[Problem]:
     muted |= {code for code, check in checks.items() if check.is_muted}
     for code in sorted(muted & _SERIOUS):
         text = f"{code} is muted, so HEALTH_OK does not rule it out"
-        yield Problem(Severity.WARNING, text, [ceph("health", "unmute", code)], [code])
+        yield Problem(Severity.WARNING, text, [ceph_command("health", "unmute", code)], [code])

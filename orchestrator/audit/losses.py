@@ -228,7 +228,9 @@ def _commands_for_pools(names: Collection[str], inputs: CheckInputs) -> Sequence
         return ["ceph osd tree down"]
     if inputs.evaluator.rules.lacks_copies:
         return ["ceph pg ls undersized"]
-    return [command for pool in pools for command in remedies.survive(pool, inputs)] or [_TREE]
+    return [
+        command for pool in pools for command in remedies.remedies_to_survive_a_loss(pool, inputs)
+    ] or [_TREE]
 
 
 def _export_spec_command(service: str) -> str:
@@ -236,6 +238,6 @@ def _export_spec_command(service: str) -> str:
 
     `ceph orch apply` with a count alone would drop the rest of the spec.
     """
-    return remedies.ceph(
+    return remedies.ceph_command(
         "orch", "ls", service.partition(".")[0].replace("haproxy", "ingress"), "--export"
     )

@@ -62,7 +62,7 @@ def _require_spare_replica(pool: Pool, inputs: CheckInputs) -> Sequence[str | Re
 
 def narrow_rule(inputs: CheckInputs) -> Iterator[Problem]:
     for pool_group in inputs.evaluator.rules.alike:
-        level = remedies.wider_level(pool_group.pools[0], inputs)
+        level = remedies.wider_failure_domain(pool_group.pools[0], inputs)
         for pool in pool_group.pools if level else ():
             text = f"pool {pool.name} spreads by {pool_group.domain}, and could by {level}"
             severity = Severity.WARNING if level == redundancy.HOST else Severity.HINT

@@ -33,12 +33,12 @@ _WAITING_FOR_OSDS = frozenset({"active", "undersized", "degraded"})
 _NOT_IN_NAMES = re.compile(r"[^A-Za-z0-9_.-]")
 
 
-def ceph(*words: object) -> str:
+def ceph_command(*words: object) -> str:
     return shlex.join(["ceph", *map(str, words)])
 
 
-def set_pool(pool: Pool, name: str, value: object) -> str:
-    return ceph("osd", "pool", "set", pool.name, name, value)
+def pool_set_command(pool: Pool, name: str, value: object) -> str:
+    return ceph_command("osd", "pool", "set", pool.name, name, value)
 
 
 def is_autoscaled(pool: Pool) -> bool:
@@ -110,16 +110,18 @@ def more_copies(pool: Pool, inputs: CheckInputs) -> Iterator[Remedy]:
     cluster = inputs.cluster
     size = pool.size + 1 if redundancy.has_data(pool, cluster) else COPIES
     min_size, added_replicas = size - 1, pool.pg_num * (size - pool.size)
-    commands = [set_pool(pool, "size", size)]
+    commands = [pool_set_command(pool, "size", size)]
     if pool.min_size == 1:  # `osd_pool_default_min_size` could make Ceph choose another value
-        commands.append(set_pool(pool, "min_size", min_size))
-    later = f"pool {pool.name} can get its third replica when all PGs are clean; audit again then"
+        commands.append(pool_set_command(pool, "min_size", min_size))
+    next_step_text = (
+        f"pool {pool.name} can get its third replica when all PGs are clean; audit again then"
+    )
     yield Remedy(
         goal=f"more replicas for pool {pool.name}",
         commands=tuple(commands),
         edits=({"pool": pool.name, "copies": size},),
         added_pg_replicas=added_replicas,
-        effect="" if size == COPIES else later,
+        effect="" if size == COPIES else next_step_text,
         obstacle=_flag_obstacle(pool, "nosizechange")
         or _stretch_obstacle(cluster)
         or broken_pgs_obstacle(cluster)
@@ -131,7 +133,7 @@ def more_copies(pool: Pool, inputs: CheckInputs) -> Iterator[Remedy]:
 def set_min_size(pool: Pool, min_size: int, cluster: Cluster) -> Remedy:
     return Remedy(
         goal=f"another min_size for pool {pool.name}",
-        commands=(set_pool(pool, "min_size", min_size),),
+        commands=(pool_set_command(pool, "min_size", min_size),),
         obstacle=_flag_obstacle(pool, "nosizechange")
         or _stretch_obstacle(cluster)
         or _min_size_obstacle(pool, min_size, cluster),
@@ -173,17 +175,17 @@ def new_profile(pool: Pool, inputs: CheckInputs) -> Remedy:
     effect = f"a copy of pool {pool.name} takes {format_bytes(raw_bytes)} of raw capacity"
     if data_chunks < pool.data_chunks:
         effect += f"; k={pool.data_chunks} does not fit on {pluralize(domains, level)}"
-    command = ceph("osd", "erasure-code-profile", "set", name, *settings)
+    command = ceph_command("osd", "erasure-code-profile", "set", name, *settings)
     return Remedy(goal=goal, commands=(command,), effect=effect)
 
 
-def _free_name(wanted: str, taken: Collection[str]) -> str:
+def _free_name(wanted: str, used_names: Collection[str]) -> str:
     wanted = _NOT_IN_NAMES.sub("_", wanted)
     names = (f"{wanted}_{number}" if number > 1 else wanted for number in count(1))
-    return next(name for name in names if name not in taken)
+    return next(name for name in names if name not in used_names)
 
 
-def wider_level(pool: Pool, inputs: CheckInputs) -> str:
+def wider_failure_domain(pool: Pool, inputs: CheckInputs) -> str:
     """Return a wider CRUSH bucket type over which the pool could spread its copies, or ""."""
     rule = redundancy.find_rule(pool.rule, inputs.cluster)
     spread = redundancy.spread_of(rule)
@@ -192,11 +194,9 @@ def wider_level(pool: Pool, inputs: CheckInputs) -> str:
         return ""  # a custom rule: don't suggest replacing it
     osds, all_levels = rule_places.weighted_osds(inputs.cluster), redundancy.LEVELS
     # The keys of `inputs.losses` are this cluster's levels. Try those above the failure domain.
-    for level in (
-        level
-        for level in inputs.losses
-        if level in all_levels[all_levels.index(spread.domain) + 1 :]
-    ):
+    for level in inputs.losses:
+        if level not in all_levels[all_levels.index(spread.domain) + 1 :]:
+            continue
         take = rule_places.Take(
             root=rule.root, device_class=rule.device_class, levels=((pool.size, level),), copies=0
         )
@@ -212,12 +212,15 @@ def spread(pool: Pool, level: str, inputs: CheckInputs) -> Iterator[Remedy]:
         return
     classes = [rule.device_class] if rule.device_class else []
     # Ceph answers the creation of a rule whose name exists with success, whatever that rule does.
-    taken = {*(other.name for other in cluster.crush_rules), *cluster.details.erasure_profiles}
+    used_names = {*(other.name for other in cluster.crush_rules), *cluster.details.erasure_profiles}
     prefix = pool.name if pool.erasure_coded else rule.root
-    name = _free_name("_".join((prefix, level, *classes)), taken)
+    name = _free_name("_".join((prefix, level, *classes)), used_names)
     yield Remedy(
         goal=f"a wider rule for pool {pool.name}",
-        commands=(*_create_rule(name, pool, rule, level), set_pool(pool, "crush_rule", name)),
+        commands=(
+            *_create_rule(name, pool, rule, level),
+            pool_set_command(pool, "crush_rule", name),
+        ),
         edits=({"pool": pool.name, "rule": name, "steps": _rule_steps(pool, rule, level)},),
         obstacle=_stretch_obstacle(cluster) or broken_pgs_obstacle(cluster),
     )
@@ -228,11 +231,15 @@ def _create_rule(name: str, pool: Pool, rule: CrushRule, level: str) -> Iterator
     if pool.erasure_coded:
         chunks = (f"k={pool.data_chunks}", f"m={pool.size - pool.data_chunks}")
         place = (f"crush-root={rule.root}", f"crush-failure-domain={level}")
-        of_class = (f"crush-device-class={kind}" for kind in classes)
-        yield ceph("osd", "erasure-code-profile", "set", name, *chunks, *place, *of_class)
-        yield ceph("osd", "crush", "rule", "create-erasure", name, name)
+        class_settings = (f"crush-device-class={kind}" for kind in classes)
+        yield ceph_command(
+            "osd", "erasure-code-profile", "set", name, *chunks, *place, *class_settings
+        )
+        yield ceph_command("osd", "crush", "rule", "create-erasure", name, name)
     else:
-        yield ceph("osd", "crush", "rule", "create-replicated", name, rule.root, level, *classes)
+        yield ceph_command(
+            "osd", "crush", "rule", "create-replicated", name, rule.root, level, *classes
+        )
 
 
 def _rule_steps(pool: Pool, rule: CrushRule, level: str) -> list[str]:
@@ -244,9 +251,9 @@ def _rule_steps(pool: Pool, rule: CrushRule, level: str) -> list[str]:
     return [take, f"chooseleaf firstn 0 type {level}", "emit"]
 
 
-def survive(pool: Pool, inputs: CheckInputs) -> Iterator[Remedy]:
+def remedies_to_survive_a_loss(pool: Pool, inputs: CheckInputs) -> Iterator[Remedy]:
     """Yield the remedies that let a pool survive the loss of one OSD, host or rack."""
-    if level := wider_level(pool, inputs):
+    if level := wider_failure_domain(pool, inputs):
         yield from spread(pool, level, inputs)
     yield from more_copies(pool, inputs)
     if pool.size == pool.min_size > (pool.data_chunks or 1) + 1:
@@ -282,7 +289,7 @@ def more_pgs(pool: Pool, pg_num: int, inputs: CheckInputs) -> Remedy:
     is_limited = 0 < limit < pg_num
     return Remedy(
         goal=f"more PGs for pool {pool.name}",
-        commands=(set_pool(pool, "pg_num", pg_num),),
+        commands=(pool_set_command(pool, "pg_num", pg_num),),
         edits=({"pool": pool.name, "pg_num": pg_num},),
         added_pg_replicas=added_replicas,
         obstacle=_pg_num_obstacle(pool, inputs.cluster)
@@ -294,7 +301,7 @@ def more_pgs(pool: Pool, pg_num: int, inputs: CheckInputs) -> Remedy:
 def autoscale(pool: Pool, cluster: Cluster) -> Remedy:
     return Remedy(
         goal=f"the autoscaler for pool {pool.name}",
-        commands=(set_pool(pool, "pg_autoscale_mode", "on"),),
+        commands=(pool_set_command(pool, "pg_autoscale_mode", "on"),),
         effect="how much data moves depends on the autoscaler's choice, which "
         "`ceph osd pool autoscale-status` shows",
         obstacle=_pg_num_obstacle(pool, cluster),

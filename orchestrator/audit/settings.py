@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from orchestrator.audit import state, upgrades
 from orchestrator.audit.findings import CheckInputs, Problem, Remedy, Severity
-from orchestrator.audit.remedies import ceph, pg_log_obstacle, set_pool
+from orchestrator.audit.remedies import ceph_command, pg_log_obstacle, pool_set_command
 from orchestrator.model.applications import redundancy
 from orchestrator.model.disks import decommissioning, rule_places
 from orchestrator.model.facts import Cluster
@@ -69,7 +69,7 @@ def flags(inputs: CheckInputs) -> Iterator[Problem]:
     for pool in inputs.cluster.pools or ():
         for name, (off, text) in redundancy.UNCHECKED.items():
             if pool.parameters.get(name) == off:
-                command = set_pool(pool, name, "crc32c" if name == "csum_type" else 0)
+                command = pool_set_command(pool, name, "crc32c" if name == "csum_type" else 0)
                 yield Problem(
                     Severity.WARNING, f"pool {pool.name} has {name} {off}: {text}", [command]
                 )
@@ -77,7 +77,9 @@ def flags(inputs: CheckInputs) -> Iterator[Problem]:
 
 def _unset(flag: str, who: str, cluster: Cluster) -> Remedy:
     """Return the remedy that unsets a flag. Without `noout`, Ceph marks the down OSDs out."""
-    command = ceph("osd", "unset-group", flag, who) if who else ceph("osd", "unset", flag)
+    command = (
+        ceph_command("osd", "unset-group", flag, who) if who else ceph_command("osd", "unset", flag)
+    )
     down = [osd for osd in cluster.osds if osd.in_ and not osd.up and flag == "noout"]
     leaves = [rule_places.leaf(osd, cluster) for osd in down]
     kept_in_by_flag = [
@@ -117,7 +119,9 @@ def memory(inputs: CheckInputs) -> Iterator[Problem]:
             yield Problem(Severity.HINT, text, ["ceph config dump"], [host.name])
         elif demand.is_tight:
             mask = osd_memory.mask_of(host)
-            command = ceph("config", "set", mask, osd_memory.OPTION, demand.largest_safe_target)
+            command = ceph_command(
+                "config", "set", mask, osd_memory.OPTION, demand.largest_safe_target
+            )
             severity = Severity.WARNING if demand.exceeds_host_memory else Severity.HINT
             yield Problem(severity, str(demand), [command], [host.name])
 
@@ -148,7 +152,7 @@ def _insecure_options(inputs: CheckInputs) -> Iterator[Problem]:
         insecure, secure = _INSECURE_OPTIONS[name]
         if option_values.are_equivalent(value, insecure):
             text = f"{name} is {insecure} {f'for {who}' if who else 'in ceph.conf'}"
-            command = ceph("config", "set", who or "global", name, secure)
+            command = ceph_command("config", "set", who or "global", name, secure)
             remedy = _secure(name, command, state.health_checks(inputs.cluster))
             yield Problem(Severity.WARNING, text, [remedy])
 

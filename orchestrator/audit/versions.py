@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from orchestrator.audit import state, upgrades
 from orchestrator.audit.findings import CheckInputs, Problem, Severity
-from orchestrator.audit.remedies import ceph
+from orchestrator.audit.remedies import ceph_command
 from orchestrator.model.derived import grouped
 from orchestrator.model.formats.numbers import is_whole
 from orchestrator.planning.config import osd_faults, osd_release
@@ -62,7 +62,9 @@ def _osds_with_elastic_shared_blobs(inputs: CheckInputs) -> Iterator[Problem]:
     if runs_faulty_version and ec_pools and not is_feature_off:
         version = min(version for version in running if version in fault)
         text = f"each OSD that is created by {upgrades.describe_fault(version, fault)}"
-        yield Problem(Severity.WARNING, text, [ceph("config", "set", "osd", osd_faults.OPTION, 0)])
+        yield Problem(
+            Severity.WARNING, text, [ceph_command("config", "set", "osd", osd_faults.OPTION, 0)]
+        )
 
 
 def end_of_life(inputs: CheckInputs) -> Iterator[Problem]:
@@ -108,4 +110,4 @@ def unfinished_upgrade(inputs: CheckInputs) -> Iterator[Problem]:
     release = osd_release.release_to_require(inputs.cluster)
     if releases.major_version(release):
         text = f"all OSDs run {release}, but only {inputs.cluster.required_osd_release} is required"
-        yield Problem(Severity.WARNING, text, [ceph("osd", "require-osd-release", release)])
+        yield Problem(Severity.WARNING, text, [ceph_command("osd", "require-osd-release", release)])

@@ -2,10 +2,10 @@
 
 It changes nothing.
 
-A `source` has the facts of a cluster, from its hosts or from a report file. `ask` is its function
-that computes a `Forecast`: where the data would be after a change. `edits` describe such a change
-of Ceph's maps. A "part" is an OSD or a CRUSH bucket, and "healing" is Ceph's recovery from its
-loss. `pace` is the cluster's recovery rate in bytes per second.
+A `source` has the facts of a cluster, from its hosts or from a report file. Its function
+`forecast`, passed on as `ask`, computes where the data would be after a change. `edits` describe
+such a change of Ceph's maps. A "part" is an OSD or a CRUSH bucket, and "healing" is Ceph's recovery
+from its loss. `pace` is the cluster's recovery rate in bytes per second.
 """
 
 from __future__ import annotations

@@ -34,11 +34,11 @@ _REDEPLOYS = {Action.REPAIR, Action.UPDATE, Action.UPGRADE, Action.RESTART}
 _SINGLE_HOST_BLOCKERS = {"HostUnreachable", "HostFailed"}
 LARGE_RUN = 150
 """In a run with more changes than this, the finished ones are summed up instead of listed."""
-_SERVES = {DaemonType.MON: "in quorum", DaemonType.MGR: "up", DaemonType.OSD: "up"}
+_SERVING_WORDS = {DaemonType.MON: "in quorum", DaemonType.MGR: "up", DaemonType.OSD: "up"}
 
 
 @dataclass(slots=True)
-class _Line:
+class _BegunChange:
     """A change whose step has begun. `applied` means that its playbook has succeeded."""
 
     change: Change
@@ -53,7 +53,7 @@ class Checklist:
 
     def __init__(self, clock: Callable[[], float], *, verbose: bool = False) -> None:
         self._clock, self._verbose = clock, verbose
-        self._unfinished_lines: dict[tuple[str, Action], _Line] = {}
+        self._unfinished: dict[tuple[str, Action], _BegunChange] = {}
         self._first_batches: dict[DaemonType, tuple[float, int]] = {}
         self.done = self.total = 0
         self.time_left = ""
@@ -76,12 +76,12 @@ class Checklist:
     def pending_labels(self) -> list[str]:
         """The labels of the changes that have begun and are not done yet."""
         # Copy, because another thread may modify the dict.
-        return [name for name, _ in tuple(self._unfinished_lines)]
+        return [name for name, _ in tuple(self._unfinished)]
 
     def begin(self, plan: Plan, step: Step) -> None:
         verb = phrases.verbs_of(plan)
         for change in phrases.shown_changes(step, verbose=self._verbose):
-            self._unfinished_lines[_key(change)] = _Line(change, step, self._clock(), verb(change))
+            self._unfinished[_key(change)] = _BegunChange(change, step, self._clock(), verb(change))
         self._count(plan)
         self.time_left = self._estimate(plan, step)
 
@@ -94,60 +94,60 @@ class Checklist:
         up = {*(Subject(DaemonType.MON, name) for name in task.quorum), *task.ready}
         if not up:
             return
-        for line in tuple(self._unfinished_lines.values()):
-            change, disk = line.change, line.change.subject.of
+        for begun in tuple(self._unfinished.values()):
+            change, disk = begun.change, begun.change.subject.of
             if change.action is Action.CREATE and change.subject in up:
-                yield from self._mark_done(line, [change.subject])
+                yield from self._mark_done(begun, [change.subject])
             elif change.action is Action.PREPARE and disk and change.host == task.host:
                 names = [name for name, path in task.ready.items() if path == disk.name]
                 if osds := [Subject(DaemonType.OSD, name.removeprefix("osd.")) for name in names]:
-                    yield from self._mark_done(line, osds)
+                    yield from self._mark_done(begun, osds)
 
     def after_round(self, result: Result) -> Iterator[str]:
         """Yield a text for each change that the facts after a playbook prove to be done."""
-        for line in self._unfinished_lines.values():
-            line.applied |= line.step is result.step and not result.failed
-        if result.facts is None or not self._unfinished_lines:
+        for begun in self._unfinished.values():
+            begun.applied |= begun.step is result.step and not result.failed
+        if result.facts is None or not self._unfinished:
             return
         plan, serving = result.plan, overview.serving(result.facts)
         self._count(plan)
         pending = {_key(change) for change in self._changes(plan)}
-        queued = {name for names in _queues(plan).values() for name in names}
+        queued = {name for names in _restart_queues(plan).values() for name in names}
         self.time_left = self.time_left if queued else ""
         blocked = {reason.subject for reason in plan.blocked if reason.subject}
         unfinished_subjects = {*blocked, *(change.subject for change in self._changes(plan))}
         # `lineage` has a subject and everything that it is part of, such as the pool of a quota.
         touched = {whole for subject in unfinished_subjects for whole in subject.lineage}
         osds = {(device.host, device.disk.stable_path): device.osds for device in plan.devices}
-        for key, line in tuple(self._unfinished_lines.items()):
-            subject, daemons = line.change.subject, _daemons(line, osds)
+        for key, begun in tuple(self._unfinished.items()):
+            subject, daemons = begun.change.subject, _daemons_that_must_serve(begun, osds)
             if key in pending or subject in blocked or daemons is None:
                 continue
-            if subject in queued and line.change.action in {Action.RESTART, Action.UPGRADE}:
+            if subject in queued and begun.change.action in {Action.RESTART, Action.UPGRADE}:
                 continue
             # Even if its playbook has failed, the facts may prove that the change was applied.
-            started_daemons = bool(daemons) and line.change.action in _STARTS
+            started_daemons = bool(daemons) and begun.change.action in _STARTS
             matches_manifest = (
-                bool(serving) and touched.isdisjoint(subject.lineage) and _was_compared(line, plan)
+                bool(serving) and touched.isdisjoint(subject.lineage) and _was_compared(begun, plan)
             )
-            is_applied = line.applied or started_daemons or matches_manifest
+            is_applied = begun.applied or started_daemons or matches_manifest
             if is_applied and all(
                 serving.get(DaemonType(daemon.noun), {}).get(daemon.name) for daemon in daemons
             ):
-                yield from self._mark_done(line, daemons)
+                yield from self._mark_done(begun, daemons)
 
-    def _mark_done(self, line: _Line, daemons: list[Subject]) -> Iterator[str]:
+    def _mark_done(self, begun: _BegunChange, daemons: list[Subject]) -> Iterator[str]:
         """Count the change as done, and yield its line. In a large run, `summary` reports it.
 
         `daemons` are those that had to serve first. `change.differs` lists the changed settings.
         """
-        change = line.change
-        del self._unfinished_lines[_key(change)]
+        change = begun.change
+        del self._unfinished[_key(change)]
         self.done += 1
         if self.is_large:
-            self._tally.add(_participle(line.verb), change)
+            self._tally.add(_participle(begun.verb), change)
             return
-        name, words = label(change), [_participle(line.verb)]
+        name, words = label(change), [_participle(begun.verb)]
         if change.differs:
             text, first = deltas.text(change.differs), change.differs[0].label
             # The label of an option already ends with the setting's name, so do not repeat it.
@@ -156,9 +156,9 @@ class Checklist:
         elif change.action in {Action.REPAIR, Action.SET, Action.RELEASE} and not daemons:
             words[0] += f" ({change.reason})"
         if daemons:
-            state = _SERVES.get(DaemonType(daemons[0].noun), "serves")
+            state = _SERVING_WORDS.get(DaemonType(daemons[0].noun), "serves")
             words = [] if change.action in _STARTS else words
-            words += [state, duration_text(self._clock() - line.began)]
+            words += [state, duration_text(self._clock() - begun.began)]
         if daemons and change.action is Action.PREPARE:
             name = f"{', '.join(daemons)} on {change.host} ({change.subject.of})"
         yield f"{self._position} {name}: {', '.join(words)}"
@@ -170,8 +170,8 @@ class Checklist:
 
     def _count(self, plan: Plan) -> None:
         """Update `total`: the changes that are done, begun or planned, and the queued restarts."""
-        changes = (*(line.change for line in self._unfinished_lines.values()), *self._changes(plan))
-        queued = {name for names in _queues(plan).values() for name in names}
+        changes = (*(begun.change for begun in self._unfinished.values()), *self._changes(plan))
+        queued = {name for names in _restart_queues(plan).values() for name in names}
         queued_without_change = queued - {change.subject for change in changes}
         self.total = self.done + len(set(map(_key, changes))) + len(queued_without_change)
 
@@ -183,7 +183,7 @@ class Checklist:
         when its first restart of this run began.
         """
         parts = plan.upgrade.parts if plan.upgrade else ()
-        for kind, queue in _queues(plan).items():
+        for kind, queue in _restart_queues(plan).items():
             if any(change.subject in queue for change in step.changes):
                 began, initial_queue_length = self._first_batches.setdefault(
                     kind, (self._clock(), len(queue))
@@ -207,7 +207,7 @@ def label(change: Change) -> str:
     )
 
 
-def _was_compared(line: _Line, plan: Plan) -> bool:
+def _was_compared(begun: _BegunChange, plan: Plan) -> bool:
     """Return whether the planner has compared the change's subject with its desired state.
 
     Only then does the change's absence from the plan prove that a failed playbook applied it. A
@@ -216,7 +216,7 @@ def _was_compared(line: _Line, plan: Plan) -> bool:
     So the plan may only have blockers that cannot hide this change. For an OSD, these are problems
     of other hosts. For a pool or a client, they are waits for daemons, which neither needs.
     """
-    change, kind = line.change, type(line.step)
+    change, kind = begun.change, type(begun.step)
     causes = [reason for reason in plan.blocked if reason.code != "StepFailed"]
     if kind is OsdStep and plan.restarts is not None and not plan.upgrade:
         return all(why.code in _SINGLE_HOST_BLOCKERS and why.host != change.host for why in causes)
@@ -233,7 +233,7 @@ def _participle(action: str) -> str:
     return action if action in {Action.SET, Action.UNSET} else f"{action.removesuffix('e')}ed"
 
 
-def _queues(plan: Plan) -> dict[DaemonType, set[str]]:
+def _restart_queues(plan: Plan) -> dict[DaemonType, set[str]]:
     """Return the daemons that await a rolling restart, even those with no planned change yet."""
     queues = {part.type: set(part.waiting) for part in plan.upgrade.parts} if plan.upgrade else {}
     for osd in plan.restarts.waiting if plan.restarts else ():
@@ -241,15 +241,15 @@ def _queues(plan: Plan) -> dict[DaemonType, set[str]]:
     return queues
 
 
-def _daemons(
-    line: _Line, osds: Mapping[tuple[HostName, str], Collection[int]]
+def _daemons_that_must_serve(
+    begun: _BegunChange, osds: Mapping[tuple[HostName, str], Collection[int]]
 ) -> list[Subject] | None:
-    """Return the daemons that must serve before a line is done. None if they do not exist yet."""
-    change, subject = line.change, line.change.subject
+    """Return the daemons that must serve before a change is done. None if none exists yet."""
+    change, subject = begun.change, begun.change.subject
     if change.action is Action.PREPARE and change.host and subject.of:
         created = osds.get((change.host, subject.of.name), ())
         return [Subject(DaemonType.OSD, osd) for osd in created] or None
     starts_daemon = change.action in _STARTS | _REDEPLOYS and not isinstance(
-        line.step, DecommissionStep
+        begun.step, DecommissionStep
     )
     return [subject] if starts_daemon and isinstance(subject.noun, DaemonType) else []

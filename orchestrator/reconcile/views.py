@@ -66,7 +66,9 @@ def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
         view = view.with_directives(conversions.directives(view))
     view = view.with_directives(in_service.directives(view))
     if not only_checks_manifest:
-        objects = addons.with_options(objects, view)  # add-ons' options depend on Ceph's version
+        objects = addons.with_mgr_options(
+            objects, view
+        )  # add-ons' options depend on Ceph's version
 
     is_deletion = objects.cluster.deleting and not isinstance(memory.mode, Resources)
     usable = cluster_hosts.drop_unrelated_hosts(view, deleting=is_deletion)

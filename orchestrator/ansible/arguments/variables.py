@@ -67,7 +67,7 @@ class Variables:
     - `hosts`: all hosts of the playbook run, each with its host variables
     - `extra`: Ansible's extra variables
     - `changes_mons`: whether the step works on mons, regardless of its playbook
-    - `if_listed`: additional hosts, which are used only if they are in the user's inventory
+    - `optional_hosts`: additional hosts, which are used only if they are in the user's inventory
     """
 
     playbook: str
@@ -75,7 +75,7 @@ class Variables:
     hosts: Mapping[HostName, Mapping[str, Any]]
     extra: Mapping[str, Any]
     changes_mons: bool = False
-    if_listed: tuple[HostName, ...] = ()
+    optional_hosts: tuple[HostName, ...] = ()
 
 
 def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:

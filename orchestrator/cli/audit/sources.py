@@ -116,7 +116,7 @@ def open_source(
     if named and folder.is_of_a_cluster(Path(named)):
         raise click.UsageError(f"{named} is a cluster's folder; go there, and omit its name")
     if named:
-        yield _of_answers(named, _answers(named, ssh_words, target))
+        yield _of_answers(named, _read_answers(named, ssh_words, target))
     elif target.kubeconfig and by_kubectl:
         namespace = target.namespace or target.operator_namespace
         run_ceph_commands = partial(
@@ -130,7 +130,7 @@ def open_source(
         yield ending.report_user_errors(_source_from_manifest)(target)
 
 
-def _answers(named: str, ssh_words: str, target: options.Target) -> dict[str, Any]:
+def _read_answers(named: str, ssh_words: str, target: options.Target) -> dict[str, Any]:
     """Return the output of Ceph's commands, by command: from a report file, or from a host."""
     from orchestrator.cli.audit import report_files
     from orchestrator.workstation.shells import any_cluster
@@ -208,15 +208,15 @@ def _of_answers(name: str, answers: Mapping[str, Any]) -> Source:
         cluster = replace(cluster, unanswered=(*cluster.failed_queries, OTHER_SERVICES))
     hosts = {host: parsing.parse_host(host, raw_host) for host, raw_host in raw["hosts"].items()}
     facts = _require_osds(Facts(hosts=hosts, cluster=cluster))
-    lacks = [text for command, text in _UNKNOWN_WITHOUT.items() if command not in answers]
+    unknowns = [text for command, text in _UNKNOWN_WITHOUT.items() if command not in answers]
     if not answers.get("pg ls") and "num_pg_by_osd" not in answers["report"]:
-        lacks.append(_UNVERIFIED_PG_PLACEMENT)
+        unknowns.append(_UNVERIFIED_PG_PLACEMENT)
     return Source(
         name=cluster.fsid if name == "-" else name,
         facts=facts,
         cluster=cluster,
         forecast=lambda question: parsing.parse_forecast(report.ask(question)),
-        unknowns=tuple(lacks),
+        unknowns=tuple(unknowns),
         report=answers["report"],
         has_more_than_report=len(answers) > 1,
     )
@@ -232,16 +232,16 @@ def _source_from_manifest(target: options.Target) -> Source:
         target, reading.quiet_progress_view(), reads_secrets=False
     )
     return _source_from_facts(
-        str(workstation.cluster.key), daemons.gather_facts(workstation), _querier(workstation)
+        str(workstation.cluster.key), daemons.gather_facts(workstation), _make_query(workstation)
     )
 
 
 def forecaster(workstation: on_hosts.Workstation) -> Ask:
     """Return a function that asks the cluster for a forecast of its data placement."""
-    return partial(_forecast_with_retries, _querier(workstation))
+    return partial(_forecast_with_retries, _make_query(workstation))
 
 
-def _querier(workstation: on_hosts.Workstation) -> Query:
+def _make_query(workstation: on_hosts.Workstation) -> Query:
     """Return a function that gathers the cluster's facts with a question about data placement."""
     from orchestrator.reconcile import one_round
 
@@ -272,7 +272,7 @@ def _source_from_inventory(target: options.Target, scratch: Path) -> Source:
 
 def _source_from_facts(name: str, facts: Facts, query: Query) -> Source:
     unreachable = (host.name for host in facts.hosts.values() if not host.reachable)
-    lacks = tuple(
+    unknowns = tuple(
         f"{host} is unreachable; if it is off, add `--lose host/{host}` to what-if"
         for host in unreachable
     )
@@ -283,23 +283,25 @@ def _source_from_facts(name: str, facts: Facts, query: Query) -> Source:
         facts=_require_osds(facts),
         cluster=facts.cluster,
         forecast=partial(_forecast_with_retries, query),
-        unknowns=lacks,
+        unknowns=unknowns,
         query=query,
     )
 
 
 def with_details(source: Source) -> Source:
     """Add the facts that only the audit needs. A source that is a report has them already."""
-    cluster, lacks = source.cluster, source.unknowns
+    cluster, unknowns = source.cluster, source.unknowns
     if source.query:
         answer = source.query({"details": True})
         cluster = replace(cluster, details=answer.details) if answer else cluster
         if not cluster.details.date:
-            lacks += ("the OSDs' formats, the OSD maps and the tunables, as `ceph report` failed",)
+            unknowns += (
+                "the OSDs' formats, the OSD maps and the tunables, as `ceph report` failed",
+            )
     if cluster.details.disks is None:
-        lacks += ("the wear of the disks",)
+        unknowns += ("the wear of the disks",)
     return replace(
-        source, facts=replace(source.facts, cluster=cluster), cluster=cluster, unknowns=lacks
+        source, facts=replace(source.facts, cluster=cluster), cluster=cluster, unknowns=unknowns
     )
 
 

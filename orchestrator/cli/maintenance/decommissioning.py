@@ -165,7 +165,9 @@ class _Session:
         timeout = WaitLimit(
             seconds=limit if self._call.wait else 0, sleep=self._sleep, clock=time.monotonic
         )
-        return requests.follow(self._proposal, self._run_or_plan, timeout, self._say_waiting)
+        return requests.run_until_done(
+            self._proposal, self._run_or_plan, timeout, self._say_waiting
+        )
 
     def _sleep(self, seconds: float) -> None:
         time.sleep(seconds)

@@ -26,14 +26,13 @@ FRESH_SECONDS = 30.0
 class Command:
     """One call of `orchestrator recover`, with its options.
 
-    `declared_lost` names the mons, OSDs and hosts that are gone for good. `patience` is --timeout
-    in seconds.
+    `declared_lost` names the mons, OSDs and hosts that are gone for good.
     """
 
     target: options.Target
     backup: Backup | None
     declared_lost: Sequence[str]
-    patience: float
+    timeout_seconds: float
     lock_seconds: float
 
     def recover(self, *, check: bool, yes: bool) -> NoReturn:
@@ -45,7 +44,7 @@ class Command:
             workstation=workstation,
             backup=self.backup,
             declared_lost=self.declared_lost,
-            timeout_seconds=self.patience,
+            timeout_seconds=self.timeout_seconds,
             print_line=echo,
         )
         try:
@@ -55,7 +54,7 @@ class Command:
             workstation.world.review = confirmation.block_unconfirmed_steps
             with view.showing():
                 result = workstation.run(
-                    patience_seconds=self.patience, lock_seconds=self.lock_seconds
+                    patience_seconds=self.timeout_seconds, lock_seconds=self.lock_seconds
                 )
             ending.finish(workstation, procedure.end(plan, result))
         except RefusedError as error:

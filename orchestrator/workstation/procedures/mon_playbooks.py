@@ -110,7 +110,7 @@ def run_on_last_host(
         targets=(),
         hosts={},
         extra={**connection_variables, **extra},
-        if_listed=(host,),
+        optional_hosts=(host,),
     )
     with workstation.interruption.catch_signals():
         return workstation.world.ansible.apply(variables)

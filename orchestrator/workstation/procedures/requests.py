@@ -14,26 +14,26 @@ STALLED_SECONDS = 120.0
 STUCK = frozenset({"OsdDataCannotMove", "OsdNotStopped"})
 
 
-def follow(
+def run_until_done(
     proposal: RequestChange,
     run: Callable[[], Result],
-    patience: WaitLimit,
+    wait_limit: WaitLimit,
     on_wait: Callable[[Plan], None],
 ) -> Result:
     """Repeat `run` until the request is done or stuck, or the timeout expires.
 
     The cluster's lock is released between two runs, while Ceph moves the data.
     """
-    began = last_progress = patience.clock()
+    began = last_progress = wait_limit.clock()
     while True:
-        result, now = run(), patience.clock()
+        result, now = run(), wait_limit.clock()
         if result.plan.steps or any(reason.transient for reason in result.plan.blocked):
             last_progress = now
-        timed_out = now - began >= patience.seconds or now - last_progress > STALLED_SECONDS
+        timed_out = now - began >= wait_limit.seconds or now - last_progress > STALLED_SECONDS
         if timed_out or result.failed or is_stuck(result.plan) or _has_ended(proposal, result):
             return result
         on_wait(result.plan)
-        patience.sleep(min(max(SHORTEST_PAUSE, (now - began) / 20), LONGEST_PAUSE))
+        wait_limit.sleep(min(max(SHORTEST_PAUSE, (now - began) / 20), LONGEST_PAUSE))
 
 
 def is_stuck(plan: Plan) -> bool:

@@ -69,7 +69,7 @@ def _check_placement_groups(workstation: Workstation, osd: OsdId) -> None:
 def follow(
     workstation: Workstation,
     names: Collection[str],
-    patience: WaitLimit,
+    wait_limit: WaitLimit,
     lock_seconds: float | None,
 ) -> Result:
     """Perform the requested restarts, or wait for them.
@@ -81,10 +81,10 @@ def follow(
     workstation.world.memory.mode = planner.Restarts()
     if lock_seconds is not None:
         with suppress(BusyError):  # another run holds the lock, and will do the restarts
-            result = workstation.run(patience_seconds=patience.seconds, lock_seconds=lock_seconds)
+            result = workstation.run(patience_seconds=wait_limit.seconds, lock_seconds=lock_seconds)
             if result.failed or result.plan.blocked:
                 return result
-    return _await(workstation, names, patience)
+    return _await(workstation, names, wait_limit)
 
 
 def _await(workstation: Workstation, names: Collection[str], timeout: WaitLimit) -> Result:
