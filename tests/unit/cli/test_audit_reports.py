@@ -179,9 +179,9 @@ def test_a_machine_with_two_buckets_is_lost_as_a_whole(failure_domain):
 
 def test_a_pool_is_mapped_once_for_each_rule_that_remedies_try(monkeypatch):
     mapper, mapped = content.module_util("placement.crush_mapper").Mapper, []
-    source, places = sources.of_report("", report_of()), mapper.places
+    source, map_pgs = sources.of_report("", report_of()), mapper.map_pgs
     monkeypatch.setattr(
-        mapper, "places", lambda self, pgs, out: mapped.extend(pgs) or places(self, pgs, out)
+        mapper, "map_pgs", lambda self, pgs, out: mapped.extend(pgs) or map_pgs(self, pgs, out)
     )
 
     def moved_pgs(level):
