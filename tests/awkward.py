@@ -16,7 +16,3 @@ TERMINAL_CONTROLS = (
     *("a\x9b2Kb", "a\x85b", "a\x0bb", "a\x0cb", "a\u2028b", "a\u202eb", "a\u2066b"),
 )
 """Values that move a terminal's cursor, or change the order of what it shows."""
-
-
-# Former names, until the last tests that use them are renamed.
-STEERING = TERMINAL_CONTROLS

@@ -31,7 +31,3 @@ def make_tls_secret(
         "tls.crt": draft.sign(key, hashes.SHA256()).public_bytes(pem).decode(),
         "tls.key": private.decode(),
     }
-
-
-# Former names, until the last tests that use them are renamed.
-secret = make_tls_secret

@@ -118,12 +118,3 @@ class FakeConnection:
 
     def delete(self, kind: Kind, _namespace: str, _name: str, **_options: str) -> None:
         del self.objects[kind.name]
-
-
-# Former names, until the last tests that use them are renamed.
-Server = FakeConnection
-bound_by_rook = objects_bound_by_rook
-new_claim = unbound_claim
-UID = CLAIM_UID
-USER = BUCKET_USER
-HOST = GATEWAY_HOST

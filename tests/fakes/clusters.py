@@ -32,8 +32,3 @@ def simulated_hosts(hosts: int = 3, disks: int = 1) -> Machines:
         for number in range(1, hosts + 1)
     }
     return Machines(machines=machines)
-
-
-# Former names, until the last tests that use them are renamed.
-cluster = make_ceph_cluster
-room = simulated_hosts

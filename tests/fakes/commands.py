@@ -89,9 +89,3 @@ class FakeRunner:
 def state_home(tmp_path):
     """Return the workstation's state directory under `tmp_path`."""
     return files.Home(tmp_path / "state" / "orchestrator")
-
-
-# Former names, until the last tests that use them are renamed.
-KEY = CLUSTER_KEY
-home = state_home
-MANIFEST = CLUSTER_MANIFEST

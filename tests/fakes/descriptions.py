@@ -19,7 +19,3 @@ def make_description(kind, name, **values):
         "restart_on": "",
         **values,
     }
-
-
-# Former names, until the last tests that use them are renamed.
-entry = make_description

@@ -209,18 +209,3 @@ def planner_context(facts: Facts, **values: Any) -> Context:
         mons=MONS,
         admin_host=HostName("store-a"),
     )
-
-
-# Former names, until the last tests that use them are renamed.
-changed = with_changes
-healthy = healthy_cluster
-spec = make_spec
-view = ceph_state
-OURS = OUR_FSID
-OTHER = FOREIGN_FSID
-silent = unreachable_host
-empty = empty_hosts
-with_daemon = with_daemon_fields
-hosts = hosts_by_name
-with_daemons = with_extra_daemons
-PROGRAMS = CEPH_PROGRAMS

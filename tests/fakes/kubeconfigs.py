@@ -8,7 +8,3 @@ users: [{name: a, user: {token: x}}]
 contexts: [{name: a, context: {cluster: a, user: a}}]
 current-context: a
 """
-
-
-# Former names, until the last tests that use them are renamed.
-CONFIG = KUBECONFIG_TEXT

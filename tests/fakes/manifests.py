@@ -37,7 +37,3 @@ def cluster_document(spec):
         "metadata": {"name": "c", "namespace": "ns", "labels": None},
         "spec": spec,
     }
-
-
-# Former names, until the last tests that use them are renamed.
-parse = parse_text

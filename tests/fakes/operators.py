@@ -162,8 +162,3 @@ class ScriptedRunners:
             self.prepare(runner)
         self.made[source.uid] = runner
         return runner
-
-
-# Former names, until the last tests that use them are renamed.
-Scripted = ScriptedRunner
-Runners = ScriptedRunners

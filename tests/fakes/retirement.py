@@ -119,15 +119,3 @@ def messages_by_code(cluster_facts):
         reason.code: reason.message
         for reason in (*make_plan(cluster_facts).blocked, *make_plan(cluster_facts).notices)
     }
-
-
-# Former names, until the last tests that use them are renamed.
-cluster = three_host_facts
-in_ceph = with_ceph_state
-with_osd = with_osd2
-with_host = with_store_c
-asked = with_osd2_request
-out = with_osd2_out
-plan = make_plan
-changes = planned_changes
-SPEC = BASE_SPEC

@@ -14,7 +14,3 @@ def make_cluster_runner(tmp_path, cluster=dict, *, canceled=False, **more):
         canceled=lambda: canceled,
         **more,
     )
-
-
-# Former names, until the last tests that use them are renamed.
-cluster_runner = make_cluster_runner

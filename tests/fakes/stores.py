@@ -86,8 +86,3 @@ def make_world(cluster: CephCluster, machines: Machines) -> World:
         now=lambda: NOW,
         owner=OWNER,
     )
-
-
-# Former names, until the last tests that use them are renamed.
-world = make_world
-Statuses = FakeStatuses

@@ -16,7 +16,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.shell import quick_sh
 
 from orchestrator.ansible import content
 from orchestrator.ansible.launch import PlaybookRequest
-from tests.integration.test_run import runner
+from tests.integration.test_run import make_runner
 
 PLAYBOOK = """\
 - hosts: all
@@ -44,7 +44,7 @@ def test_a_module_is_compiled_once(tmp_path, monkeypatch):
     monkeypatch.setattr(content, "playbook", lambda _name: playbook)
 
     order = PlaybookRequest(playbook="play.yml", extra={"place": str(result_file)}, forks=1)
-    outcome = runner(inventory, tmp_path, [], threading.Event()).run(order)
+    outcome = make_runner(inventory, tmp_path, [], threading.Event()).run(order)
 
     assert outcome.ok, outcome.failures
     assert json.loads(result_file.read_text())["saved"] > 10

@@ -59,7 +59,7 @@ def no_remains(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return folder
 
 
-def runner(
+def make_runner(
     inventory: Path, tmp_path: Path, seen: list[Progress], cancel: threading.Event
 ) -> Runner:
     """Return a runner that appends its progress to `seen`, and stops when `cancel` is set."""
@@ -76,7 +76,7 @@ def test_a_look_reports_every_host_and_leaves_only_artifacts(
 ) -> None:
     progress_events: list[Progress] = []
     before = signal.getsignal(signal.SIGINT), signal.getsignal(signal.SIGTERM)
-    ansible = runner(inventory, tmp_path, progress_events, threading.Event())
+    ansible = make_runner(inventory, tmp_path, progress_events, threading.Event())
     outcome = ansible.observe()
     facts = build_facts(ansible.members(), outcome)
     assert outcome.ok, outcome.failures
@@ -122,7 +122,7 @@ def test_a_look_ignores_the_ansible_cfg_of_another_project(
     (tmp_path / "ansible.cfg").write_text(OF_ANOTHER_PROJECT)
     inventory = tmp_path / "hosts.ini"
     inventory.write_text("127.0.0.1 ansible_connection=local\n")
-    ansible = runner(inventory, tmp_path, [], threading.Event())
+    ansible = make_runner(inventory, tmp_path, [], threading.Event())
     facts = build_facts(ansible.members(), outcome := ansible.observe())
     assert outcome.ok, outcome.failures
     assert [host.reachable for host in facts.hosts.values()] == [True]
@@ -130,7 +130,7 @@ def test_a_look_ignores_the_ansible_cfg_of_another_project(
 
 def test_a_look_at_some_hosts_leaves_the_others_alone(inventory: Path, tmp_path: Path) -> None:
     asked = (HostName("127.0.0.10"), HostName("no-longer-listed"))
-    ansible = runner(inventory, tmp_path, [], threading.Event())
+    ansible = make_runner(inventory, tmp_path, [], threading.Event())
     outcome = ansible.observe(FactsQuery(only_hosts=asked))
     assert outcome.ok, outcome.failures
     assert list(outcome.reports) == ["127.0.0.10"]
@@ -144,7 +144,7 @@ def test_a_kind_of_object_that_fails_does_not_hold_up_the_next_one(
     progress_events: list[Progress] = []
     extra = {"object_roles": ["pools", "facts"], "pools_wanted": [{"name": "images"}]}
     order = PlaybookRequest(playbook="objects.yml", extra={**extra, "facts_hosts": []}, forks=1)
-    outcome = runner(inventory, tmp_path, progress_events, threading.Event()).run(order)
+    outcome = make_runner(inventory, tmp_path, progress_events, threading.Event()).run(order)
 
     ends = [
         (progress.kind, progress.task)
@@ -163,7 +163,7 @@ def test_a_canceled_run_says_so_and_leaves_no_process(
 ) -> None:
     cancel = threading.Event()
     cancel.set()
-    outcome = runner(inventory, tmp_path, [], cancel).observe()
+    outcome = make_runner(inventory, tmp_path, [], cancel).observe()
     assert (outcome.ok, outcome.canceled, outcome.failures) == (False, True, ())
     assert list(no_remains.iterdir()) == []
     assert gone_within(10.0, str(tmp_path))
@@ -288,7 +288,7 @@ def test_variables_of_another_project_do_not_reach_our_roles(
         (tmp_path / place).write_text(theirs)
     output_folder = tmp_path / "told"
     output_folder.mkdir()
-    ansible = runner(inventory, tmp_path, [], threading.Event())
+    ansible = make_runner(inventory, tmp_path, [], threading.Event())
     ansible.members()
     outcome = ansible.apply(
         Variables(
@@ -335,7 +335,7 @@ def test_hosts_work_with_the_python_that_ceph_is_packaged_for(
     inventory.write_text(f"all: {{hosts: {{a: {{ansible_connection: local, {said}}}}}}}")
     output_folder = tmp_path / "told"
     output_folder.mkdir()
-    ansible = runner(inventory, tmp_path, [], threading.Event())
+    ansible = make_runner(inventory, tmp_path, [], threading.Event())
     outcome = ansible.run(
         PlaybookRequest(playbook="choose.yml", extra={"place": str(output_folder)}, forks=1)
     )
@@ -364,7 +364,7 @@ def test_no_variable_of_a_run_is_a_template(
     order = PlaybookRequest(
         playbook="echo.yml", extra={"extra": given}, overlay=overlay, limit=["127.0.0.1"], forks=1
     )
-    (failure,) = runner(inventory, tmp_path, [], threading.Event()).run(order).failures
+    (failure,) = make_runner(inventory, tmp_path, [], threading.Event()).run(order).failures
     assert failure.message == f"got {json.dumps([[{'key': '{{ 2 }}', 'value': texts}]] * 3)}"
 
 
@@ -389,7 +389,7 @@ def test_the_second_run_uses_the_module_that_the_first_one_packed(
     inventory: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
-    ansible = runner(inventory, tmp_path, [], threading.Event())
+    ansible = make_runner(inventory, tmp_path, [], threading.Event())
     order = PlaybookRequest(playbook="facts.yml", extra={}, limit=["127.0.0.1"], forks=1)
     assert ansible.run(order).ok
     (packed,) = (tmp_path / "orchestrator/modules").glob("*/*ceph_host_info*")
@@ -401,7 +401,7 @@ def test_old_runs_are_rotated_away(
     inventory: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(artifacts, "KEPT_RUNS", 2)
-    ansible = runner(inventory, tmp_path, [], threading.Event())
+    ansible = make_runner(inventory, tmp_path, [], threading.Event())
     runs = [ansible.observe().run for _ in range(4)]
     left = sorted(path.name for path in (tmp_path / "runs").iterdir())
     assert runs[-1] in left
@@ -419,7 +419,9 @@ def test_other_runs_do_not_remove_the_artifacts_of_a_long_one(
         if not last_other_run:
             last_other_run.append("")
             for _ in range(2):
-                last_other_run[0] = runner(inventory, tmp_path, [], threading.Event()).observe().run
+                last_other_run[0] = (
+                    make_runner(inventory, tmp_path, [], threading.Event()).observe().run
+                )
         return False
 
     ansible = Runner(
@@ -439,7 +441,7 @@ def test_an_inventory_that_ansible_refuses_is_named_with_its_reason(tmp_path: Pa
     broken = tmp_path / "inventory.yml"
     broken.write_text("all: [")
     with pytest.raises(InventoryError, match=r"inventory\.yml"):
-        runner(broken, tmp_path, [], threading.Event()).members()
+        make_runner(broken, tmp_path, [], threading.Event()).members()
 
 
 def test_a_broken_inventory_file_is_not_skipped(inventory: Path, tmp_path: Path) -> None:
@@ -477,7 +479,7 @@ def test_templates_that_are_compiled_once_give_each_host_its_own_text(
     playbook.write_text(TEMPLATES)
     monkeypatch.setattr(content, "playbook", lambda _name: playbook)
     order = PlaybookRequest(playbook="templates.yml", extra={}, forks=1)
-    outcome = runner(inventory, tmp_path, [], threading.Event()).run(order)
+    outcome = make_runner(inventory, tmp_path, [], threading.Event()).run(order)
     assert [failure.message for failure in outcome.failures] == [
         "1 {{ inventory_hostname }}",
         "2 {{ inventory_hostname }}",
@@ -523,13 +525,13 @@ def test_a_worker_inherits_the_code_of_its_templates_and_our_filters(
     (tmp_path / "ask.yml").write_text(ASKING)
     monkeypatch.setattr(content, "playbook", lambda name: tmp_path / name)
     order = PlaybookRequest(playbook="ask.yml", extra={}, forks=1)
-    (failure,) = runner(inventory, tmp_path, [], threading.Event()).run(order).failures
+    (failure,) = make_runner(inventory, tmp_path, [], threading.Event()).run(order).failures
     assert failure.message.split("; ") == ["template True, filters True"] * 2
 
 
 def test_a_question_goes_to_all_hosts_only_if_the_last_speaker_is_silent(tmp_path, monkeypatch):
     """A question for Ceph goes to the host that answered last, and to all if that one does not."""
-    ansible, asked_hosts = runner(tmp_path / "hosts.yml", tmp_path, [], threading.Event()), []
+    ansible, asked_hosts = make_runner(tmp_path / "hosts.yml", tmp_path, [], threading.Event()), []
 
     def run(order):
         asked_hosts.append("".join(order.limit or "ab"))

@@ -162,8 +162,3 @@ def merge_patched(value: Any, patch: Any) -> Any:
     before = value if isinstance(value, dict) else {}
     after = before | {name: merge_patched(before.get(name), part) for name, part in patch.items()}
     return {name: part for name, part in after.items() if part is not None}
-
-
-# Former names, until the last tests that use them are renamed.
-document = make_manifest
-patched = merge_patched

@@ -15,12 +15,12 @@ from orchestrator.reconcile.converge import WaitLimit, converge
 from tests.fakes import stores
 from tests.fakes.machines import large
 from tests.fakes.machines.living import Killed
-from tests.simulation.life import Life
+from tests.simulation.life import Simulation
 
 OPERATIONS = ("unchanged", "new_host", "osd_option", "upgrade", "key_rotation", "reboot")
 
 
-class LargeLife(Life):
+class LargeLife(Simulation):
     """A converged cluster with three mons. Each name in `OPERATIONS` is one whole command."""
 
     timeout = 900
@@ -29,7 +29,7 @@ class LargeLife(Life):
         machines = (large.machine(number, disks) for number in range(1, hosts + 1))
         self.ceph = large.Large(machines={host.name: host for host in machines}, disks=disks)
         self.spec, self.pace = {"mon": {"count": 3}, "mgr": {"count": 2}}, {}
-        self._stations, self._station = [stores.world(None, None)], 0
+        self._stations, self._station = [stores.make_world(None, None)], 0
         self.unchanged()
 
     def _patience(self):
@@ -54,7 +54,7 @@ class LargeLife(Life):
         self.unchanged()
 
     def upgrade(self, _number=0):
-        Life.upgrade(self, 0)
+        Simulation.upgrade(self, 0)
         self.unchanged()
 
     def key_rotation(self):

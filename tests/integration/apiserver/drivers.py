@@ -81,8 +81,3 @@ def remove_crds(connection: Connection) -> None:
     for kind, spec in SPECS.items():
         connection.delete(CRD, "", make_crd(kind, spec)["metadata"]["name"])
     eventually(lambda: not connection.served(CLIENT_PROFILE.api_version))
-
-
-# Former names, until the last tests that use them are renamed.
-serve = install_crds
-remove = remove_crds

@@ -93,7 +93,3 @@ PROMETHEUS_RULE_CRD["spec"]["names"] = {"kind": "PrometheusRule", "plural": "pro
 PROMETHEUS_RULE_CRD["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"] = (
     object_schema(groups={"type": "array", "items": GROUP})
 )
-
-
-# Former names, until the last tests that use them are renamed.
-serve = install_service_monitor_crd

@@ -331,7 +331,3 @@ def test_a_deleted_object_that_cannot_be_read_removes_nothing(raising_kinds, sce
     ready_site.connection.delete(pools.POOL_KIND, ready_site.namespace, "good")
     eventually(lambda: not pools.get_pool(ready_site, "good"))
     assert pools.get_pool(ready_site, "context")["metadata"]["finalizers"] == [pools.FINALIZER]
-
-
-# Former names, until the last tests that use them are renamed.
-sound_spec = valid_spec

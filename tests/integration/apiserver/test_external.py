@@ -148,9 +148,3 @@ def test_its_deletion_removes_only_addresses_and_keys(site: Site) -> None:
         assert site.connection.get(CONFIG_MAP, site.namespace, "rook-ceph-mon-endpoints") is None
         assert site.connection.get(SECRET, site.namespace, "mine")
         assert runner.machines.runs == []
-
-
-# Former names, until the last tests that use them are renamed.
-ANSWER = CEPH_ANSWER
-imported = create_imported_objects
-answering = make_ceph_answer

@@ -205,8 +205,3 @@ def test_less_safety_gets_a_warning_and_a_condition(ready_site: Site) -> None:
     eventually(lambda: is_pool_in_phase(ready_site, "images", "Ready"))
     assert pool_status(ready_site, "images")["conditions"][-1]["reason"] == "OneFailureCanLoseData"
     assert ("Warning", "LessSafe") in [event[:2] for event in ready_site.events()]
-
-
-# Former names, until the last tests that use them are renamed.
-apply = create_pool
-is_in = is_pool_in_phase

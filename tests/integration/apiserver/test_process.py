@@ -239,7 +239,3 @@ def test_a_replica_that_slept_stops_its_run_and_touches_nothing_more(
     assert len(sleeper.logged("step begins")) == 1
     assert site.get()["metadata"]["resourceVersion"] == before
     assert lease_holder(site) == "pod-b"
-
-
-# Former names, until the last tests that use them are renamed.
-Operator = OperatorProcess

@@ -1,7 +1,7 @@
 """Test which Events are written when pools and other objects are reconciled.
 
-`child` returns a parsed resource. `bound_by_rook` returns the objects of a bound bucket claim by
-kind, and `store_of` a store that reads them. `tell` writes an Event.
+`make_pool` returns a parsed resource. `objects_bound_by_rook` returns the objects of a bound bucket
+claim by kind, and `store_on_fake_api` a store that reads them. `tell` writes an Event.
 """
 
 from types import SimpleNamespace
@@ -19,10 +19,10 @@ from orchestrator.kinds import states
 from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.kinds.states import Phase, State
 from orchestrator.stores.kubernetes.objects import ChildResource
-from tests.fakes.bucket_claims import bound_by_rook
-from tests.fakes.clusters import cluster
-from tests.unit.kinds.test_states import child
-from tests.unit.stores.test_finder import store_of
+from tests.fakes.bucket_claims import objects_bound_by_rook
+from tests.fakes.clusters import make_ceph_cluster
+from tests.unit.kinds.test_states import make_pool
+from tests.unit.stores.test_finder import store_on_fake_api
 
 RAW = {"metadata": {"namespace": "rook-ceph", "name": "images"}}
 NAME = 'CephBlockPool "rook-ceph/images"'
@@ -45,7 +45,7 @@ STAYS = (
             [("Normal", "ReconcileSucceeded", f"successfully configured {NAME}")],
         ),
         (
-            states.deleting_state(BLOCK_POOL, child("images")),
+            states.deleting_state(BLOCK_POOL, make_pool("images")),
             [
                 ("Normal", "Deleting", f"deleting {NAME}"),
                 ("Normal", "ReconcileStarted", f"starting the deletion of {NAME}"),
@@ -53,7 +53,7 @@ STAYS = (
         ),
         (
             states.blocked_by_dependents_state(
-                BLOCK_POOL, child("images"), {"CephBlockPoolRadosNamespaces": ["a"]}
+                BLOCK_POOL, make_pool("images"), {"CephBlockPoolRadosNamespaces": ["a"]}
             ),
             [
                 (
@@ -69,7 +69,7 @@ def test_each_new_state_has_its_event(state, expected):
     events, put_answers = [], [True, False]
     store = SimpleNamespace(write_status=lambda _found, _state: put_answers.pop(0))
     writer = ObjectWriter(objects=store, write_event=lambda _raw, *event: events.append(event))
-    pool = ChildResource(kind=BLOCK_POOL, raw=RAW, child=child("images"))
+    pool = ChildResource(kind=BLOCK_POOL, raw=RAW, child=make_pool("images"))
     writer.write_status(pool, state)
     writer.write_status(pool, state)  # the status is the same as before
     assert events == expected
@@ -93,11 +93,14 @@ def test_only_errors_of_the_whole_cluster_stop_all_objects(checks, expected):
 
 
 def test_a_claim_that_an_external_cluster_keeps_is_not_released_in_silence():
-    objects_by_kind, events = bound_by_rook(), []
+    objects_by_kind, events = objects_bound_by_rook(), []
     objects_by_kind["ObjectBucketClaim"]["metadata"]["deletionTimestamp"] = "now"
     writer = ObjectWriter(
-        objects=store_of(objects_by_kind), write_event=lambda _raw, *event: events.append(event)
+        objects=store_on_fake_api(objects_by_kind),
+        write_event=lambda _raw, *event: events.append(event),
     )
-    external_objects.reconcile_without_ceph(writer, cluster(), writer.objects.found(cluster()))
+    external_objects.reconcile_without_ceph(
+        writer, make_ceph_cluster(), writer.objects.found(make_ceph_cluster())
+    )
     assert [event[:2] for event in events] == [("Warning", "LeftInCeph")]
     assert objects_by_kind["ObjectBucketClaim"]["metadata"]["finalizers"] == []

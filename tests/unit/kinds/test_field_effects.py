@@ -140,7 +140,3 @@ def test_every_field_is_either_in_the_table_or_named(kind, platform):
 def test_the_table_lists_single_fields_so_that_a_new_field_gets_a_warning(kind):
     table = kind.effects
     assert {*table.everywhere, *table.in_pods} <= {field.path for field in fields(kind.spec)}
-
-
-# Former names, until the last tests that use them are renamed.
-VALID = VALID_SPECS

@@ -107,7 +107,3 @@ def test_resources_with_which_a_daemon_cannot_run_are_refused(given, texts):
         resource_errors("CephObjectStore", spec={"gateway": {"port": 80, "resources": given}}),
     ):
         assert all(text in message for text, message in zip(texts, messages, strict=True))
-
-
-# Former names, until the last tests that use them are renamed.
-document = resource_manifest

@@ -174,7 +174,3 @@ def test_dependents_are_named_by_kind():
         'CephBlockPool "rook-ceph/images" will not be deleted until all dependents are removed: '
         "CephBlockPoolRadosNamespaces: [a b]"
     )
-
-
-# Former names, until the last tests that use them are renamed.
-child = make_pool

@@ -221,11 +221,3 @@ def test_a_surplus_gateway_serves_until_the_one_that_stays_does():
     assert change_lines(plan_workloads(changed, on=facts_with_workloads(new_a, b))) == [
         f"remove {B}"
     ]
-
-
-# Former names, until the last tests that use them are renamed.
-edited = with_spec_fields
-room = facts_with_workloads
-wanted = parse_objects
-plan = plan_workloads
-running = workloads_after_apply

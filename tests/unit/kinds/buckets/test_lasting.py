@@ -23,7 +23,11 @@ from tests.fakes.bucket_claims import (
     unbound_claim,
 )
 from tests.fakes.clusters import make_ceph_cluster
-from tests.unit.kinds.buckets.test_claim_planning import facts, found, fresh
+from tests.unit.kinds.buckets.test_claim_planning import (
+    class_and_unbound_claim,
+    gateway_facts,
+    read_claims,
+)
 from tests.unit.kinds.buckets.test_claim_rules import parse_with_cluster
 from tests.unit.kinds.object_stores.test_object_store_planning import MINIMAL_STORE_SPEC, make_store
 
@@ -44,7 +48,7 @@ def facts_with_bucket(**bucket):
         stores={"objects": Contents(buckets={"old1": existing_bucket})},
         layouts={"objects": LAYOUT},
     )
-    return replace(facts(), cluster=replace(facts().cluster, object_stores=stores))
+    return replace(gateway_facts(), cluster=replace(gateway_facts().cluster, object_stores=stores))
 
 
 def bound_claim_objects(before, after):
@@ -57,7 +61,7 @@ def bound_claim_objects(before, after):
 
 def plan_claim_among(given, **bucket):
     """Plan the claim among the Kubernetes objects `given`. `bucket` describes `old1` in Ceph."""
-    (claim,) = found(given, **ALLOWED)
+    (claim,) = read_claims(given, **ALLOWED)
     assert claim.problems == ""
     wanted = Objects(
         cluster=make_ceph_cluster(),
@@ -87,11 +91,16 @@ def test_a_wrong_value_is_refused(config, expected):
 
 def test_a_tenant_needs_the_operators_consent():
     """The key is refused unless the operator's settings allow it, as ALLOWED does."""
-    assert "bucketObjectLock: is not allowed" in found(fresh(additionalConfig=LOCK))[0].problems
+    assert (
+        "bucketObjectLock: is not allowed"
+        in read_claims(class_and_unbound_claim(additionalConfig=LOCK))[0].problems
+    )
 
 
 def test_the_plan_says_what_cannot_be_undone():
-    new_plan = plan_claim_among(fresh(bucketName="new", additionalConfig=LOCK_WITH_RETENTION))
+    new_plan = plan_claim_among(
+        class_and_unbound_claim(bucketName="new", additionalConfig=LOCK_WITH_RETENTION)
+    )
     assert new_plan.changes[0].reason == (
         "it gets bucket new in objects; object lock can never be turned off; "
         "no S3 user can delete a new version for 30d"
@@ -156,14 +165,16 @@ def test_what_an_existing_bucket_cannot_get_is_refused(config, bucket, expected)
 
 
 def test_a_new_claim_needs_a_placement_of_its_store():
-    (reason,) = plan_claim_among(fresh(additionalConfig={"bucketPlacement": "fast"})).blocked
+    (reason,) = plan_claim_among(
+        class_and_unbound_claim(additionalConfig={"bucketPlacement": "fast"})
+    ).blocked
     assert (reason.code, reason.transient) == ("BucketClaimImpossible", False)
     assert "has no placement fast, only default-placement/STANDARD" in reason.message
 
 
 def test_a_guest_cannot_lock_the_owners_bucket():
     """A guest is a claim that only gets access to the existing bucket in its StorageClass."""
-    given = fresh(additionalConfig=LOCK)
+    given = class_and_unbound_claim(additionalConfig=LOCK)
     given["StorageClass"]["parameters"]["bucketName"] = "theirs"
     assert (
         "bucketObjectLock would change bucket theirs" in plan_claim_among(given).blocked[0].message
@@ -180,7 +191,7 @@ def test_a_guest_cannot_lock_the_owners_bucket():
 )
 def test_a_deletion_says_what_becomes_of_the_bucket(bucket, expected, unlocked):
     removal_plan = removal.plan(
-        found(objects_bound_by_rook())[0].child, facts_with_bucket(**bucket)
+        read_claims(objects_bound_by_rook())[0].child, facts_with_bucket(**bucket)
     )
     assert removal_plan.changes[0].reason == f"bucket old1 {expected}"
     assert removal_plan.roles["buckets"]["buckets_removed"][0].get("unlocked") == unlocked

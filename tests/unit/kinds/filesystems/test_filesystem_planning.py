@@ -366,10 +366,3 @@ def test_a_filesystem_that_was_closed_or_removed_by_hand_waits_for_the_admin(fil
     plan = planning.plan(Objects(cluster=make_ceph_cluster(), children=(child,)), cluster_facts)
     assert "filesystems" not in plan.roles
     assert command in plan.blocked[0].message
-
-
-# Former names, until the last tests that use them are renamed.
-FILES = FILESYSTEM_IN_CEPH
-served = facts_with_filesystem
-child = make_filesystem
-lines = change_lines

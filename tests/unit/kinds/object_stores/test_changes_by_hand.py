@@ -4,8 +4,9 @@ Our records are the markers in the mons (`made`) of what we have applied: for a 
 settings with the id of the store's META_POOL pool, for a bucket claim its binding.
 `store_facts(*STORE_POOLS)` returns facts with the pools of the store `objects`, and `user_alice()`
 is a CephObjectStoreUser. `objects_bound_by_rook()` has the Kubernetes objects of a claim with the
-bucket `old1` and the user BUCKET_USER. `in_pods.found` parses them, and `in_pods.binding(plan)`
-returns the binding that the plan stores. A user or bucket that is None is gone from Ceph.
+bucket `old1` and the user BUCKET_USER. `in_pods.read_claims` parses them, and
+`in_pods.planned_binding(plan)` returns the binding that the plan stores. A user or bucket that is
+None is gone from Ceph.
 """
 
 import json
@@ -101,7 +102,7 @@ def test_a_secret_keeps_its_key_while_ceph_knows_it(given, wanted):
 
 def claim_plan(user=TENANT, bucket=BUCKET, **fields):
     """Plan a bound claim while Ceph has this user and bucket. `fields` change its binding."""
-    (claim,) = in_pods.found(objects_bound_by_rook())
+    (claim,) = in_pods.read_claims(objects_bound_by_rook())
     binding = {
         "store": "objects",
         "bucket": "old1",
@@ -111,7 +112,7 @@ def claim_plan(user=TENANT, bucket=BUCKET, **fields):
     }
     binding |= {"storage_class": "bucket", "host": GATEWAY_HOST, "port": "80", **fields}
     binding["config"] = additional_config.digests(claim.child.spec.additional_config)
-    facts = in_pods.facts({in_pods.RECORD: binding})
+    facts = in_pods.gateway_facts({in_pods.CLAIM_MARKER: binding})
     facts = facts_with_store_contents(facts, users={BUCKET_USER: user}, buckets={"old1": bucket})
     return claims.plan(with_store(claim.child), facts)
 
@@ -124,7 +125,9 @@ def test_what_a_claim_does_not_name_is_left_to_its_application():
 def test_a_changed_quota_is_set_again():
     """The plan empties the quota's digest in the binding, so that the quota is set again."""
     assert (
-        in_pods.binding(claim_plan(bucket=Bucket(owner=BUCKET_USER)))["config"]["bucketMaxSize"]
+        in_pods.planned_binding(claim_plan(bucket=Bucket(owner=BUCKET_USER)))["config"][
+            "bucketMaxSize"
+        ]
         == ""
     )
 

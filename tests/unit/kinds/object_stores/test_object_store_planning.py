@@ -88,7 +88,7 @@ def running_gateway(name, spec=MINIMAL_STORE_SPEC, store="objects", **values):
 
 
 def plan_store(cluster_facts, spec=MINIMAL_STORE_SPEC, name="objects", others=()):
-    """Plan a store, and the resources `others`, against the facts `cluster_facts`."""
+    """Plan a store, and the resources `others`, against these facts."""
     children = (make_store(name, spec), *others)
     return planning.plan(Objects(cluster=make_ceph_cluster(), children=children), cluster_facts)
 
@@ -288,12 +288,3 @@ def test_annotations_of_gateways_may_be_templates_of_other_programs():
     """`{{ }}` is accepted in annotations, although Ansible's templates use it too."""
     annotated = {"annotations": {"vault": "{{ with secret }}"}}
     assert texts.check_strings({"spec": {"gateway": {**annotated, "service": annotated}}}) == ()
-
-
-# Former names, until the last tests that use them are renamed.
-SMALLEST = MINIMAL_STORE_SPEC
-POOLS = STORE_POOLS
-child = make_store
-room = store_facts
-lines = change_lines
-codes = reason_codes

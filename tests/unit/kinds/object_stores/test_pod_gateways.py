@@ -87,7 +87,7 @@ def running_gateway_pods(spec=MINIMAL_STORE_SPEC, seconds=60.0):
 
 
 def plan_pod_store(cluster_facts, spec=MINIMAL_STORE_SPEC, name=STORE_NAME):
-    """Plan a store with this spec against the facts `cluster_facts`."""
+    """Plan a store with this spec against these facts."""
     return planning.plan(
         Objects(cluster=make_ceph_cluster(), children=(make_pod_store(spec, name),)), cluster_facts
     )
@@ -286,15 +286,3 @@ def test_gateways_of_an_older_version_restart_only_for_a_renewed_certificate():
     (stored_intents,) = first.roles["intents"]["intents_stored"]
     assert plan("old", stored_intents).changes == ()
     assert plan("new", stored_intents).hosts
-
-
-# Former names, until the last tests that use them are renamed.
-SMALLEST = MINIMAL_STORE_SPEC
-STORE = STORE_NAME
-POOLS = POD_STORE_POOLS
-OPTIONS = GATEWAY_OPTIONS
-child = make_pod_store
-pods = node_facts
-served = running_gateway_pods
-planned = plan_pod_store
-with_gateway = spec_with_gateway

@@ -208,7 +208,3 @@ def test_a_certificate_without_ssl_gets_a_warning():
     spec = facts.make_spec(dashboard={"enabled": True, "sslCertificateRef": "web"})
     (finding,) = mgr_rules.warn_unused_certificate(spec)
     assert finding.remedy == "set spec.dashboard.ssl to true"
-
-
-# Former names, until the last tests that use them are renamed.
-seen = dashboard_facts

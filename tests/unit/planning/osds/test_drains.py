@@ -360,11 +360,3 @@ def test_the_next_look_follows_the_interval_of_osds(interval, seconds):
     asked = {"healthCheck": {"daemonHealth": {"osd": {"interval": interval}}}}
 
     assert drains.recheck_seconds(facts.make_spec(**asked)) == seconds
-
-
-# Former names, until the last tests that use them are renamed.
-CLEAN = CLEAN_PGS
-WEAK = DEGRADED_PGS
-MOVING = BACKFILLING_PGS
-MADE = ACTIVE_SERVICE
-room = three_osd_facts

@@ -54,7 +54,7 @@ class Script:
 
 
 @pytest.fixture(autouse=True)
-def hurry(monkeypatch: pytest.MonkeyPatch) -> None:
+def no_poll_pause(monkeypatch: pytest.MonkeyPatch) -> None:
     """Remove the pause between two polls."""
     monkeypatch.setattr(systemctl, "_PAUSE", 0)
 
