@@ -183,10 +183,7 @@ def _counts(objects: Objects) -> Iterator[tuple[str, int]]:
 
 
 def _device(host: Host, decision: Decision, facts: Facts) -> dict[str, Any]:
-    """Return the entry for `ceph orch device ls`. `decision` is the plan for that disk.
-
-    For a disk with OSDs, `decision.standing` is their names, such as `osd.3`.
-    """
+    """Return the entry for `ceph orch device ls`. `decision` is the plan for that disk."""
     disk, tree = decision.disk, unusable_devices.Tree(host=host)
     fsid = facts.cluster.fsid if facts.cluster else None
     rejections = [text for _, text in unusable_devices.unusable_findings(disk, tree, fsid)]
@@ -196,5 +193,7 @@ def _device(host: Host, decision: Decision, facts: Facts) -> dict[str, Any]:
             for name in ("path", "size", "rotational", "vendor", "model", "serial")
         },
         "osds": list(tree.our_osd_ids(disk, fsid)),
-        "rejected": [f"is {decision.standing}"] if decision.state is State.OSD else rejections[:2],
+        "rejected": [f"is {decision.state_text}"]
+        if decision.state is State.OSD
+        else rejections[:2],
     }

@@ -74,8 +74,8 @@ def why_option_stays(option: file_options.FileOption, facts: Facts) -> str:
         for host in facts.hosts.values()
         for options in host.running_options.values()
     )
-    if option.obstacle:
-        return option.obstacle
+    if option.move_blocker:
+        return option.move_blocker
     return "" if used else "no running daemon uses it; it may be obsolete"
 
 

@@ -90,7 +90,7 @@ def stopped_services(inputs: CheckInputs) -> Iterator[Problem]:
 
     def services(result: LossResult) -> set[str]:
         # An empty `Damage` says that no PG is harmed, so only the lost daemons count.
-        result_with_healthy_pools = inputs.evaluator.verdict(result.lost, Damage())
+        result_with_healthy_pools = inputs.evaluator.loss_result(result.lost, Damage())
         names = {
             *(f"mds.{name}" for name in result_with_healthy_pools.filesystems),
             *result_with_healthy_pools.gateways,

@@ -35,11 +35,11 @@ def devices_table(listing: Listing) -> RenderableType:
             device.disk.model,
             *(_smart_cells(listing.smart.get((device.host, device.disk.path))) if health else ()),
         )
-        state = styled.text(device.standing, style=STYLES[device.state])
+        state = styled.text(device.state_text, style=STYLES[device.state])
         reason = "see below" if has_command(device.reason) else device.reason
         table.add_row(*map(styled.text, cells), state, *map(styled.text, (device.code, reason)))
     # The hosts without facts, and the names in the manifest that match nothing.
-    others = (*listing.aside, *listing.unmatched)
+    others = (*listing.skipped_host_messages, *listing.unmatched)
     help_lines = [f"help: {links.help_link('devices')}", *links.help_lines(others)]
     # A cell is too narrow for a command, which must stay on one line.
     remedies = (
@@ -65,7 +65,7 @@ def devices_document(listing: Listing) -> dict[str, Any]:
         devices.append(device_entry(device) | ({"smart": asdict(smart)} if smart else {}))
     return {
         "devices": devices,
-        "hosts": [_reason_document(reason) for reason in listing.aside],
+        "hosts": [_reason_document(reason) for reason in listing.skipped_host_messages],
         "unmatched": [_reason_document(reason) for reason in listing.unmatched],
     }
 

@@ -11,7 +11,7 @@ def placements_text(decisions: Sequence[PlacementDecision]) -> str:
     """Return one line per daemon type and host that says why the host was chosen or not."""
     width = max((len(decision.host) for decision in decisions), default=0)
     lines = [
-        f"  {row.daemon:<3}  {row.host:<{width}}  {row.standing:<8}  {row.reason}".rstrip()
+        f"  {row.daemon:<3}  {row.host:<{width}}  {row.result:<8}  {row.reason}".rstrip()
         for row in decisions
     ]
     return escaping.lines(["", "placement:", *lines])
@@ -24,7 +24,7 @@ def placements_document(decisions: Sequence[PlacementDecision]) -> dict[str, Any
             {
                 "daemon": str(decision.daemon),
                 "host": str(decision.host),
-                "standing": str(decision.standing),
+                "standing": str(decision.result),
                 "reason": decision.reason,
             }
             for decision in decisions

@@ -5,9 +5,9 @@ The user must list each resource in the command. We delete only resources that w
 Removing a resource from the manifest does not delete it, because an editing mistake must never
 destroy data. The plan then only shows the delete command in a notice.
 
-Each `Kind` supplies the functions that are used here: `made` lists the resources that we created,
-`remove` plans the removal of one, and `called` gives its name in Ceph. `needed_by` maps each
-dependent kind to its field that refers to this kind, and `refers_to` reads such a field.
+Each `Kind` supplies the functions that are used here: `created_objects` lists the resources that we
+created, `remove` plans the removal of one, and `called` gives its name in Ceph. `needed_by` maps
+each dependent kind to its field that refers to this kind, and `refers_to` reads such a field.
 
 A `Child` is a resource that belongs to a CephCluster, and `CHILDREN` lists the kinds of these.
 """
@@ -26,7 +26,7 @@ from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.proposals import NOTHING, Proposal
 
 Identity = tuple[str, str]
-DELETABLE = tuple(kind for kind in CHILDREN if kind.made and kind.remove)
+DELETABLE = tuple(kind for kind in CHILDREN if kind.created_objects and kind.remove)
 
 
 def kind_and_ceph_name(child: Child[Any]) -> Identity:
@@ -45,7 +45,9 @@ def _kind(child: Child[Any]) -> Kind:
 
 def created_resources(facts: Facts) -> Children:
     """Return the pools and other resources that we created and that still exist in Ceph."""
-    return tuple(child for kind in DELETABLE if kind.made for child in kind.made(facts))
+    return tuple(
+        child for kind in DELETABLE if kind.created_objects for child in kind.created_objects(facts)
+    )
 
 
 def deletable_resources(wanted: Objects, facts: Facts) -> Children:

@@ -27,7 +27,7 @@ def collect(wanted: Objects, facts: Facts) -> tuple[Replication, ...] | None:
         state
         for kind in CHILDREN
         for child in wanted.of(kind.name)
-        for state in kind.replicated(child, facts)
+        for state in kind.replication_states(child, facts)
     )
 
 

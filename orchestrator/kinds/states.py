@@ -107,7 +107,7 @@ def ready_state(kind: Kind, child: Child[Any], facts: Facts) -> State:
         phase=Phase.READY,
         fields=fields,
         risks=risks,
-        replications=tuple(kind.replicated(child, facts)),
+        replications=tuple(kind.replication_states(child, facts)),
         recent_losses=lost,
     )
 

@@ -35,7 +35,7 @@ def explain(spec: CephClusterSpec, facts: Facts, plan: Plan) -> tuple[PlacementD
         *_explain_daemon_type(Rules(spec=spec, facts=usable, kind=DaemonType.MGR), plan),
         *_explain_osds(disk_inventory),
         *(
-            PlacementDecision(daemon=kind, host=name, standing=PlacementResult.EXCLUDED, reason=why)
+            PlacementDecision(daemon=kind, host=name, result=PlacementResult.EXCLUDED, reason=why)
             for name, why in cluster_hosts.unrelated_hosts(facts)
             for kind in (DaemonType.MON, DaemonType.MGR, DaemonType.OSD)
         ),
@@ -53,7 +53,7 @@ def _explain_daemon_type(rules: Rules, plan: Plan) -> Iterator[PlacementDecision
         )
         if standing in {PlacementResult.CHOSEN, PlacementResult.FITS}:
             reason += score_texts.get(host.name, "")
-        yield PlacementDecision(daemon=rules.kind, host=host.name, standing=standing, reason=reason)
+        yield PlacementDecision(daemon=rules.kind, host=host.name, result=standing, reason=reason)
 
 
 def _chosen_hosts(kind: DaemonType, plan: Plan) -> dict[HostName, list[str]]:
@@ -119,7 +119,7 @@ def _explain_osds(disk_inventory: DiskInventory) -> Iterator[PlacementDecision]:
     for host in disk_inventory.facts.hosts.values():
         standing, reason = _unreachable_finding(host) or _disk_finding(disk_inventory, host)
         yield PlacementDecision(
-            daemon=DaemonType.OSD, host=host.name, standing=standing, reason=reason
+            daemon=DaemonType.OSD, host=host.name, result=standing, reason=reason
         )
 
 

@@ -122,7 +122,9 @@ class Gate:
             return None
         osd = OsdId(int(number))
         down = {other.id for other in cluster.osds if not other.up}
-        policy_requires_check = ok_to_stop.restart_policy(self.spec, len(cluster.osds)).asked
+        policy_requires_check = ok_to_stop.restart_policy(
+            self.spec, len(cluster.osds)
+        ).checks_ok_to_stop
         lacks_replicas = down or not ok_to_stop.is_whole(cluster)
         return osd if policy_requires_check and osd not in down and lacks_replicas else None
 

@@ -116,13 +116,12 @@ def _states(pgmap: PgMap) -> str:
 class RestartPolicy:
     """The rules for restarts of OSDs.
 
-    - `asked`: whether `ceph osd ok-to-stop` is checked first
     - `force_after_seconds`: after this many seconds of refusals, one OSD restarts anyway; None
       means never
     - `max_parallel`: the maximum number of OSDs that restart in parallel
     """
 
-    asked: bool = True
+    checks_ok_to_stop: bool = True
     force_after_seconds: float | None = None
     max_parallel: int = 1
 
@@ -135,7 +134,7 @@ def restart_policy(spec: CephClusterSpec, osd_count: int | None) -> RestartPolic
     has_too_few_osds = osd_count is not None and osd_count < MIN_OSDS_FOR_OK_TO_STOP
     continues_anyway = spec.continue_upgrade_after_checks_even_if_not_healthy
     return RestartPolicy(
-        asked=not (spec.skip_upgrade_checks or has_too_few_osds),
+        checks_ok_to_stop=not (spec.skip_upgrade_checks or has_too_few_osds),
         force_after_seconds=60.0 * spec.wait_timeout_for_healthy_osd_in_minutes
         if continues_anyway
         else None,
@@ -177,7 +176,7 @@ def next_batch(
     manifest can set a time limit for this wait. After that limit, one OSD restarts anyway.
     A check that Ceph did not answer is not counted as failed, so it never forces a restart.
     """
-    if not waiting or not policy.asked:
+    if not waiting or not policy.checks_ok_to_stop:
         return Batch(osds=tuple(waiting[:1]))
     relevant = [answer for answer in answers or () if answer.osd in waiting]
     if not relevant:

@@ -80,7 +80,10 @@ def propose(inputs: Inputs) -> Proposal:
         waits = Reason(code=CODE, message=text, transient=True)
         return Proposal(blocked=(waits,), later=tuple(changes))
     policy = ok_to_stop.restart_policy(spec, len(facts.cluster.osds))
-    variables: RestartVariables = {"restart_daemon": str(daemon.name), "restart_asks": policy.asked}
+    variables: RestartVariables = {
+        "restart_daemon": str(daemon.name),
+        "restart_asks": policy.checks_ok_to_stop,
+    }
     step = RestartStep(
         changes=(changes[0],),
         fsid=layout.fsid,

@@ -62,7 +62,7 @@ def _converge_despite_failures(key: ClusterKey, world: World, timeout: WaitLimit
     The result has the failures of all attempts.
     """
     world.memory.failed_hosts.clear()
-    world.memory.given_up.clear()
+    world.memory.failed_changes.clear()
     world.memory.refused_stops.clear()
     failures: tuple[Failure, ...] = ()
     while True:
@@ -121,7 +121,9 @@ def _skip_failed_hosts(result: Result, world: World) -> bool:
     changes_on_failed_hosts = [
         change for change in result.step.changes if change.host in failure_by_host
     ]
-    is_new_failure = not world.memory.given_up.keys() >= set(skipped_steps.change_keys(result.step))
+    is_new_failure = not world.memory.failed_changes.keys() >= set(
+        skipped_steps.change_keys(result.step)
+    )
     if is_new_failure and all(map(early_starts.is_osd_start, changes_on_failed_hosts)):
         return False  # a dead disk says nothing about the other daemons of its host
     world.memory.failed_hosts.update(failure_by_host)
@@ -129,7 +131,7 @@ def _skip_failed_hosts(result: Result, world: World) -> bool:
 
 
 def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequence[Failure]) -> bool:
-    """Add a failed step's changes to `world.memory.given_up`, so that they are not tried again.
+    """Remember the changes of a failed step, so that they are not tried again.
 
     Return whether anything was added.
 
@@ -159,9 +161,9 @@ def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequenc
             skipped_steps.change_keys(failed_step), failed_step.changes, strict=True
         )
     }
-    if causes.keys() <= world.memory.given_up.keys():
+    if causes.keys() <= world.memory.failed_changes.keys():
         return False
-    world.memory.given_up.update(causes)
+    world.memory.failed_changes.update(causes)
     return True
 
 

@@ -10,7 +10,7 @@ from orchestrator.model.facts import Cluster, Facts
 _NO_ANSWER = Forecast(error="the cluster did not answer", transient=True)
 
 
-def with_forecast(facts: Facts, asked: Sequence[Edit], newer_cluster: Cluster | None) -> Facts:
+def with_forecast(facts: Facts, edits: Sequence[Edit], newer_cluster: Cluster | None) -> Facts:
     """Return `facts` with the forecast from `newer_cluster`, a more recent reading of the cluster.
 
     The forecast is for `edits`. Only the forecast is copied, so that planning again gives the same
@@ -28,5 +28,5 @@ def with_forecast(facts: Facts, asked: Sequence[Edit], newer_cluster: Cluster | 
     flags = pace.blocking_flags(facts.cluster)
     # `facts.pace` is the recovery speed in bytes per second. `flags` are those, such as
     # `nobackfill`, that stop data movement.
-    forecast = replace(answer, asked=tuple(asked), pace=facts.pace, flags=flags)
+    forecast = replace(answer, asked=tuple(edits), pace=facts.pace, flags=flags)
     return replace(facts, cluster=replace(facts.cluster, forecast=forecast))

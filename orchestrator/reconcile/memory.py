@@ -54,7 +54,7 @@ class Memory:
 
     - `mode`: a special task that replaces the normal plan. No status is written for it.
     - `failed_hosts`: hosts that are skipped because a task failed there
-    - `given_up`: failed changes that are not tried again, each with its error
+    - `failed_changes`: failed changes that are not tried again, each with its error
     - `refused_stops`: the daemons that a module did not stop, because they could not start again
     - `wiped_identity`: the identity of the cluster that this run is wiping; the wipe erases it from
       hosts
@@ -64,7 +64,7 @@ class Memory:
 
     mode: Adoption | ObjectDeletion | Release | Resources | Restarts | Validation | None = None
     failed_hosts: dict[HostName, Failure] = field(default_factory=dict)
-    given_up: dict[ChangeKey, str] = field(default_factory=dict)
+    failed_changes: dict[ChangeKey, str] = field(default_factory=dict)
     refused_stops: dict[str, StartObstacle] = field(default_factory=dict)
     wiped_identity: StoredIdentity | None = None
     image_error: Reason | None = None

@@ -108,7 +108,7 @@ def _planners_and_passes(
     """
 
     def drop_failed_steps(plan: Plan, _inputs: Inputs) -> Plan:
-        return skipped_steps.drop_failed_steps(plan, memory.given_up)
+        return skipped_steps.drop_failed_steps(plan, memory.failed_changes)
 
     final_checks = (drop_failed_steps, gate.admit)
     if isinstance(memory.mode, Resources):

@@ -156,7 +156,9 @@ def blockers(objects: Objects, facts: Facts, memory: Memory) -> Iterator[Reason]
 
 def _failures(memory: Memory, *kinds: type[Step]) -> tuple[Reason, ...]:
     """Return a Reason for each error with which a step of these types has failed in this run."""
-    texts = dict.fromkeys(why for (kind, _, _), why in memory.given_up.items() if kind in kinds)
+    texts = dict.fromkeys(
+        why for (kind, _, _), why in memory.failed_changes.items() if kind in kinds
+    )
     return tuple(Reason(code="StepFailed", message=text) for text in texts)
 
 

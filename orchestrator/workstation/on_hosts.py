@@ -237,15 +237,15 @@ class Workstation:
         survey, aside = planning.survey(self.cluster.spec, facts)
         unmatched = tuple(planning.unmatched(survey))
         devices = device_report.drop_redundant_volumes(survey.devices)
-        return Listing(devices=devices, aside=aside, unmatched=unmatched), gathering
+        return Listing(devices=devices, skipped_host_messages=aside, unmatched=unmatched), gathering
 
     def credentials(
         self, child: Child[Any], describe_access: Granting
     ) -> tuple[Credentials, Outcome | None]:
         """Read the credentials of a child resource, such as a CephClient.
 
-        `describe_access` returns an `Access`: the resource's user, and in `asked` the variables for
-        the playbook that reads its secrets.
+        `describe_access` returns an `Access`: the resource's user, and in `playbook_variables` the
+        variables for the playbook that reads its secrets.
 
         Returns the credentials and the outcome of the last Ansible run.
         """
@@ -263,7 +263,9 @@ class Workstation:
             access = check_user_exists(describe_access(child, objects, facts), facts.cluster)
             if access.problem or not access.user:
                 return Credentials(access=access), outcome
-            outcome, secrets = self.secrets(host, {"ceph_fsid": facts.cluster.fsid, **access.asked})
+            outcome, secrets = self.secrets(
+                host, {"ceph_fsid": facts.cluster.fsid, **access.playbook_variables}
+            )
         credentials = Credentials(
             access=with_key_needs(access, facts.cluster),
             fsid=facts.cluster.fsid,

@@ -2,13 +2,13 @@
 
 The fields of `Kind` whose names do not explain them:
 
-- `opened`: the paths in the spec where the API server keeps unknown fields; "" is the whole spec
+- `open_spec_paths`: the paths in the spec where the API server keeps unknown fields; "" is the
+  whole spec
 - `supported_fields`: the fields that have an effect `everywhere`, or only in Kubernetes (`in_pods`)
 - `phase_names`: maps our usual values of `status.phase` to the names that this kind uses
 - `lasting_phase`: once an object has this phase, only its deletion changes it
 - `companions`: related kinds that only the operator writes
 - `context`: reads the other objects that a claim depends on, such as its StorageClass
-- `made`: lists the claims that we created
 - `called`: returns the name under which we know a claim in Ceph
 - `refers_to`: returns the object store that a claim depends on
 """
@@ -36,7 +36,7 @@ OBJECT_BUCKET = Kind(
         PHASE,
         AGE,
     ),
-    opened=frozenset({"", "additionalState", "claimRef", "endpoint.additionalConfig"}),
+    open_spec_paths=frozenset({"", "additionalState", "claimRef", "endpoint.additionalConfig"}),
     supported_fields=FieldEffects(everywhere=("reclaimPolicy",)),
 )
 
@@ -50,7 +50,7 @@ CLAIM = Kind(
     spec=ClaimSpec,
     status=ClaimStatus,
     columns=(_CLASS, PHASE, AGE),
-    opened=frozenset({"additionalConfig"}),
+    open_spec_paths=frozenset({"additionalConfig"}),
     supported_fields=FieldEffects(
         everywhere=("additionalConfig", "bucketName", "generateBucketName", "storageClassName"),
         in_pods=("objectBucketName",),
@@ -64,7 +64,7 @@ CLAIM = Kind(
     check_context=lambda claim, _cluster: rules.check(claim),
     plan=planning.plan,
     remove=removal.plan,
-    made=removal.created_claims,
+    created_objects=removal.created_claims,
     called=names.qualified,
     refers_to=removal.store_of,
     access=access.claim_access,

@@ -2,11 +2,9 @@
 
 Some arguments of `Kind`:
 
-- `opened`: the spec fields in which the API server keeps unknown fields
-- `refusals`: the validation rules of the spec
+- `open_spec_paths`: the spec fields in which the API server keeps unknown fields
 - `access`: returns the connection details for `orchestrator credentials`
 - `reported`: returns the status fields that are specific to this kind
-- `made`: lists the resources that we created
 - `called`: returns a resource's name in Ceph
 """
 
@@ -22,8 +20,8 @@ CLIENT = Kind(
     about="A user of Ceph for an application: its caps, and a key of its own.",
     spec=ClientSpec,
     status=ClientStatus,
-    opened=frozenset({"caps"}),
-    refusals=rules.REFUSALS,
+    open_spec_paths=frozenset({"caps"}),
+    error_rules=rules.REFUSALS,
     supported_fields=field_effects.CLIENT,
     immutable=("secretName",),
     default_status={"cephx": {"keyGeneration": 1}},
@@ -31,6 +29,6 @@ CLIENT = Kind(
     access=access.client_access,
     remove=removal.plan,
     reported=secrets.status_fields,
-    made=removal.created_clients,
+    created_objects=removal.created_clients,
     called=lambda child: access.ceph_user_name(child).removeprefix("client."),
 )

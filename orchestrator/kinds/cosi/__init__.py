@@ -18,7 +18,7 @@ COSI_DRIVER = Kind(
     spec=CosiDriverSpec,
     status=CosiDriverStatus,
     # A `Rule` is a validation function, and the spec fields that it reads (`**`: all nested ones).
-    refusals=(
+    error_rules=(
         Rule(
             lambda spec: resource_rules.check_limits(("resources",), spec.resources),
             ("resources.**",),

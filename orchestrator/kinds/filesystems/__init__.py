@@ -2,9 +2,8 @@
 
 The fields of `Kind` whose names need an explanation:
 
-- `refusals`, `warnings`: the validation rules; `fits` checks the spec against the CephCluster
-- `peer_access`: returns what another cluster needs to mirror; `replicated` the state of mirroring
-- `made`: lists what we have created in Ceph; `called` returns a resource's name in Ceph
+- `peer_access`: returns what another cluster needs to mirror
+- `created_objects`: lists what we have created in Ceph; `called` returns a resource's name in Ceph
 - `needed_by`: the kinds that depend on this one, each with the field that refers to it
 - `profile`: returns the ClientProfile for the CSI drivers
 """
@@ -42,9 +41,9 @@ FILESYSTEM = Kind(
         AGE,
         PHASE,
     ),
-    refusals=rules.REFUSALS,
+    error_rules=rules.REFUSALS,
     warnings=rules.WARNINGS,
-    fits=rules.check_against_cluster,
+    check_against_cluster=rules.check_against_cluster,
     supported_fields=field_effects.FILESYSTEM,
     default_status={"cephx": {"daemon": {"keyGeneration": 1}}},
     plan=planning.plan,
@@ -56,9 +55,9 @@ FILESYSTEM = Kind(
     peer_access=mirroring.peer_access,
     polled_fields=(*reported.FIELDS, "info"),
     poll_seconds=mirroring.poll_seconds,
-    replicated=mirroring.replication,
+    replication_states=mirroring.replication,
     remove=removal.plan,
-    made=removal.created_filesystems,
+    created_objects=removal.created_filesystems,
     needed_by={"CephFilesystemSubVolumeGroup": "filesystemName"},
 )
 
@@ -76,12 +75,12 @@ SUB_VOLUME_GROUP = Kind(
         Column("Pinning", ".status.info.pinning", wide=True),
         AGE,
     ),
-    refusals=group_spec.REFUSALS,
+    error_rules=group_spec.REFUSALS,
     supported_fields=field_effects.SUB_VOLUME_GROUP,
     immutable=("clusterID", "csiMetadataRadosNamespace", "filesystemName", "name"),
     plan=groups.plan,
     remove=group_removal.plan,
-    made=group_removal.created_groups,
+    created_objects=group_removal.created_groups,
     called=group_removal.qualified_name,
     reported=groups.status_fields,
     profile=groups.client_profile,

@@ -22,9 +22,7 @@ _EFFECTS = FieldEffects(
 def _kind(daemon_type: DaemonType) -> Kind:
     """Return what the entries of both kinds have in common.
 
-    - `opened`: the spec fields in which the API server keeps unknown fields
-    - `refusals`: the validation rules of the spec
-    - `made`: lists the resources that we created
+    - `open_spec_paths`: the spec fields in which the API server keeps unknown fields
     - `called`: a resource's name in Ceph. Here all have the name of the program, so nothing is
       removed from Ceph until the last one is deleted.
     - `reported`: returns the status fields that are specific to this kind
@@ -34,14 +32,14 @@ def _kind(daemon_type: DaemonType) -> Kind:
         name=planning.KINDS[daemon_type],
         spec=MirrorSpec,
         status=MirrorStatus,
-        opened=frozenset({"annotations", "labels", "placement", "resources"}),
-        refusals=(Rule(lambda spec: check_resources(spec.resources), ("resources.**",)),),
+        open_spec_paths=frozenset({"annotations", "labels", "placement", "resources"}),
+        error_rules=(Rule(lambda spec: check_resources(spec.resources), ("resources.**",)),),
         supported_fields=_EFFECTS,
         default_status={"cephx": {"daemon": {"keyGeneration": 1}}},
         has_finalizer=False,
         plan=partial(planning.plan, daemon_type),
         remove=partial(planning.plan_removal, daemon_type),
-        made=partial(planning.created_mirrors, daemon_type),
+        created_objects=partial(planning.created_mirrors, daemon_type),
         called=lambda _child: daemon_type.about.program,
         reported=lambda _child, facts: key_generations.daemon_status(facts, daemon_type),
     )

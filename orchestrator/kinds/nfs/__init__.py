@@ -16,7 +16,7 @@ NFS = Kind(
     spec=NfsSpec,
     status=NfsStatus,
     # In these spec fields the API server keeps unknown fields.
-    opened=frozenset(
+    open_spec_paths=frozenset(
         {
             "security.kerberos.configFiles.volumeSource",
             "security.kerberos.keytabFile.volumeSource",
@@ -28,13 +28,13 @@ NFS = Kind(
             "server.resources",
         }
     ),
-    refusals=rules.REFUSALS,  # the validation rules of the spec
+    error_rules=rules.REFUSALS,  # the validation rules of the spec
     supported_fields=effects.NFS,  # the spec fields that have an effect; any other causes a warning
     # Default status fields, which are added when a CephNFS is ready.
     default_status={"cephx": {"daemon": {"keyGeneration": 1}}},
     plan=planning.plan,
     remove=removal.plan,
-    made=removal.created_clusters,  # lists the NFS clusters that we created
+    created_objects=removal.created_clusters,  # lists the NFS clusters that we created
     # The status fields that only this kind has: the generation of its daemons' cephx keys.
     reported=lambda _child, facts: key_generations.daemon_status(facts, "nfs"),
 )

@@ -1,8 +1,8 @@
 """The entries for CephBucketTopic and CephBucketNotification in the table of kinds.
 
 In a `Kind`, `supported_fields` lists the spec fields that are supported (`everywhere`: on hosts and
-in Kubernetes). `made` lists the objects that we created, `called` returns an object's name in Ceph,
-and `reported` returns its status fields.
+in Kubernetes). `created_objects` lists the objects that we created, `called` returns an object's
+name in Ceph, and `reported` returns its status fields.
 """
 
 from orchestrator.kinds.notifications import (
@@ -53,7 +53,7 @@ TOPIC = Kind(
     "Kafka.",
     spec=TopicSpec,
     status=TopicStatus,
-    refusals=rules.TOPIC_REFUSALS,
+    error_rules=rules.TOPIC_REFUSALS,
     supported_fields=FieldEffects(
         everywhere=(
             *("objectStoreName", "objectStoreNamespace", "opaqueData", "persistent"),
@@ -71,7 +71,7 @@ TOPIC = Kind(
     check_context=topic_names.check,
     plan=topics.plan,
     remove=removal.plan_topic,
-    made=removal.created_topics,
+    created_objects=removal.created_topics,
     called=removal.topic_name,
     reported=topics.status_fields,
 )
@@ -82,7 +82,7 @@ NOTIFICATION = Kind(
     about="Says which events of buckets go to a topic. An ObjectBucketClaim joins with a label.",
     spec=NotificationSpec,
     status=NotificationStatus,
-    refusals=rules.REFUSALS,
+    error_rules=rules.REFUSALS,
     warnings=rules.WARNINGS,
     supported_fields=FieldEffects(
         everywhere=(
@@ -98,6 +98,6 @@ NOTIFICATION = Kind(
     cluster_namespace=_cluster_of_notification,
     plan=planning.plan,
     remove=removal.plan_notification,
-    made=removal.created_notifications,
+    created_objects=removal.created_notifications,
     called=removal.notification_name,
 )

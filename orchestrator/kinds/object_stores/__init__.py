@@ -2,9 +2,8 @@
 
 `Kind` describes all of its arguments. These are the less obvious ones:
 
-- `opened`: the paths in the spec where the API server keeps unknown fields
-- `refusals`, `warnings`: the validation rules; `fits` checks the spec against the CephCluster
-- `made`: lists the resources that we created; `called` returns a resource's name in Ceph
+- `open_spec_paths`: the paths in the spec where the API server keeps unknown fields
+- `created_objects`: lists the resources that we created; `called` returns a resource's name in Ceph
 - `needed_by`: the dependent kinds, each with its reference field, which `refers_to` reads
 - `read_context`: reads data for the planner from other resources
 - `access`: returns the connection details for `orchestrator credentials`
@@ -57,7 +56,7 @@ OBJECT_STORE = Kind(
         Column("SecureEndpoint", ".status.info.secureEndpoint"),
         AGE,
     ),
-    opened=frozenset(
+    open_spec_paths=frozenset(
         {
             "dataPool.parameters",
             "dataPool.statusCheck",
@@ -75,16 +74,16 @@ OBJECT_STORE = Kind(
             "security.s3.connectionDetails",
         }
     ),
-    refusals=rules.REFUSALS,
+    error_rules=rules.REFUSALS,
     warnings=rules.WARNINGS,
-    fits=rules.check_against_cluster,
+    check_against_cluster=rules.check_against_cluster,
     supported_fields=field_effects.OBJECT_STORE,
     default_status={"cephx": {"daemon": {"keyGeneration": 1}}},
     needed_secrets=gateway_secrets.names,
     poll_seconds=lambda store: _SECRET_SECONDS if gateway_secrets.names(store) else None,
     plan=planning.plan,
     remove=removal.plan,
-    made=host_removal.created_stores,
+    created_objects=host_removal.created_stores,
     needed_by={
         "CephObjectStoreAccount": "store",
         "CephObjectStoreUser": "store",
@@ -105,7 +104,7 @@ OBJECT_STORE_USER = Kind(
     status=ObjectStoreUserStatus,
     supported_fields=field_effects.OBJECT_STORE_USER,
     phase_names=RECONCILE_PHASES,
-    refusals=users.REFUSALS,
+    error_rules=users.REFUSALS,
     cluster_namespace=user_context.cluster_namespace,
     read_context=user_context.read,
     poll_seconds=lambda user: (
@@ -115,7 +114,7 @@ OBJECT_STORE_USER = Kind(
     ),
     plan=users.plan,
     remove=user_removal.plan,
-    made=user_removal.created_users,
+    created_objects=user_removal.created_users,
     called=user_removal.qualified_name,
     refers_to=_referred_name,
     access=access.user_access,
@@ -136,7 +135,7 @@ OBJECT_STORE_ACCOUNT = Kind(
     phase_names=RECONCILE_PHASES,
     plan=accounts.plan,
     remove=accounts.plan_removal,
-    made=accounts.created_accounts,
+    created_objects=accounts.created_accounts,
     called=accounts.qualified_name,
     needed_by={"CephObjectStoreUser": "accountRef"},
     access=access.account_access,

@@ -2,14 +2,13 @@
 
 The fields of `Kind` whose names need an explanation:
 
-- `opened`: the paths in the spec where the API server keeps unknown fields
-- `refusals`, `warnings`: the validation rules; `fits` checks the spec against the CephCluster
+- `open_spec_paths`: the paths in the spec where the API server keeps unknown fields
 - `access`: returns the connection details for `orchestrator credentials`
-- `made`: lists what we have created in Ceph; `called` returns a resource's name in Ceph
+- `created_objects`: lists what we have created in Ceph; `called` returns a resource's name in Ceph
 - `needed_by`: the kinds that depend on this one, each with the field that refers to it
 - `data_condition_prefix`: the prefix of the condition that data blocks a deletion, as in
   `PoolDeletionIsBlocked`
-- `peer_access`: returns what another cluster needs to mirror; `replicated` the state of mirroring
+- `peer_access`: returns what another cluster needs to mirror
 - `profile`: returns the ClientProfile for the CSI drivers
 """
 
@@ -37,15 +36,15 @@ BLOCK_POOL = Kind(
         Column("EC-DataChunks", ".spec.erasureCoded.dataChunks", type="integer", wide=True),
         AGE,
     ),
-    opened=frozenset({"parameters", "statusCheck"}),
-    refusals=rules.REFUSALS,
+    open_spec_paths=frozenset({"parameters", "statusCheck"}),
+    error_rules=rules.REFUSALS,
     warnings=rules.WARNINGS,
-    fits=rules.check_against_cluster,
+    check_against_cluster=rules.check_against_cluster,
     supported_fields=field_effects.BLOCK_POOL,
     plan=planning.plan,
     access=access.pool_access,
     remove=removal.plan,
-    made=removal.created_block_pools,
+    created_objects=removal.created_block_pools,
     called=planning.pool_name,
     needed_by={
         "CephBlockPoolRadosNamespace": "blockPoolName",
@@ -58,7 +57,7 @@ BLOCK_POOL = Kind(
     peer_access=mirroring.peer_access,
     polled_fields=reported.FIELDS,
     poll_seconds=mirroring.pool_poll_seconds,
-    replicated=mirroring.pool_replication,
+    replication_states=mirroring.pool_replication,
 )
 
 RADOS_NAMESPACE = Kind(
@@ -72,18 +71,18 @@ RADOS_NAMESPACE = Kind(
         Column("BlockPool", ".spec.blockPoolName", "The name of the CephBlockPool"),
         AGE,
     ),
-    refusals=namespace_spec.REFUSALS,
+    error_rules=namespace_spec.REFUSALS,
     warnings=namespace_spec.WARNINGS,
     supported_fields=field_effects.RADOS_NAMESPACE,
     immutable=("blockPoolName", "clusterID", "name"),
     plan=namespaces.plan,
     remove=namespaces.plan_removal,
-    made=namespaces.created_namespaces,
+    created_objects=namespaces.created_namespaces,
     called=namespaces.qualified_name,
     data_condition_prefix="RadosNamespace",
     profile=namespaces.client_profile,
     reported=mirroring.namespace_status,
     polled_fields=reported.FIELDS,
     poll_seconds=mirroring.namespace_poll_seconds,
-    replicated=mirroring.namespace_replication,
+    replication_states=mirroring.namespace_replication,
 )

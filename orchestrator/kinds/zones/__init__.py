@@ -2,11 +2,9 @@
 
 The less obvious fields of a `Kind`:
 
-- `refusals`, `warnings`: the validation rules that give errors, and those that give warnings
-- `fits`: checks that a spec is compatible with its CephCluster
-- `opened`: the paths in the spec where the API server keeps unknown fields
+- `open_spec_paths`: the paths in the spec where the API server keeps unknown fields
 - `access`: returns the connection details for `orchestrator credentials`
-- `made`: lists the objects that we created; on hosts, only these can be deleted
+- `created_objects`: lists the objects that we created; on hosts, only these can be deleted
 - `needed_by`: the kinds that depend on this kind, each with the field that refers to it
 """
 
@@ -25,7 +23,7 @@ REALM = Kind(
     spec=RealmSpec,
     needs_spec=False,
     status=SiteStatus,
-    refusals=rules.REALM_REFUSALS,
+    error_rules=rules.REALM_REFUSALS,
     supported_fields=FieldEffects(everywhere=("defaultRealm", "pull.endpoint")),
     phase_names=RECONCILE_PHASES,
     plan=realms.plan,
@@ -33,7 +31,7 @@ REALM = Kind(
     needed_secrets=lambda child: (zone_blockers.secret_name(child.key.name),),
     remove=removal.plan,
     has_finalizer=False,
-    made=removal.created_realms,
+    created_objects=removal.created_realms,
     needed_by={sites.GROUP: "realm"},
 )
 
@@ -43,13 +41,13 @@ ZONE_GROUP = Kind(
     about="The zones of a realm that copy their objects to each other.",
     spec=ZoneGroupSpec,
     status=SiteStatus,
-    refusals=rules.GROUP_REFUSALS,
+    error_rules=rules.GROUP_REFUSALS,
     supported_fields=FieldEffects(everywhere=("realm",)),
     phase_names=RECONCILE_PHASES,
     plan=realms.plan_groups,
     remove=removal.plan,
     has_finalizer=False,
-    made=removal.created_groups,
+    created_objects=removal.created_groups,
     needed_by={sites.ZONE: "zoneGroup"},
 )
 
@@ -60,20 +58,20 @@ ZONE = Kind(
     "which other zones reach it.",
     spec=ZoneSpec,
     status=SiteStatus,
-    opened=frozenset(
+    open_spec_paths=frozenset(
         f"{pool}.{field}"
         for pool in ("dataPool", "metadataPool")
         for field in ("parameters", "statusCheck")
     ),
-    refusals=rules.ZONE_REFUSALS,
+    error_rules=rules.ZONE_REFUSALS,
     warnings=rules.ZONE_WARNINGS,
-    fits=store_rules.check_against_cluster,
+    check_against_cluster=store_rules.check_against_cluster,
     supported_fields=field_effects.OBJECT_ZONE,
     phase_names=RECONCILE_PHASES,
     plan=planning.plan,
-    replicated=replication.zone_replication,
+    replication_states=replication.zone_replication,
     poll_seconds=lambda _zone: replication.POLL_SECONDS,
     remove=removal.plan,
-    made=removal.created_zones,
+    created_objects=removal.created_zones,
     needed_by={"CephObjectStore": "zone"},
 )

@@ -42,7 +42,7 @@ class Access:
     problem: str = ""
 
     @property
-    def asked(self) -> dict[str, Any]:
+    def playbook_variables(self) -> dict[str, Any]:
         """The Ansible variable that makes the playbook `credentials.yml` read this user's keys."""
         if self.realm_secret:
             return {"credentials_realms": [self.user]}

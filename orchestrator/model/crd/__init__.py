@@ -115,13 +115,14 @@ def _annotated_schema(kind: Kind, descriptions: Mapping[str, str]) -> dict[str, 
 def _schema(kind: Kind) -> dict[str, Any]:
     """Return the OpenAPI schema of a kind, without the descriptions of fields and CEL rules.
 
-    `kind.opened` and `kind.open_status_paths` list the paths at which unknown fields are preserved.
+    `kind.open_spec_paths` and `kind.open_status_paths` list the paths at which unknown fields are
+    preserved.
     """
     properties: dict[str, Any] = {
         "apiVersion": {"type": "string"},
         "kind": {"type": "string"},
         "metadata": {"type": "object"},
-        "spec": structural.schema(kind.spec, kind.opened),
+        "spec": structural.schema(kind.spec, kind.open_spec_paths),
     }
     if not kind.needs_spec:
         properties["spec"]["nullable"] = True

@@ -23,7 +23,7 @@ CEPH_CLUSTER = Kind(
         Column("FSID", ".status.ceph.fsid", "Ceph's id of the cluster"),
     ),
     # The paths at which the API server keeps unknown fields.
-    opened=frozenset(
+    open_spec_paths=frozenset(
         {
             "annotations",
             "external",

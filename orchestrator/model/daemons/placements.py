@@ -32,5 +32,5 @@ class PlacementDecision:
 
     daemon: DaemonType
     host: HostName
-    standing: PlacementResult
+    result: PlacementResult
     reason: str

@@ -78,6 +78,6 @@ class Decision:
     is_impossible: bool = False
 
     @property
-    def standing(self) -> str:
+    def state_text(self) -> str:
         """The device's state as it is shown to the user: `osd.3`, `selected` or `skipped`."""
         return ", ".join(f"osd.{osd}" for osd in self.osds) or str(self.state)

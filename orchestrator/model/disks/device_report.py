@@ -27,12 +27,12 @@ class Listing:
     """Everything that `orchestrator devices` shows.
 
     - `devices`: for each device, whether it has an OSD, is selected or is skipped, and why
-    - `aside`: a message for each host whose facts are missing
+    - `skipped_host_messages`: a message for each host whose facts are missing
     - `unmatched`: a message for each name in the manifest that matches no host or device
     """
 
     devices: tuple[Decision, ...]
-    aside: tuple[Reason, ...] = ()
+    skipped_host_messages: tuple[Reason, ...] = ()
     unmatched: tuple[Reason, ...] = ()
     smart: Mapping[tuple[HostName, str], Smart] = field(default_factory=dict)
 
@@ -42,7 +42,9 @@ class Listing:
         return replace(
             self,
             devices=tuple(device for device in self.devices if device.host in shown),
-            aside=tuple(reason for reason in self.aside if reason.host in shown),
+            skipped_host_messages=tuple(
+                reason for reason in self.skipped_host_messages if reason.host in shown
+            ),
             unmatched=tuple(reason for reason in self.unmatched if reason.host in shown),
         )
 
@@ -94,7 +96,7 @@ def device_entry(decision: Decision) -> dict[str, Any]:
         "path": decision.disk.path,
         "size": decision.disk.size,
         "model": decision.disk.model,
-        "state": decision.standing,  # such as "osd.3", "selected" or "skipped"
+        "state": decision.state_text,  # such as "osd.3", "selected" or "skipped"
         "code": decision.code,
         "reason": decision.reason,
     }

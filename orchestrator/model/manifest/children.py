@@ -251,13 +251,12 @@ def _cross_field_errors(
 ) -> Iterator[Finding]:
     """Yield the errors from the rules that compare several fields.
 
-    `kind.refusals` has these rules. If the resource's spec is valid, also check that it is
-    compatible with the CephCluster (`kind.fits`).
+    If the resource's spec is valid, also check that it is compatible with the CephCluster.
     """
-    errors = rule.apply(kind.refusals, spec.model, spec.errors)
+    errors = rule.apply(kind.error_rules, spec.model, spec.errors)
     yield from errors
     if not errors and not spec.errors:
-        yield from rule.in_spec(kind.fits(spec.model, cluster.spec))
+        yield from rule.in_spec(kind.check_against_cluster(spec.model, cluster.spec))
 
 
 def _duplicate_name_error(key: names.ObjectKey, first: str) -> Finding:

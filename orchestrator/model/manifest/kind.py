@@ -74,13 +74,12 @@ class Kind:
     Parsing and validation:
 
     - `spec`: the model that parses the spec
-    - `refusals`, `warnings`: the rules that find errors and warnings in a spec
+    - `error_rules`, `warnings`: the rules that find errors and warnings in a spec
     - `needs_spec`: False if an object may omit its `spec`
-    - `opened`, `open_status_paths`: paths in the spec and in the status where the API server keeps
-      unknown fields
+    - `open_spec_paths`, `open_status_paths`: paths in the spec and in the status where the API
+      server keeps unknown fields
     - `supported_fields`: the fields that have an effect. Setting any other field causes a warning.
     - `immutable`: top-level string fields of the spec; the operator refuses changes to them
-    - `fits`: checks that an object's spec is compatible with its CephCluster
     - `cluster_namespace`: returns the namespace of an object's CephCluster, or "" if the object
       does not say. If this function is set, objects may be in any namespace.
     - `read_context`: reads data for the planner from other resources; the result is `Child.context`
@@ -106,7 +105,7 @@ class Kind:
     - `lasting_phase`: once an object has this phase, only deletion changes it. A failure does not.
     - `default_status`: default status fields, which are added when an object is ready
     - `reported`: returns the status fields that are specific to this kind
-    - `replicated`: returns the state of all that an object copies to or from other sites
+    - `replication_states`: returns the state of all that an object copies to or from other sites
     - `polled_fields`: status fields that are refreshed regularly from new facts; changes cause no
       Event
     - `poll_seconds`: the interval between these refreshes; None means never
@@ -116,7 +115,7 @@ class Kind:
     - `blocks_deletion`: whether objects of this kind block the deletion of their CephCluster
     - `remove`: plans what to remove from Ceph when an object is deleted. If it is None, nothing
       is removed, and objects get no finalizer.
-    - `made`: lists the objects that we created; on hosts, only these can be deleted
+    - `created_objects`: lists the objects that we created; on hosts, only these can be deleted
     - `called`: returns an object's name in Ceph. If several objects share this name, nothing is
       removed from Ceph until the last one is deleted.
     - `needed_by`: the kinds that depend on this kind, each with its reference field, such as
@@ -139,16 +138,18 @@ class Kind:
     spec: type[Section]
     status: type[Section] | None = None
     columns: tuple[Column, ...] = (PHASE, AGE)
-    opened: frozenset[str] = frozenset()
+    open_spec_paths: frozenset[str] = frozenset()
     open_status_paths: frozenset[str] = frozenset({""})
-    refusals: tuple[Rule[Any], ...] = ()
+    error_rules: tuple[Rule[Any], ...] = ()
     warnings: tuple[Rule[Any], ...] = ()
     supported_fields: FieldEffects = field(default_factory=FieldEffects)
     needs_spec: bool = True
     immutable: tuple[str, ...] = ()
     phase_names: Mapping[str, str] = field(default_factory=dict)
     default_status: Mapping[str, Any] = field(default_factory=dict)
-    fits: Callable[[Any, CephClusterSpec], Iterator[Finding]] = lambda _spec, _cluster: iter(())
+    check_against_cluster: Callable[[Any, CephClusterSpec], Iterator[Finding]] = (
+        lambda _spec, _cluster: iter(())
+    )
     plan: Planning = lambda _objects, _facts: ObjectPlan()
     access: Granting | None = None
     peer_access: Granting | None = None
@@ -156,14 +157,16 @@ class Kind:
     polled_fields: tuple[str, ...] = ()
     poll_seconds: Callable[[Child[Any]], float | None] = lambda _child: None
     remove: Removing | None = None
-    made: Made | None = None
+    created_objects: Made | None = None
     called: Callable[[Child[Any]], str] = lambda child: child.key.name
     needed_by: Mapping[str, str] = field(default_factory=dict)
     data_condition_prefix: str = ""
     replicas: str = ""
     is_external: Callable[[Any], bool] = lambda _spec: False
     reported: Reported = lambda _child, _facts: {}
-    replicated: Callable[[Child[Any], Facts], Iterable[Replication]] = lambda _child, _facts: ()
+    replication_states: Callable[[Child[Any], Facts], Iterable[Replication]] = (
+        lambda _child, _facts: ()
+    )
     profile: Callable[[Child[Any]], ClientProfile] | None = None
     cluster_namespace: Callable[[Raw, Surroundings], str] | None = None
     read_context: Callable[[Raw, Surroundings], Any] | None = None

@@ -127,8 +127,8 @@ def _settings_to_move(context: Context) -> Iterator[ConfigSetting]:
     wanted = _wanted(context)
     for option in file_options.options_in_files(context.view) if wanted else ():
         manifest_values = wanted.get(option.name, {})
-        # `obstacle` says why an option cannot move. `option.values` has its lines, by section.
-        if not option.obstacle and all(
+        # `option.values` has its lines, by section.
+        if not option.move_blocker and all(
             section in manifest_values
             and option_values.are_equivalent(value, manifest_values[section])
             for section, value in option.values.items()

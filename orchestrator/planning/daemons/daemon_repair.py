@@ -90,7 +90,7 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
     if not daemon_fault:
         subject = CONF if supervisor.shares_ceph_conf(host) else CONF_SECRET
     # Adopting a daemon only writes files, so all daemons can be adopted in one step.
-    takes_over = action is Action.UPDATE and not daemon.record
+    takes_over = action is Action.UPDATE and not daemon.config_hash
     # The host is another tool's if it has a copy of ceph.conf from before the adoption
     # (`recorded`), or if we have written no line of its ceph.conf (`ours`).
     is_adopted_without_restart = takes_over and (
@@ -102,11 +102,11 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
     # A change lists the settings twice: `differs` has their values, but only for an update, and
     # `edits` has their names, also for an upgrade.
     differs: tuple[Delta, ...] = ()
-    if action is Action.UPDATE and daemon.record:
+    if action is Action.UPDATE and daemon.config_hash:
         _, differs = _differences(daemon, record, directive)
     is_outdated = (
         bool(daemon.drifted or directive.upgrade_to or directive.redeploy_reason)
-        or daemon.record != record
+        or daemon.config_hash != record
     )
     restarts = (
         daemon_fault is not None
@@ -116,10 +116,12 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
     )
     stopped_daemon = daemon.name if restarts else ""
     gets_new_settings = action is Action.UPDATE or (
-        action is Action.UPGRADE and daemon.record != record
+        action is Action.UPGRADE and daemon.config_hash != record
     )
     edits = (
-        _differences(daemon, record, directive)[1] if gets_new_settings and daemon.record else ()
+        _differences(daemon, record, directive)[1]
+        if gets_new_settings and daemon.config_hash
+        else ()
     )
     change = replace(change, edits=tuple(edit.name for edit in edits))
     return Repair(
@@ -157,8 +159,8 @@ def did_not_come_back(daemon: Daemon, record: str, directive: Directive) -> bool
     - The host has the new hash: the daemon started, but stopped later.
     - The host has an old hash, but the daemon's files have changed: the start failed.
     """
-    tried = (daemon.record == record and not directive.redeploy_reason) or bool(daemon.drifted)
-    return tried and bool(daemon.record) and not daemon.running and not directive.rest
+    tried = (daemon.config_hash == record and not directive.redeploy_reason) or bool(daemon.drifted)
+    return tried and bool(daemon.config_hash) and not daemon.running and not directive.rest
 
 
 def _unit_fault(daemon: Daemon) -> tuple[Action, str] | None:
@@ -179,9 +181,9 @@ def _file_fault(daemon: Daemon, record: str, directive: Directive) -> tuple[Acti
         return Action.REPAIR, missing_keyring(daemon.lost_secrets)
     if daemon.drifted:
         return Action.REPAIR, "; ".join(daemon.drifted)
-    if not daemon.record:
+    if not daemon.config_hash:
         return Action.UPDATE, NOT_SET_UP
-    if daemon.record != record or directive.redeploy_reason:
+    if daemon.config_hash != record or directive.redeploy_reason:
         return Action.UPDATE, _differences(daemon, record, directive)[0]
     return None
 
@@ -191,17 +193,17 @@ def _differences(
 ) -> tuple[str, tuple[Delta, ...]]:
     """Return why the daemon is outdated, and the settings that differ.
 
-    `daemon.described` has the settings that were applied last, if they were stored. `daemon.stale`
-    says why its pod is outdated even with the same hash.
+    `daemon.hashed_settings` has the settings that were applied last, if they were stored.
+    `daemon.stale` says why its pod is outdated even with the same hash.
     """
-    text, differences = config_hashes.compare(record, daemon.described)
-    known_differences = differences if daemon.described else ()
+    text, differences = config_hashes.compare(record, daemon.hashed_settings)
+    known_differences = differences if daemon.hashed_settings else ()
     if directive.redeploy_reason:
         return directive.redeploy_reason, known_differences
     if not daemon.stale:
         return text, differences
     pod_settings = map(config_hashes.as_texts, daemon.pod_settings or ({}, {}))  # now, and before
-    differs = (*known_differences, *config_hashes.between(*pod_settings))
+    differs = (*known_differences, *config_hashes.setting_deltas(*pod_settings))
     return deltas.text(differs) or daemon.stale, differs
 
 

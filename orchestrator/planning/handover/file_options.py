@@ -27,11 +27,11 @@ _SECTION = re.compile(r"global|(mon|mgr|osd|mds)(\.[\w.-]+)?")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FileOption:
-    """An option in ceph.conf with its `values` by section. `obstacle` says why it cannot move."""
+    """An option in ceph.conf with its `values` by section."""
 
     name: str
     values: Mapping[str, str]
-    obstacle: str
+    move_blocker: str
 
 
 def is_local(name: str) -> bool:
@@ -72,7 +72,9 @@ def options_in_files(facts: Facts) -> list[FileOption]:
             for name, value in options.items():
                 values_by_name.setdefault(name, {}).setdefault(section, value)
     return [
-        FileOption(name=name, values=values, obstacle=_why_not_movable(name, values, hosts, facts))
+        FileOption(
+            name=name, values=values, move_blocker=_why_not_movable(name, values, hosts, facts)
+        )
         for name, values in sorted(values_by_name.items())
         if not is_local(name)
     ]

@@ -42,7 +42,8 @@ class Member:
     - `hosts`: the hosts with a copy of the key
     - `has_key`: False for a mon, because all mons share the key of the user `mon.`
     - `shared`: the key belongs to no single daemon, so any host may have a copy
-    - `listed`: Ceph shows when the daemon is back after a restart, so we can wait for that
+    - `is_return_visible`: Ceph shows when the daemon is back after a restart, so we can wait for
+      that
     - `daemon`: the name of the daemon that uses this key, unless the key is shared
     - `blocker`: why the key rotation cannot begin for this user or mon
     """
@@ -52,11 +53,11 @@ class Member:
     hosts: tuple[HostName, ...] = ()
     has_key: bool = True
     shared: bool = False
-    live: bool = False
+    takes_key_while_running: bool = False
     restarts: bool = False
-    listed: bool = True
+    is_return_visible: bool = True
     daemon: str = ""
-    obstacle: str = ""
+    blocker: str = ""
 
     @property
     def record_name(self) -> str:
@@ -137,11 +138,11 @@ def _daemon(host: Host, daemon: Daemon, suspension: Suspension | None, obstacle:
         name=daemon.type.about.entity(daemon.id),
         hosts=(host.name,),
         has_key=daemon.type is not DaemonType.MON,
-        live=live,
+        takes_key_while_running=live,
         restarts=not live or is_osd_in_pod,
-        listed=daemon.type is not DaemonType.NFS,
+        is_return_visible=daemon.type is not DaemonType.NFS,
         daemon=daemon.name,
-        obstacle=obstacle,
+        blocker=obstacle,
     )
 
 
@@ -167,7 +168,7 @@ def _members_without_host(view: View, cluster: Cluster, located: list[Member]) -
     obstacle = "it is not set up on any reachable host"
     for name, group in names_in_ceph.items():
         if name not in located_names:
-            yield Member(group=group, name=name, has_key=group != "mon", obstacle=obstacle)
+            yield Member(group=group, name=name, has_key=group != "mon", blocker=obstacle)
 
 
 def unreachable_hosts(facts: Facts) -> list[HostName]:

@@ -12,11 +12,10 @@ generation of its present key is stored in the cluster.
 Members are in groups by their kind, such as `mgr` or `osd`. A member has these fields:
 
 - `hosts`: the hosts with a copy of its key
-- `obstacle`: why it cannot get a new key now. It is a `Suspension` if the daemon is suspended.
+- `blocker`: why it cannot get a new key now. It is a `Suspension` if the daemon is suspended.
 - `has_key`: False for a mon, which only restarts to read the common key `mon.`
 - `shared`: the key belongs to no single daemon, so any host may have a copy
-- `live`, `restarts`: whether the daemon can take a new key while it runs, and whether it restarts
-- `listed`: Ceph shows when the daemon is back after a restart, so we can wait for it
+- `is_return_visible`: Ceph shows when the daemon is back after a restart, so we can wait for it
 - `record_name`: the name under which the mons store its rotation state, such as `osd/osd.3`
 """
 
@@ -77,7 +76,7 @@ class Rotation:
         If only unreachable hosts may still lack a key, a step could do nothing, so there is none.
         """
         for member in self._unfinished:
-            is_reachable = member.hosts and not isinstance(member.obstacle, Suspension)
+            is_reachable = member.hosts and not isinstance(member.blocker, Suspension)
             if is_reachable and not self._awaits_only_unreachable_hosts(member):
                 stored = key_generations.record(self.context.view, member.record_name)
                 yield self._step([member], stored.generation)
@@ -94,7 +93,7 @@ class Rotation:
             return
         quorum = {f"mon.{name}" for name in self.cluster.quorum_names}
         for member in self._members:
-            excluded = not member.has_key and not member.obstacle and member.name not in quorum
+            excluded = not member.has_key and not member.blocker and member.name not in quorum
             if excluded and key_generations.record(facts, member.record_name) != key:
                 yield self._step([member], key.generation)
 
@@ -108,7 +107,7 @@ class Rotation:
         ready = (
             member
             for member in self._pending
-            if not member.obstacle
+            if not member.blocker
             and member.group not in delayed_groups
             and not self._is_last_of_its_service(member)
         )
@@ -128,7 +127,7 @@ class Rotation:
         waiting_groups = {member.group for member in waiting}
         for member in self._members:
             if member.group in waiting_groups and self._delays_its_group(member):
-                yield _waiting_reason(f"{_WAITS_FOR} {member.name}: {member.obstacle}")
+                yield _waiting_reason(f"{_WAITS_FOR} {member.name}: {member.blocker}")
             elif member in waiting and not self._may_be_on_unreachable_host(member):
                 yield from self._reasons_to_skip(member)
         if any(
@@ -143,8 +142,8 @@ class Rotation:
         text = f"{_WAITS_FOR} {member.name}"
         if host := self._hosts_of_dead_osds.get(member.name):
             yield _left_out_reason(host, f"{text}: it is down and out; replace or remove it")
-        elif member.obstacle:
-            yield _waiting_reason(f"{text}: {member.obstacle}")
+        elif member.blocker:
+            yield _waiting_reason(f"{text}: {member.blocker}")
         elif self._is_last_of_its_service(member):
             text += ": it must restart, and no other daemon would serve its clients"
             yield Reason(code="KeyRotationWaits", message=text)
@@ -188,7 +187,7 @@ class Rotation:
         Any other unavailable daemon causes a delay. A rotation may restart a second daemon, and two
         missing daemons could interrupt the service.
         """
-        if not member.obstacle:
+        if not member.blocker:
             return False
         if member.group == "mon":
             return True
@@ -331,7 +330,12 @@ class Rotation:
         """Yield each temporary state of the cluster during which no rotation may begin."""
         cluster, facts = self.cluster, self.context.view
         running = releases.running_versions(cluster)
-        if not cluster.requests.are_known or not cluster.auth or cluster.unanswered or not running:
+        if (
+            not cluster.requests.are_known
+            or not cluster.auth
+            or cluster.failed_queries
+            or not running
+        ):
             yield "Ceph does not answer all questions"
         if len(running) > 1:
             yield "the daemons run different versions of Ceph"
@@ -407,20 +411,21 @@ class Rotation:
         `keys_commit_first` invalidates the old keys before the restart, for daemons that fetch
         their key from Ceph. `keys_osds_need_consent` makes the role ask `ceph osd ok-to-stop`.
         """
-        working = [member for member in batch if not member.obstacle and not member.shared]
+        working = [member for member in batch if not member.blocker and not member.shared]
         policy = ok_to_stop.restart_policy(self.context.spec, len(self.cluster.osds))
         return {
             "keys_group": batch[0].group if batch else "",
             "keys_users": [member.name for member in batch if member.has_key],
-            "keys_live": [member.name for member in working if member.live],
-            "keys_restarts": [
-                member.name for member in batch if member.restarts or member.obstacle
-            ],
+            "keys_live": [member.name for member in working if member.takes_key_while_running],
+            "keys_restarts": [member.name for member in batch if member.restarts or member.blocker],
             "keys_awaited": next(
-                (member.name for member in working if member.restarts and member.listed), ""
+                (member.name for member in working if member.restarts and member.is_return_visible),
+                "",
             ),
-            "keys_commit_first": any(member.live and member.restarts for member in batch),
-            "keys_osds_need_consent": policy.asked,
+            "keys_commit_first": any(
+                member.takes_key_while_running and member.restarts for member in batch
+            ),
+            "keys_osds_need_consent": policy.checks_ok_to_stop,
         }
 
 
@@ -430,7 +435,11 @@ def _batch_key(member: Member) -> object:
     Daemons that need no restart are grouped by type and host. Each other daemon or user gets
     its own step.
     """
-    return (member.group, member.hosts) if member.live and not member.restarts else member.name
+    return (
+        (member.group, member.hosts)
+        if member.takes_key_while_running and not member.restarts
+        else member.name
+    )
 
 
 def _change(member: Member, generation: int) -> Change:
@@ -440,7 +449,7 @@ def _change(member: Member, generation: int) -> Change:
         reason = "it reads the new key in its keyring only when it starts"
         subject = Subject(Noun.PART, member.name)
         return Change(action=Action.RESTART, subject=subject, host=host, reason=reason, stops=stops)
-    effect = "it restarts" if member.restarts or member.obstacle else "no restart"
+    effect = "it restarts" if member.restarts or member.blocker else "no restart"
     if member.group == "admin":
         effect = "copies that you made yourself stop working"
     elif member.name == "mon.":

@@ -386,7 +386,7 @@ class LossEvaluator:
         """
         osds = {osd for part in parts for osd in part.osds}
         healing = self.rules.healing(osds, why) if why else None
-        return self.verdict(parts, replace(self.rules.damage(osds), healing=healing))
+        return self.loss_result(parts, replace(self.rules.damage(osds), healing=healing))
 
     def _from_pg_placement(
         self, parts: Sequence[Part], damage: Damage, estimate: str
@@ -400,9 +400,9 @@ class LossEvaluator:
             damage = replace(damage, healing=self.rules.healing(osds, damage.healing.unknown))
         doubt = ", and ".join(filter(None, (self.rules.damage_today, estimate)))
         damage = replace(damage, doubt=doubt)
-        return self.verdict(parts, _as_possible(damage) if estimate else damage)
+        return self.loss_result(parts, _as_possible(damage) if estimate else damage)
 
-    def verdict(self, lost: Sequence[Part], damage: Damage) -> LossResult:
+    def loss_result(self, lost: Sequence[Part], damage: Damage) -> LossResult:
         """Return what clients notice, given the `damage` to PGs and the daemons that are lost."""
         survivors = list(self._surviving_servers(lost))
         stopped = self._stopped(survivors, damage.inactive_pgs.keys())

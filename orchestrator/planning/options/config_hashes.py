@@ -65,7 +65,7 @@ def _flatten(name: str, value: object) -> Iterator[tuple[str, str]]:
         yield name, str(value).lower() if isinstance(value, bool) else str(value)
 
 
-def between(wanted: Mapping[str, str], was: Mapping[str, str]) -> tuple[Delta, ...]:
+def setting_deltas(wanted: Mapping[str, str], was: Mapping[str, str]) -> tuple[Delta, ...]:
     """Return the differences between two results of `as_texts`.
 
     If `was` is empty, the old settings are unknown, so every wanted setting is listed.
@@ -119,7 +119,7 @@ def compare(record: str, stored: Mapping[str, str]) -> tuple[str, tuple[Delta, .
 def _compare(both_as_json: str) -> tuple[str, tuple[Delta, ...]]:
     """Compare two sets of settings. Thousands of OSDs have the same two, so results are kept."""
     wanted, stored = json.loads(both_as_json)
-    differs = between(wanted, stored)
+    differs = setting_deltas(wanted, stored)
     if stored and differs:
         return deltas.text(differs), differs
     return f"{deltas.text(differs) or 'default settings'} (earlier settings unknown)", differs

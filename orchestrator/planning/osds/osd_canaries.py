@@ -78,7 +78,7 @@ class CanaryResults:
         proven = tuple(osd for osd in batch if self.wanted.get(osd) in self.proven_options)
         return proven if proven and proven[0] == batch[0] else tuple(batch[:1])
 
-    def obstacle(self, waiting: Sequence[OsdId], namespace: str) -> Reason | None:
+    def blocker(self, waiting: Sequence[OsdId], namespace: str) -> Reason | None:
         """Check whether all restarted OSDs are up again.
 
         If one is still down, return the reason why further restarts must wait.

@@ -57,7 +57,7 @@ def plan_round(
     `osds` is the number of OSDs in the cluster, or None if it is unknown.
 
     New startup options are first tried on one OSD, the canary. `canaries.allowed_osds` reduces a
-    batch to that OSD, and `canaries.obstacle` blocks further restarts while a restarted OSD is
+    batch to that OSD, and `canaries.blocker` blocks further restarts while a restarted OSD is
     down.
     """
     if not waiting:
@@ -72,7 +72,7 @@ def plan_round(
     # An encrypted OSD cannot start again if its lockbox user, which reads the passphrase, is lost.
     blocker = (
         next(lockboxes.lost_reasons(context.view, waiting), None)
-        or canaries.obstacle(waiting, context.view.namespace)
+        or canaries.blocker(waiting, context.view.namespace)
         or _gate_reason(context, waiting)
     )
     if blocker:
@@ -94,7 +94,7 @@ def plan_round(
         batch=batch,
         restarts=restarts,
         # `policy.asked` is false if the ok-to-stop check is skipped for this cluster.
-        next=following if policy.asked else NO_RESTARTS,
+        next=following if policy.checks_ok_to_stop else NO_RESTARTS,
         blocked=() if batch.osds else (reason,),
         notices=(*((reason,) if batch.osds and remaining else ()), *canaries.notices()),
     )

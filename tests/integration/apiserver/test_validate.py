@@ -123,7 +123,7 @@ def test_the_server_takes_each_variant_that_is_valid(error_of, tmp_path):
         sound[kind.name] | {"spec": spec}
         for kind in KINDS
         for spec in variants(
-            structural.schema(kind.spec, kind.opened), sound[kind.name]["spec"], tried
+            structural.schema(kind.spec, kind.open_spec_paths), sound[kind.name]["spec"], tried
         )
     )
     refused = [manifest for manifest in edited if is_parsed(manifest) and error_of(manifest)]

@@ -88,7 +88,9 @@ def test_each_obstacle_of_a_recovery_is_named(pools_without_domains, cause):
     source = sources._of_answers("-", {"report": fake.synthetic_report(hosts=3, fill=0.1)})
     evaluator = LossEvaluator(source.facts, source.cluster)
     part = evaluator.find("host/h0" if pools_without_domains else "osd.0")
-    loss = evaluator.verdict([part], Damage(healing=Healing(short_pgs={"data": 2}, overfull=(1,))))
+    loss = evaluator.loss_result(
+        [part], Damage(healing=Healing(short_pgs={"data": 2}, overfull=(1,)))
+    )
     healing = dict(what_if_answers.rows(loss, 0))["healing"]
     assert loss.pools_without_domains == pools_without_domains
     assert (cause in healing, "not enough capacity: osd.1" in healing) == (True, True), healing

@@ -1,7 +1,8 @@
 """Test the output of the device list, for people and for scripts.
 
 `DISK_DECISIONS` says for each disk of store-a whether `useAllDevices` selects it. In a `Listing`,
-`aside` has the hosts that were left out, and `unmatched` the manifest's entries that match nothing.
+`skipped_host_messages` has the hosts that were left out, and `unmatched` the manifest's entries
+that match nothing.
 """
 
 import io
@@ -22,7 +23,9 @@ DISK_DECISIONS = decide_disks(
 )
 LISTING = Listing(
     devices=DISK_DECISIONS,
-    aside=(Reason(code="HostUnreachable", host="store-b", message="nothing is done: timed out"),),
+    skipped_host_messages=(
+        Reason(code="HostUnreachable", host="store-b", message="nothing is done: timed out"),
+    ),
     unmatched=(
         Reason(code="NodeNotFound", message="storage.nodes names store-x"),
         Reason(code="DeviceNotFound", host="store-a", message="no device is named [bold]sdx"),

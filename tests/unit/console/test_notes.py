@@ -33,4 +33,4 @@ def test_a_removed_probe_is_named_without_its_program():
         {"probes": {"livenessProbe": {"exec": {"command": ["python3", "x"]}}}}
     )
 
-    assert list(map(str, config_hashes.between({}, was))) == ["livenessProbe unset, was on"]
+    assert list(map(str, config_hashes.setting_deltas({}, was))) == ["livenessProbe unset, was on"]

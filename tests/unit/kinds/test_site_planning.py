@@ -306,6 +306,6 @@ def test_pools_of_others_stay_when_a_zone_goes():
 )
 def test_an_endpoint_must_be_a_plain_url(url):
     spec = zones.REALM.spec.model_validate({"pull": {"endpoint": url}})
-    (finding,) = rule.apply(zones.REALM.refusals, spec, ())
+    (finding,) = rule.apply(zones.REALM.error_rules, spec, ())
     assert finding.path == ("spec", "pull", "endpoint")
     assert "hush" not in finding.value

@@ -83,7 +83,7 @@ def test_health_and_last_copy_follow_from_sync_status(printed, expected):
     head = "  metadata sync no sync (zone is master)\n      data sync source: 4f-1a (berlin)\n   "
     progress = sync_status.parse(head + printed)[1]["berlin"]
     source = TypeAdapter(Source).validate_python({"zone": "berlin", **progress})
-    states = zones.ZONE.replicated(
+    states = zones.ZONE.replication_states(
         parse_objects(DOCUMENTS).children[2],
         facts_after_first_run(reported_realm(sources=(source,))),
     )

@@ -57,7 +57,7 @@ def test_a_host_outside_storage_nodes_is_excluded_from_storage():
     explanations = explanations_by_pair(cluster_facts, storage=named, dataDirHostPath="/a")
 
     assert explanations["osd", "store-e"].reason == "this host is not in storage.nodes"
-    assert str(explanations["osd", "store-e"].standing) == "excluded"
+    assert str(explanations["osd", "store-e"].result) == "excluded"
 
 
 def test_the_explanation_can_be_shown_as_a_table_and_as_a_document():

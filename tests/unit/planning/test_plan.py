@@ -191,7 +191,7 @@ def test_our_osds_are_known_even_if_the_mons_do_not_answer():
 
     survey, _ = planning.survey(SPEC, replace(silent, cluster=None))
 
-    assert [(device.host, device.standing) for device in survey.devices] == [("store-a", "osd.0")]
+    assert [(device.host, device.state_text) for device in survey.devices] == [("store-a", "osd.0")]
 
 
 def test_if_no_host_of_a_mon_is_known_the_message_asks_for_them():

@@ -1,10 +1,10 @@
 """Test when running OSDs may be stopped.
 
-Consent is a yes from `ceph osd ok-to-stop`. A `RestartPolicy` says whether Ceph is `asked`, after
-how many seconds of refusals one OSD restarts anyway (`force_after_seconds`), and how many restart
-together (`max_parallel`). `next_batch` takes the waiting OSDs, Ceph's answers, the policy, and the
-seconds of refusals so far. Its `Batch` has the `osds` that restart now; `needs_ok_to_stop` means
-that Ceph must be asked first.
+Consent is a yes from `ceph osd ok-to-stop`. A `RestartPolicy` says whether Ceph is
+`checks_ok_to_stop`, after how many seconds of refusals one OSD restarts anyway
+(`force_after_seconds`), and how many restart together (`max_parallel`). `next_batch` takes the
+waiting OSDs, Ceph's answers, the policy, and the seconds of refusals so far. Its `Batch` has the
+`osds` that restart now; `needs_ok_to_stop` means that Ceph must be asked first.
 """
 
 import pytest
@@ -193,7 +193,9 @@ def test_never_more_osds_than_asked_about_and_never_others_may_stop():
 
 
 def test_without_checks_osds_restart_one_at_a_time_without_a_question():
-    assert ok_to_stop.next_batch((1, 2), None, RestartPolicy(asked=False)) == Batch(osds=(1,))
+    assert ok_to_stop.next_batch((1, 2), None, RestartPolicy(checks_ok_to_stop=False)) == Batch(
+        osds=(1,)
+    )
     assert ok_to_stop.next_batch((), None, PARALLEL_POLICY) == Batch()
 
 
@@ -201,9 +203,9 @@ def test_without_checks_osds_restart_one_at_a_time_without_a_question():
     ("settings", "osds", "expected"),
     [
         ({}, 3, RestartPolicy(max_parallel=20)),
-        ({}, 2, RestartPolicy(asked=False, max_parallel=20)),
+        ({}, 2, RestartPolicy(checks_ok_to_stop=False, max_parallel=20)),
         ({}, None, RestartPolicy(max_parallel=20)),
-        ({"skipUpgradeChecks": True}, 9, RestartPolicy(asked=False, max_parallel=20)),
+        ({"skipUpgradeChecks": True}, 9, RestartPolicy(checks_ok_to_stop=False, max_parallel=20)),
         (
             {"continueUpgradeAfterChecksEvenIfNotHealthy": True},
             9,

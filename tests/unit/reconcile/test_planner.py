@@ -44,7 +44,7 @@ def test_a_failed_host_is_skipped_and_the_arguments_stay_as_they_were(empty_host
 
 def test_a_step_that_was_given_up_is_reported_and_not_planned_again(empty_host_facts):
     creation = planner.plan(OBJECTS, empty_host_facts, planner.Memory()).first
-    memory = planner.Memory(given_up=dict.fromkeys(change_keys(creation), "it failed"))
+    memory = planner.Memory(failed_changes=dict.fromkeys(change_keys(creation), "it failed"))
 
     plan = planner.plan(OBJECTS, empty_host_facts, memory)
 

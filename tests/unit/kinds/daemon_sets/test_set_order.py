@@ -170,7 +170,7 @@ def test_plan_status_and_key_rotation_know_a_daemon_that_does_not_serve(kind, po
     user = DaemonType(kind).about.entity(cluster_facts.hosts["store-a"].daemons[-1].id)
     cluster = replace(cluster_facts.cluster, auth=(AuthEntity(entity=user, caps={}),))
     obstacles = {
-        member.name: member.obstacle for member in members.in_rotation_order(cluster_facts, cluster)
+        member.name: member.blocker for member in members.in_rotation_order(cluster_facts, cluster)
     }
     assert obstacles[user] == "it does not serve: no answer"
 

@@ -1,7 +1,7 @@
 """Each error in a filesystem or subvolume group must name its place in the manifest.
 
-A kind's `refusals` are the rules that reject a spec, and its `warnings` those that only warn.
-`fits` checks a spec against the CephCluster.
+A kind's `error_rules` are the rules that reject a spec, and its `warnings` those that only warn.
+`check_against_cluster` checks a spec against the CephCluster.
 """
 
 import json
@@ -43,7 +43,7 @@ def invalid_field_paths(kind, rules, spec):
 )
 def test_a_filesystem_that_ceph_would_refuse_is_refused(spec, paths):
     kind = filesystems.FILESYSTEM
-    assert invalid_field_paths(kind, kind.refusals, {**FILESYSTEM_SPEC, **spec}) == paths
+    assert invalid_field_paths(kind, kind.error_rules, {**FILESYSTEM_SPEC, **spec}) == paths
 
 
 def test_a_probe_may_run_any_command():
@@ -73,7 +73,9 @@ def test_pools_in_a_stretch_cluster_have_four_copies():
     zones = [{"name": name, "arbiter": name == "a"} for name in "abc"]
     stretched = make_ceph_cluster(mon={"count": 5, "stretchCluster": {"zones": tuple(zones)}}).spec
     spec = filesystems.FILESYSTEM.spec.model_validate_json(json.dumps(FILESYSTEM_SPEC))
-    paths = [finding.path for finding in filesystems.FILESYSTEM.fits(spec, stretched)]
+    paths = [
+        finding.path for finding in filesystems.FILESYSTEM.check_against_cluster(spec, stretched)
+    ]
     assert paths == [("metadataPool", "replicated", "size"), ("dataPools", 0, "replicated", "size")]
 
 
@@ -85,4 +87,4 @@ def test_pools_in_a_stretch_cluster_have_four_copies():
 def test_a_group_is_pinned_in_one_way(pinning, paths):
     kind = filesystems.SUB_VOLUME_GROUP
     spec = {"filesystemName": "files", "pinning": pinning}
-    assert invalid_field_paths(kind, kind.refusals, spec) == paths
+    assert invalid_field_paths(kind, kind.error_rules, spec) == paths

@@ -3,8 +3,8 @@
 The tests also cover the order in which these daemons start, restart and are removed.
 
 A daemon's `record` is the hash of its applied configuration: `"old"` is outdated, and an empty one
-means that others set the daemon up. `active` is the state of its unit. `RBD_MIRROR.made(facts)`
-lists the resources that we created.
+means that others set the daemon up. `active` is the state of its unit.
+`RBD_MIRROR.created_objects(facts)` lists the resources that we created.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.
@@ -140,11 +140,13 @@ def test_a_second_resource_is_refused():
 
 def test_a_deletion_removes_only_our_daemons():
     cluster_facts = healthy_facts(a=mirror_daemon("a"), c=mirror_daemon("theirs", record=""))
-    (resource,) = RBD_MIRROR.made(cluster_facts)
+    (resource,) = RBD_MIRROR.created_objects(cluster_facts)
     assert change_lines(RBD_MIRROR.remove(resource, cluster_facts)) == [
         "remove rbd-mirror.a store-a"
     ]
-    assert list(RBD_MIRROR.made(healthy_facts(c=mirror_daemon("theirs", record="")))) == []
+    assert (
+        list(RBD_MIRROR.created_objects(healthy_facts(c=mirror_daemon("theirs", record="")))) == []
+    )
 
 
 def test_a_daemon_whose_user_was_removed_is_repaired():

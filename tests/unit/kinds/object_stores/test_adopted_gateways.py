@@ -130,7 +130,9 @@ def test_users_are_made_read_and_removed_in_the_realm_of_the_gateways(options, n
     (alice,) = wanted.of(users.KIND)
     entries = (
         *users.plan(wanted, cluster_facts).roles["object_users"]["object_users_wanted"],
-        *access.user_access(alice, wanted, cluster_facts).asked["credentials_object_users"],
+        *access.user_access(alice, wanted, cluster_facts).playbook_variables[
+            "credentials_object_users"
+        ],
         *user_removal.plan(alice, cluster_facts).roles["object_users"]["object_users_removed"],
     )
     assert [(entry["realm"], entry["zonegroup"]) for entry in entries] == [names] * 3

@@ -62,7 +62,7 @@ def test_an_osd_on_volumes_has_one_line_and_is_counted_once():
     other = facts.disk("dm-3", type="lvm", parent="sda", filesystem="ext4")
     disk_decisions = decide_disks(USE_ALL_DEVICES, whole, volume, opened, other)
 
-    assert [decision.standing for decision in disk_decisions] == [
+    assert [decision.state_text for decision in disk_decisions] == [
         "osd.1",
         "osd.1",
         "osd.1",

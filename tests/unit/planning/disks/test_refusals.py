@@ -3,7 +3,7 @@
 In a decision, `wanted` has the settings of the new OSD. `is_skipped_despite_selection` means that
 the disk is skipped although the manifest seems to select it, and `is_impossible` that the manifest
 asks for something impossible. `selected_by` is the manifest's field that asks for the disk, and
-`standing` its state as the user sees it.
+`state_text` its state as the user sees it.
 """
 
 from dataclasses import replace
@@ -375,7 +375,11 @@ def test_a_disk_shows_the_osds_on_its_volumes():
 
     disk_decisions = decide_disks(USE_ALL_DEVICES, whole, *volumes)
 
-    assert [decision.standing for decision in disk_decisions] == ["osd.0, osd.1", "osd.0", "osd.1"]
+    assert [decision.state_text for decision in disk_decisions] == [
+        "osd.0, osd.1",
+        "osd.0",
+        "osd.1",
+    ]
     assert all(decision.selected_by == "useAllDevices" for decision in disk_decisions)
 
 

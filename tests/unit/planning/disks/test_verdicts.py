@@ -4,7 +4,7 @@ The type and content of the device have priority over the manifest.
 
 In a decision, `wanted` has the settings of the new OSD. `missed` means that the disk is skipped
 although the manifest seems to select it, and `mistaken` that the manifest asks for something
-impossible. `selected_by` is the manifest's field that asks for the disk, and `standing` its state
+impossible. `selected_by` is the manifest's field that asks for the disk, and `state_text` its state
 as the user sees it.
 """
 
@@ -32,7 +32,7 @@ def test_an_osd_of_this_cluster_stays_whatever_the_manifest_says():
         osd_disk("sdb", osd_id=3), {"useAllNodes": True, "useAllDevices": False}
     )
 
-    assert (decision.state, decision.code, decision.standing) == ("osd", "ExistingOsd", "osd.3")
+    assert (decision.state, decision.code, decision.state_text) == ("osd", "ExistingOsd", "osd.3")
     assert decision.reason == f"osd.3, uuid {facts.osd_uuid(3)}"
     assert decision.selected_by == ""
 

@@ -197,7 +197,7 @@ def test_the_explanation_says_why_the_workstation_is_left_out():
         if verdict.host != "store-a"
     ]
 
-    assert [(str(verdict.daemon), str(verdict.standing)) for verdict in verdicts] == [
+    assert [(str(verdict.daemon), str(verdict.result)) for verdict in verdicts] == [
         ("mon", "excluded"),
         ("mgr", "excluded"),
         ("osd", "excluded"),

@@ -247,7 +247,7 @@ def test_keys_of_daemons_that_others_manage_are_named():
 def test_after_a_failed_step_no_other_key_is_rotated():
     plan = plan_rotation(facts_with_users())
     failed = dict.fromkeys(skipped_steps.change_keys(plan.steps[0]), "no answer")
-    assert plan_rotation(facts_with_users(), planner.Memory(given_up=failed)).steps == ()
+    assert plan_rotation(facts_with_users(), planner.Memory(failed_changes=failed)).steps == ()
 
 
 def test_the_pod_of_an_osd_is_replaced_after_its_key_is_committed():

@@ -202,7 +202,7 @@ def test_the_hold_stays_until_the_disk_has_come():
 
 
 def test_no_disk_comes_if_the_hold_has_failed():
-    memory = planner.Memory(given_up={(MoveStep, "backfill throttle", None): "no mgr"})
+    memory = planner.Memory(failed_changes={(MoveStep, "backfill throttle", None): "no mgr"})
     assert move_change_lines(plan_with_forecast(with_disk(facts_with_data()), GENTLE, memory)) == []
 
 

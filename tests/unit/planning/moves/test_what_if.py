@@ -23,7 +23,7 @@ def facts_with_racks(racks="112"):
 
 def judge_loss(found, name, **damage):
     judge = LossEvaluator(found, found.cluster)
-    return judge.verdict([judge.find(name)], Damage(**damage))
+    return judge.loss_result([judge.find(name)], Damage(**damage))
 
 
 def test_a_rack_with_two_mons_is_the_worst_and_stops_all_pools():
@@ -175,7 +175,7 @@ def test_the_nfs_server_of_cephadm_counts():
 def test_mons_on_hosts_that_the_inventory_lacks_do_not_count_as_alive():
     found = replace(facts_with_racks(), hosts={"store-a": facts_with_racks().hosts["store-a"]})
     judge = LossEvaluator(found, found.cluster)
-    told = judge.verdict([judge.find("store-b"), judge.find("store-c")], Damage())
+    told = judge.loss_result([judge.find("store-b"), judge.find("store-c")], Damage())
     assert what_if_answers.headline(told).endswith("CANNOT TELL")
     assert "where the mons b, c are" in told.unknown
 

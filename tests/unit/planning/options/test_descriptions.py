@@ -87,4 +87,6 @@ def test_the_settings_reach_the_host_and_come_back_without_changing_the_process(
 def test_programs_get_the_stored_name_of_a_setting():
     """A difference keeps the setting's raw name, which only the text for people rewords."""
     name = "environment.GIVEN_SECRETS"
-    assert [delta.name for delta in config_hashes.between({name: "2"}, {name: "1"})] == [name]
+    assert [delta.name for delta in config_hashes.setting_deltas({name: "2"}, {name: "1"})] == [
+        name
+    ]

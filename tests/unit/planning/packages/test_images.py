@@ -1,7 +1,7 @@
 """Test when hosts pull and use an image, and how daemons follow.
 
 `plan.first` is the first step. A step's `renewed` has the daemons that it deploys again, for
-example as containers. `given_up` maps the changes that failed in this run to their errors.
+example as containers. `failed_changes` maps the changes that failed in this run to their errors.
 """
 
 from dataclasses import replace
@@ -133,7 +133,7 @@ def test_after_a_failed_pull_nothing_is_awaited():
         skipped_steps.change_keys(plan_for_version(facts_in_containers(), NEW_VERSION).first),
         "no such image",
     )
-    planned = plan_for_version(facts_in_containers(), NEW_VERSION, given_up=failed)
+    planned = plan_for_version(facts_in_containers(), NEW_VERSION, failed_changes=failed)
     assert [(reason.message, reason.transient) for reason in planned.blocked] == [
         ("no such image", False)
     ]
@@ -142,7 +142,7 @@ def test_after_a_failed_pull_nothing_is_awaited():
 def test_a_take_over_ends_where_its_image_cannot_be_used():
     facts = facts_in_containers(Containers(image=ceph_image(OLD_VERSION)))
     failed = dict.fromkeys(skipped_steps.change_keys(plan_for_version(facts).first), "no engine")
-    planned = plan_for_version(facts, given_up=failed)
+    planned = plan_for_version(facts, failed_changes=failed)
     assert (planned.steps, [reason.message for reason in planned.blocked]) == ((), ["no engine"])
 
 
@@ -182,7 +182,7 @@ def test_nothing_comes_before_or_without_the_take_over():
     first = plan_for_version(facts_under_cephadm()).first
     assert isinstance(first, CephadmStep)
     assert not plan_for_version(
-        facts_under_cephadm(), given_up=dict.fromkeys(skipped_steps.change_keys(first), "no")
+        facts_under_cephadm(), failed_changes=dict.fromkeys(skipped_steps.change_keys(first), "no")
     ).steps
 
 
