@@ -1,8 +1,7 @@
 """Facts for tests: a healthy cluster on three hosts, and functions to change it.
 
 A daemon's `record` is the hash of the configuration with which it was set up. A `View` is the facts
-together with what is decided or under way. OURS is the fsid of this cluster, and OTHER that of a
-foreign one.
+together with what is decided or under way.
 """
 
 from dataclasses import replace

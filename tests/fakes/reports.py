@@ -22,7 +22,7 @@ CENSORED = {"censored": "the output has been hidden due to the fact that 'no_log
 
 
 def run_id(playbook: str, after: float = 0.0) -> str:
-    """Return the id of a playbook run that starts `after` seconds after BEGIN."""
+    """Return the id of a playbook run that starts `after` seconds after START_TIME."""
     at = START_TIME + timedelta(seconds=after)
     return f"{at:%Y%m%dT%H%M%S}.{at.microsecond // 1000:03d}-{playbook.removesuffix('.yml')}"
 
@@ -61,7 +61,7 @@ def write_events(artifacts: Path, run: str, events: list[dict[str, Any]]) -> Non
 
 
 def make_run_record(**values: Any) -> RunRecord:
-    """Return the record of a run that started at BEGIN, with these fields."""
+    """Return the record of a run that started at START_TIME, with these fields."""
     plain = {"namespace": "rook-ceph", "name": "test", "generation": 3, "version": "0.1.0"}
     begun = {"started": START_TIME.isoformat(timespec="milliseconds")}
     return RunRecord(**{**plain, **begun, **values})

@@ -228,7 +228,10 @@ def may_evict(site: Site, pod: dict[str, Any]) -> bool:
 
 
 def drain(site: Site) -> None:
-    """Drain the OSDs of DRAINED. Check that it gets `noout`, and that other OSDs are protected."""
+    """Drain the OSDs of DRAINED_NODE.
+
+    Check that it gets `noout`, and that other OSDs are protected.
+    """
     words = ("drain", DRAINED_NODE, "--pod-selector", "app=rook-ceph-osd", "--timeout=540s")
     site.kubectl(*words, "--ignore-daemonsets", "--force", timeout=600)
     others = {f"rook-ceph-osd-host-{node}": 0 for node in NODES if node != DRAINED_NODE}
@@ -238,7 +241,7 @@ def drain(site: Site) -> None:
 
 
 def uncordon(site: Site) -> None:
-    """Uncordon DRAINED, and check that the usual budget returns and `noout` is cleared."""
+    """Uncordon DRAINED_NODE, and check that the usual budget returns and `noout` is cleared."""
     site.kubectl("uncordon", DRAINED_NODE)
     wait_until(lambda: max_unavailable_by_budget(site) == USUAL_BUDGET, 180, "one OSD may go again")
     assert site.ceph("osd", "dump")["crush_node_flags"] == {}

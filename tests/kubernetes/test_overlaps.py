@@ -176,7 +176,7 @@ def test_a_drain_meets_a_roll_of_osds(site_with_budgets):
 
 def test_a_drain_takes_the_mon_that_restarts(site_with_budgets):
     def there():
-        """Return the mon's pod on the node DRAINED."""
+        """Return the mon's pod on the node DRAINED_NODE."""
         words = ("--selector=app=rook-ceph-mon", f"--field-selector=spec.nodeName={DRAINED_NODE}")
         return site_with_budgets.kubectl("get", "pods", *words, "--output=name")
 

@@ -93,7 +93,7 @@ class Zone:
 
 @pytest.fixture(scope="module", autouse=True)
 def prepared_clusters(east: SmallCluster, west: SmallCluster) -> Iterator[None]:
-    """Install SPY and set the options of QUICK in both clusters."""
+    """Install SPY and set the options of FAST_SYNC_OPTIONS in both clusters."""
     script = r'#!/bin/sh\necho "$@" >> /root/arguments\nexec /usr/bin/radosgw-admin "$@"\n'
     quick = "; ".join(
         f"ceph config set client {name} {value}" for name, value in FAST_SYNC_OPTIONS.items()

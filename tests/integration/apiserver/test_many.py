@@ -1,10 +1,10 @@
 """Tests the operator with many clusters, many unrelated objects, and an API server restart.
 
 `site` is the test's namespace. Within `site.running_operator()` the operator runs, with simulated
-hosts. `site.apply(**spec)` creates or edits the CephCluster `c1`. `managed(namespace="")` watches
-all namespaces. `site.runner()` is the cluster's fake Ansible runner. `site.runners.prepare` is
-called with each new cluster's runner. A playbook pauses while the runner's event `held` is set, and
-the event `busy` is set during that pause. `canceled` counts the canceled runs.
+hosts. `site.apply(**spec)` creates or edits the CephCluster `c1`. `running_operator(namespace="")`
+watches all namespaces. `site.runner()` is the cluster's fake Ansible runner. `site.runners.prepare`
+is called with each new cluster's runner. A playbook pauses while the runner's event `held` is set,
+and the event `busy` is set during that pause. `canceled` counts the canceled runs.
 `manager.liveness_error()` is empty while the operator is healthy.
 """
 

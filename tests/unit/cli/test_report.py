@@ -2,7 +2,7 @@
 
 Fixtures of conftest.py: `orchestrator` runs the command. "F" and "I" stand for the paths of the
 manifest and the inventory. `orchestrator_with_cluster` is `orchestrator` after a run has built the
-cluster. With `fake.broken = "ansible"`, gathering facts fails.
+cluster. With `fake_runner.broken = "ansible"`, gathering facts fails.
 """
 
 from orchestrator.stores import files

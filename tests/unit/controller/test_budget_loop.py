@@ -2,8 +2,8 @@
 
 The budgets are PodDisruptionBudgets, and a look is one gathering of facts. The facts have osd.0 to
 osd.2 on store-a to store-c. The PGs are `CLEAN_PGS`, `DEGRADED_PGS` (degraded) or `BACKFILLING_PGS`
-(backfilling). `with_budgets(..., **MADE)` adds budgets that exist; `record` identifies what was
-last written.
+(backfilling). `with_budgets(..., **ACTIVE_SERVICE)` adds budgets that exist; `record` identifies
+what was last written.
 """
 
 from types import SimpleNamespace

@@ -1,7 +1,7 @@
 """Test which objects can be deleted on hosts, and what prevents a deletion.
 
 `pool_facts(*pools)` returns facts with these pools, and `facts_with_filesystem()` facts with the
-filesystem FILES. We know what we created by a pool's `owner` tag, and by our markers in the mons
+filesystem `files`. We know what we created by a pool's `owner` tag, and by our markers in the mons
 (`made`). `make_subvolume_group()` is the subvolume group that GROUP_MARKERS marks.
 `plan_of_planner` runs a single planner, and LAYOUT tells it on which host Ceph's commands run.
 `deletion_plan(to delete, manifest, facts, layout)` plans a deletion. `report_removed_from_manifest`
@@ -43,7 +43,7 @@ def resource_labels(children):
 
 
 def test_only_what_was_made_here_is_told_to_be_deletable():
-    """IMAGES is tagged for the resource `images`, so a pool named `theirs` does not count."""
+    """`IMAGES_POOL` is tagged for the resource `images`, so the pool `theirs` does not count."""
     assert resource_labels(
         leaving.created_resources(pool_facts(OUR_POOL, replace(IMAGES_POOL, id=2, name="theirs")))
     ) == ["CephBlockPool/images"]

@@ -96,7 +96,9 @@ def mds_host_facts(*mds, hosts="abc", without="", **ceph_fields):
 
 
 def mds_on_host(on, name, **values):
-    """Return the host letter `on` and the facts of an MDS there that is configured for SPEC."""
+    """Return the host letter `on` and the facts of an MDS there that is configured for
+    FILESYSTEM_SPEC.
+    """
     spec = parse_filesystem_spec(FILESYSTEM_SPEC)
     mds_planner = Daemons(
         name="files", spec=spec, cluster=make_ceph_cluster().spec, view=facts.healthy_cluster()
@@ -106,7 +108,7 @@ def mds_on_host(on, name, **values):
 
 
 def facts_with_filesystem(*mds_daemons, **ceph_fields):
-    """Return the facts of a cluster whose filesystem matches SPEC."""
+    """Return the facts of a cluster whose filesystem matches FILESYSTEM_SPEC."""
     config = tuple(
         Setting(section=f"mds.files-{letter}", name="mds_join_fs", value="files")
         for letter in "abc"
@@ -126,7 +128,7 @@ BOTH_MDS = (mds_on_host("a", "files-a"), mds_on_host("b", "files-b"))
 
 
 def make_filesystem(name="files", **spec):
-    """Return a CephFilesystem with SPEC and these further fields."""
+    """Return a CephFilesystem with FILESYSTEM_SPEC and these further fields."""
     return Child(
         key=ObjectKey("CephFilesystem", "rook-ceph", name),
         spec=parse_filesystem_spec({**FILESYSTEM_SPEC, **spec}),

@@ -34,7 +34,7 @@ POOL = Pool(id=20, name="a")
 
 
 def parse_store_spec(edit):
-    """Return the parsed spec SMALLEST with this edit."""
+    """Return the parsed spec MINIMAL_STORE_SPEC with this edit."""
     return ObjectStoreSpec.model_validate(merge_patched(MINIMAL_STORE_SPEC, edit))
 
 

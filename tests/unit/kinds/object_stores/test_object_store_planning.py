@@ -1,8 +1,8 @@
 """Test the plan for object stores: first pools, then realm and zone, then gateways.
 
-SMALLEST is a minimal spec of a store, and POOLS are the pools of the store `objects`.
-`facts.unreachable_host` is an unreachable host. A gateway's `record` is the hash of its applied
-configuration, and `described` has the settings behind that hash.
+MINIMAL_STORE_SPEC is a minimal spec of a store, and STORE_POOLS are the pools of the store
+`objects`. `facts.unreachable_host` is an unreachable host. A gateway's `record` is the hash of its
+applied configuration, and `described` has the settings behind that hash.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.

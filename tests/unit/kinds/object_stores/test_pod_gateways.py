@@ -3,7 +3,7 @@
 All gateways share one Deployment, and their options are stored in the mons. The tests
 also cover the deletion of a store.
 
-SMALLEST is a minimal spec of a store, and `store_facts` returns the facts of three hosts.
+MINIMAL_STORE_SPEC is a minimal spec of a store, and `store_facts` returns the facts of three hosts.
 `change_lines` gives a plan's changes as text, and `reason_codes` the codes of reasons. `made` has
 our markers in the mons of what we created or set, and `intents` other state that we store there.
 `reported` returns the fields of a resource's status. `staying` is how many pods must keep running
@@ -94,7 +94,7 @@ def plan_pod_store(cluster_facts, spec=MINIMAL_STORE_SPEC, name=STORE_NAME):
 
 
 def spec_with_gateway(**values):
-    """Return the spec SMALLEST with these further fields of spec.gateway."""
+    """Return the spec MINIMAL_STORE_SPEC with these further fields of spec.gateway."""
     return {**MINIMAL_STORE_SPEC, "gateway": {"port": 80, "instances": 2, **values}}
 
 

@@ -1,10 +1,10 @@
 """A tenant's CephObjectStoreUser reaches no user and no data of another namespace.
 
 A tenant is a Kubernetes namespace other than the cluster's. ALICE is the user in the cluster's own
-namespace, and NAME is the name of its Secret. `facts_with_secrets(made=...)` returns the facts of a
-Kubernetes cluster with our markers in the mons: MADE says that we created alice, and OF_SHOP also
-that the namespace `shop` owns it. `proof` names the Secret that must already have the keys of an
-existing user. `called` returns the name by which a deletion tells resources apart.
+namespace, and ALICE_KEYS_NAME is the name of its Secret. `facts_with_secrets(made=...)` returns the
+facts of a Kubernetes cluster with our markers in the mons: USER_MARKERS says that we created alice,
+and OF_SHOP also that the namespace `shop` owns it. `proof` names the Secret that must already have
+the keys of an existing user. `called` returns the name by which a deletion tells resources apart.
 """
 
 from dataclasses import replace
