@@ -3,7 +3,7 @@
 ceph-1 has firewalld, ceph-2 has ufw, and ceph-3 has needrestart and only Ceph's client.
 
 `Admin` works in the folder that `orchestrator init` writes: `admin("run")` runs a command that must
-succeed, and `change` and `edit` alter the files there.
+succeed, and `edit_spec` and `edit` alter the files there.
 """
 
 from collections.abc import Iterator
@@ -70,7 +70,7 @@ def init_output(admin: Admin) -> str:
     hosts = map(admin.address, CORE_HOSTS)
     text = assert_succeeded(admin.init(*hosts, "--firewall=managed", f"--output={admin.folder}"))
     for_labs = DEMO_MANIFESTS["CephCluster"]["spec"]
-    admin.change("cluster", **{key: for_labs[key] for key in ("cephConfig", "healthCheck")})
+    admin.edit_spec("cluster", **{key: for_labs[key] for key in ("cephConfig", "healthCheck")})
     admin.edit("manifests/new.yaml", NEW_CLIENT)
     admin("run")
     return text

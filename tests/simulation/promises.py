@@ -10,7 +10,7 @@ PGs. `clients_without` does so for clients. `host.programs` is a host's version 
 
 from itertools import combinations
 
-from tests.fakes.machines.placement import DESTROYED_UUID, pg_name, pool_of
+from tests.fakes.machines.placement import DESTROYED, pg_name, pool_of
 
 OPERATIONS = (
     "drain",
@@ -152,9 +152,7 @@ def check_end(ceph, result, mons):
     assert not any(host.recovering for host in ceph.machines.values()), "a recovery stays"
     if result.plan.converged:
         # In Kubernetes, a destroyed OSD keeps its Deployment for the new disk.
-        gone = {
-            f"osd.{number}" for number, osd in ceph.data.osds.items() if osd.uuid == DESTROYED_UUID
-        }
+        gone = {f"osd.{number}" for number, osd in ceph.data.osds.items() if osd.uuid == DESTROYED}
         daemons = {name for machine in ceph.machines.values() for name in machine.units} - gone
         assert not [name for name in daemons if f"restart/{name}" in ceph.requests()], (
             "a restart stays"

@@ -47,12 +47,12 @@ class Admin:
         )
         return self.site.cli("init", *words, *login, "--user=root", "--allow-loop-devices")
 
-    def tries(self, line: str) -> CommandResult:
+    def try_command(self, line: str) -> CommandResult:
         """Run `orchestrator LINE`, which may fail. Return its exit code and output."""
         return run_command([str(VENV_BIN / "orchestrator"), *line.split()], **self._place)
 
     def __call__(self, line: str) -> str:
-        return assert_succeeded(self.tries(line))
+        return assert_succeeded(self.try_command(line))
 
     def start(self, line: str, **streams) -> subprocess.Popen:
         """Start `orchestrator LINE` without waiting for it."""
@@ -81,16 +81,16 @@ class Admin:
         old = yaml.safe_load(path.read_text()) if path.exists() else {}
         path.write_text(yaml.safe_dump(_merged(old, patch)))
 
-    def change(self, name: str, **spec) -> None:
+    def edit_spec(self, name: str, **spec) -> None:
         """Merge these fields into the `spec` of manifests/NAME.yaml."""
         self.edit(f"manifests/{name}.yaml", {"spec": spec})
 
-    def ask(self, name: str, **wishes) -> None:
+    def annotate(self, name: str, **values) -> None:
         """Annotate a manifest: `a_b="x"` sets `ceph-orchestrator/a-b`, and None removes it."""
-        annotations = {f"ceph-orchestrator/{key.replace('_', '-')}": wishes[key] for key in wishes}
+        annotations = {f"ceph-orchestrator/{key.replace('_', '-')}": values[key] for key in values}
         self.edit(f"manifests/{name}.yaml", {"metadata": {"annotations": annotations}})
 
-    def give(self, name: str, values: dict[str, str]) -> None:
+    def provide_secret(self, name: str, values: dict[str, str]) -> None:
         """Write a Secret into files, as a program that renews certificates would."""
         for key, text in values.items():
             (self.folder / f"{name}.{key}").write_text(text)

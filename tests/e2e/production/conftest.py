@@ -1,7 +1,7 @@
 """Fixtures for a lab of five hosts, whose cluster is set up with `orchestrator init`.
 
-With LAB_KEEP=1, the lab stays for the next run. `admin.edit` patches a file, `admin.change` a
-manifest's spec, and `admin.give` provides a Secret.
+With LAB_KEEP=1, the lab stays for the next run. `admin.edit` patches a file, `admin.edit_spec` a
+manifest's spec, and `admin.provide_secret` provides a Secret.
 """
 
 import pytest
@@ -32,7 +32,9 @@ def admin():
             )
             (admin.folder / "init.log").write_text(init_output)
             for_labs = DEMO_MANIFESTS["CephCluster"]["spec"]
-            admin.change("cluster", **{key: for_labs[key] for key in ("cephConfig", "healthCheck")})
+            admin.edit_spec(
+                "cluster", **{key: for_labs[key] for key in ("cephConfig", "healthCheck")}
+            )
             admin("run")
         with sharing.checked_after_each_file(
             "the cluster of `init`", admin.assert_healthy_and_converged
@@ -55,9 +57,9 @@ def store(admin, edge):
     if not (admin.folder / "manifests/store.yaml").exists():
         admin.edit("manifests/store.yaml", DEMO_MANIFESTS["CephObjectStore"])
         admin.edit("manifests/alice.yaml", DEMO_MANIFESTS["CephObjectStoreUser"])
-        admin.give("s3", pem.make_tls_secret(5))
+        admin.provide_secret("s3", pem.make_tls_secret(5))
         https = {"securePort": 8443, "sslCertificateRef": "s3"}
-        admin.change("store", gateway={"instances": 2, "port": 8080, **https})
+        admin.edit_spec("store", gateway={"instances": 2, "port": 8080, **https})
         admin("run")
 
 

@@ -1,7 +1,6 @@
 """What stops serving reaches a real webhook within three minutes, while no orchestrator runs.
 
-`admin("ARGS")` runs `orchestrator ARGS`, which must succeed. With `admin.tries` it may fail.
-`admin.ask` sets annotations of a manifest, and None removes one. `admin.give` provides a Secret.
+`admin("ARGS")` runs `orchestrator ARGS`, which must succeed. With `admin.try_command` it may fail.
 """
 
 import json
@@ -85,19 +84,19 @@ def prometheus_pair(admin, store, shares):
         "webhook_configs": [{"url": f"http://{admin.address('ceph-3')}:5002"}],
     }
     routes = {"route": {"receiver": "hook", "group_by": ["alertname"]}, "receivers": [receiver]}
-    admin.give("ceph-alertmanager", {"alertmanager.yaml": json.dumps(routes)})
-    if "s3: 60 days left" not in admin.tries("status").text:
-        admin.give("s3", pem.make_tls_secret(60))
-    admin.ask("store", virtual_address=admin.free_address(100))
-    admin.ask("nfs", virtual_address=admin.free_address(101))
+    admin.provide_secret("ceph-alertmanager", {"alertmanager.yaml": json.dumps(routes)})
+    if "s3: 60 days left" not in admin.try_command("status").text:
+        admin.provide_secret("s3", pem.make_tls_secret(60))
+    admin.annotate("store", virtual_address=admin.free_address(100))
+    admin.annotate("nfs", virtual_address=admin.free_address(101))
     admin("run")
-    admin.ask("cluster", prometheus_hosts="ceph-1, ceph-2")
+    admin.annotate("cluster", prometheus_hosts="ceph-1, ceph-2")
     admin("run")
     yield
     admin.site.ssh("ceph-3", "systemctl stop webhook")
-    admin.ask("cluster", prometheus_hosts=None)
-    admin.ask("store", virtual_address=None)
-    admin.ask("nfs", virtual_address=None)
+    admin.annotate("cluster", prometheus_hosts=None)
+    admin.annotate("store", virtual_address=None)
+    admin.annotate("nfs", virtual_address=None)
     admin("run")
 
 

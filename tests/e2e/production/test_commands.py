@@ -1,7 +1,7 @@
 """The commands of every day, without -f and -i.
 
-`admin("ARGS")` runs `orchestrator ARGS`, which must succeed. With `admin.tries` it may fail, and
-`admin.start` does not wait. `admin.daemons()` has the rows of `orchestrator daemons` by name.
+`admin("ARGS")` runs `orchestrator ARGS`, which must succeed. With `admin.try_command` it may fail,
+and `admin.start` does not wait. `admin.daemons()` has the rows of `orchestrator daemons` by name.
 """
 
 import json
@@ -37,7 +37,7 @@ def test_cephs_programs_get_input_and_give_their_exit_code(admin):
     with admin.start("rados -- --pool images get it's;$HOME -") as get:
         assert get.communicate()[0] == content
     # 22 is EINVAL, Ceph's exit code for an unknown command.
-    assert admin.tries("ceph -- osd nonsense").code == 22
+    assert admin.try_command("ceph -- osd nonsense").code == 22
 
 
 @pytest.mark.usefixtures("store")
@@ -95,16 +95,16 @@ def test_a_restart_that_would_stop_clients_is_refused(admin):
     admin.site.ssh("ceph-3", "systemctl stop 'ceph-mon@*' 'ceph-osd@*'")
     # Until the election, the refusal has another reason.
     eventually(lambda: admin.site.ceph("quorum_status")["quorum_names"] == ["a", "b"], pause=1)
-    refused = admin.tries("restart mon.a")
+    refused = admin.try_command("restart mon.a")
     assert (refused.code, "mon.c is out of quorum" in refused.err) == (EXIT_BLOCKED, True), (
         refused.text
     )
     osd = next(
         name for name, row in rows.items() if (row["type"], row["host"]) == ("osd", "ceph-1")
     )
-    refused = admin.tries(f"restart {osd}")
+    refused = admin.try_command(f"restart {osd}")
     assert (refused.code, "may not restart" in refused.err) == (EXIT_BLOCKED, True), refused.text
-    later = admin.tries(f"restart mgr.b {osd}").err
+    later = admin.try_command(f"restart mgr.b {osd}").err
     assert "would become inactive. To give up" in later, later
     assert osd in admin("restart --cancel")
     admin("run")
@@ -126,7 +126,7 @@ def test_the_next_run_ends_a_killed_restart(admin):
 def test_disks_tell_their_health_and_light_up(admin):
     """Loop devices can do neither, so scripts stand in for smartctl and ledctl."""
     disk = "ceph-2:/dev/disk/by-id/lab-disk-a"
-    assert "knows no slot" in admin.tries("devices --locate osd.0").err
+    assert "knows no slot" in admin.try_command("devices --locate osd.0").err
     report = {"smart_status": {"passed": False}, "scsi_percentage_used_endurance_indicator": 97}
     admin.site.ssh(
         "ceph-2",

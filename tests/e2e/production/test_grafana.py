@@ -1,7 +1,6 @@
 """The manual's recipe for Grafana. A web server stands in for it, and serves Ceph's dashboards.
 
-`admin("ARGS")` runs `orchestrator ARGS`. `admin.change` edits the spec of a manifest, `admin.ask`
-sets its annotations, and `admin.give` provides a Secret.
+`admin("ARGS")` runs `orchestrator ARGS`.
 """
 
 import json
@@ -66,9 +65,11 @@ def grafana_url(admin):
 def test_the_dashboard_finds_its_graphs_and_the_data_source_has_metrics(admin, grafana_url):
     spec = recipe_document("spec")["spec"]
     (option,) = spec["cephConfig"]["mgr"]
-    admin.change("cluster", dashboard=spec["dashboard"], cephConfig={"mgr": {option: grafana_url}})
-    admin.ask("cluster", prometheus_hosts="ceph-1")
-    admin.give("rook-ceph-dashboard-password", {"password": LOGIN["password"]})
+    admin.edit_spec(
+        "cluster", dashboard=spec["dashboard"], cephConfig={"mgr": {option: grafana_url}}
+    )
+    admin.annotate("cluster", prometheus_hosts="ceph-1")
+    admin.provide_secret("rook-ceph-dashboard-password", {"password": LOGIN["password"]})
     admin("run")
 
     dashboard = eventually(lambda: admin.site.ceph("mgr services").get("dashboard"), pause=3)
@@ -86,5 +87,5 @@ def test_the_dashboard_finds_its_graphs_and_the_data_source_has_metrics(admin, g
         url = f"{source['url']}/api/v1/query?{urlencode({'query': metric})}"
         eventually(lambda url=url: request_json(url)["data"]["result"], pause=3)
 
-    admin.change("cluster", cephConfig={"mgr": {option: None}})
+    admin.edit_spec("cluster", cephConfig={"mgr": {option: None}})
     admin("run")

@@ -1,7 +1,6 @@
 """Prometheus and Alertmanager from the distribution's packages.
 
-`admin("ARGS")` runs `orchestrator ARGS`, which must succeed. With `admin.tries` it may fail.
-`admin.ask` sets annotations of a manifest, and None removes one.
+`admin("ARGS")` runs `orchestrator ARGS`, which must succeed. With `admin.try_command` it may fail.
 """
 
 import json
@@ -28,7 +27,7 @@ def give_routes(admin, url):
     """Provide the Secret with Alertmanager's configuration, which sends all alerts to `url`."""
     receiver = {"name": "hook", "webhook_configs": [{"url": url}]}
     route = {"receiver": "hook", "group_by": ["alertname"], "group_wait": "1s"}
-    admin.give(
+    admin.provide_secret(
         "ceph-alertmanager",
         {"alertmanager.yaml": yaml.safe_dump({"route": route, "receivers": [receiver]})},
     )
@@ -46,7 +45,7 @@ def monitoring_stack(admin):
     """Start a webhook, Prometheus and Alertmanager on ceph-1."""
     admin.site.ssh("ceph-1", f"> /run/alerts; systemd-run python3 -c {shlex.quote(WEBHOOK)}")
     give_routes(admin, "http://127.0.0.1:5001/token-of-the-hook")
-    admin.ask("cluster", prometheus_hosts="ceph-1")
+    admin.annotate("cluster", prometheus_hosts="ceph-1")
     admin("run")
 
 
@@ -92,7 +91,7 @@ def test_targets_follow_the_cluster_and_are_printed(admin):
 @pytest.mark.long
 def test_wrong_routes_leave_the_old_ones(admin):
     give_routes(admin, "http://wrong host/token-of-the-hook")
-    output = admin.tries("run").text
+    output = admin.try_command("run").text
     assert ("was left as it is" in output, "token-of" in output) == (True, False), output
     assert "in host name" in output
     give_routes(admin, "http://127.0.0.1:5001/token-of-the-hook")
@@ -109,6 +108,6 @@ def test_all_is_repaired_and_goes_with_the_annotation(admin):
     admin("run")
     assert query_prometheus(admin, "up")
     admin.site.ssh("ceph-2", "test -x /usr/bin/prometheus-node-exporter")
-    admin.ask("cluster", prometheus_hosts=None)
+    admin.annotate("cluster", prometheus_hosts=None)
     admin("run")
     assert admin.site.ssh("ceph-1", "ls /etc/ceph-orchestrator; pgrep prometheus || true") == ""

@@ -1,7 +1,6 @@
 """`ceph orch`, and the dashboard with a certificate of the admin.
 
-`admin("ARGS")` runs `orchestrator ARGS`. `admin.change` edits the spec of a manifest, `admin.ask`
-sets its annotations (None removes one), and `admin.give` provides a Secret.
+`admin("ARGS")` runs `orchestrator ARGS`.
 """
 
 import shutil
@@ -20,7 +19,7 @@ CERTIFICATE = "rook-ceph-dashboard-certificate"
 @pytest.fixture(scope="module", autouse=True)
 def orch_backend(admin):
     """Turn on the mgr module that answers `ceph orch`."""
-    admin.ask("cluster", orch_backend="true")
+    admin.annotate("cluster", orch_backend="true")
     admin("run")
 
 
@@ -49,7 +48,7 @@ def test_ceph_orch_lists_and_names_the_way_for_changes(admin):
 def test_the_module_nfs_works_as_before(admin):
     admin("run")
     assert admin.site.ceph("nfs export ls files") == ["/files"]
-    admin.change(
+    admin.edit_spec(
         "nfs", exports=[{"pseudoPath": "/files", "filesystemName": "files", "path": "/new"}]
     )
     admin("run")
@@ -58,11 +57,11 @@ def test_the_module_nfs_works_as_before(admin):
 
 @pytest.mark.long
 def test_the_dashboard_takes_a_renewed_certificate(admin):
-    admin.change("cluster", dashboard={"enabled": True, "ssl": True})
-    admin.ask("cluster", prometheus_hosts="ceph-1")
-    admin.give("rook-ceph-dashboard-password", {"password": "correct-horse-9"})
+    admin.edit_spec("cluster", dashboard={"enabled": True, "ssl": True})
+    admin.annotate("cluster", prometheus_hosts="ceph-1")
+    admin.provide_secret("rook-ceph-dashboard-password", {"password": "correct-horse-9"})
     for days in (5, 60):
-        admin.give(CERTIFICATE, secret := pem.make_tls_secret(days))
+        admin.provide_secret(CERTIFICATE, secret := pem.make_tls_secret(days))
         admin("run")
         address = admin.site.ceph("mgr dump")["active_addr"].partition(":")[0]
         assert ssl.get_server_certificate((address, 8443)) == secret["tls.crt"]
@@ -97,7 +96,7 @@ def test_a_browser_shows_hosts_disks_and_services(admin):
 
 @pytest.mark.long
 def test_the_backend_goes_with_the_annotation(admin):
-    admin.ask("cluster", orch_backend=None)
+    admin.annotate("cluster", orch_backend=None)
     admin("run")
     assert "No orchestrator configured" in admin.site.ssh("ceph-1", "! ceph orch ps 2>&1")
     assert admin.site.ceph("config-key dump ceph-orchestrator/snapshot") == {}

@@ -1,7 +1,6 @@
 """One address for the gateways of an object store.
 
-`admin("ARGS")` runs `orchestrator ARGS`, which must succeed. With `admin.tries` it may fail.
-`admin.ask` sets annotations of a manifest, and None removes one. `admin.give` provides a Secret.
+`admin("ARGS")` runs `orchestrator ARGS`, which must succeed. With `admin.try_command` it may fail.
 `admin.free_address(100)` is the virtual address. `admin.holder` returns the host that has it.
 """
 
@@ -21,14 +20,14 @@ from tests.e2e.site import EXIT_BLOCKED
 @pytest.fixture(scope="module")
 def s3_login(admin, store):
     """Give the store its virtual address. Return the endpoint and keys of the user alice."""
-    admin.ask("store", virtual_address=admin.free_address(100))
+    admin.annotate("store", virtual_address=admin.free_address(100))
     admin("run")
     return json.loads(admin("credentials CephObjectStoreUser/alice -o json"))
 
 
 def test_no_request_fails_while_gateways_take_a_renewed_certificate(admin, s3_login):
     assert s3_login["endpoint"] == f"http://{admin.free_address(100)}:80"
-    admin.give("s3", renewed := pem.make_tls_secret(60))
+    admin.provide_secret("s3", renewed := pem.make_tls_secret(60))
     with background_writes(s3_login) as (_, errors):
         admin("run")
     assert errors == []
@@ -48,14 +47,14 @@ def test_a_bad_certificate_restarts_nothing(admin, s3_login):
     good = {key: (admin.folder / f"s3.{key}").read_text() for key in ("tls.crt", "tls.key")}
     unfit = {**good, "tls.crt": pem.make_tls_secret(9)["tls.crt"]}
     for secret, words in ((pem.make_tls_secret(-1), "expired at"), (unfit, "does not fit")):
-        admin.give("s3", secret)
-        done = admin.tries("run")
+        admin.provide_secret("s3", secret)
+        done = admin.try_command("run")
         assert (done.code, words in done.err) == (EXIT_BLOCKED, True), done.text
     assert "s3: EXPIRED, or refused" in admin("status")
     (admin.folder / "s3.tls.crt").unlink()
-    assert "its key tls.crt has a lookup that fails" in admin.tries("plan").text
+    assert "its key tls.crt has a lookup that fails" in admin.try_command("plan").text
     assert "rgw.objects.a" in admin.daemons()
-    admin.give("s3", good)
+    admin.provide_secret("s3", good)
     assert "rgw." not in admin("run")
 
 
@@ -68,10 +67,10 @@ def test_no_request_fails_in_a_restart(admin, s3_login):
 
 @pytest.mark.long
 def test_the_address_of_another_machine_is_refused(admin, s3_login):
-    admin.ask("store", virtual_address=admin.free_address(1))  # the lab's bridge
+    admin.annotate("store", virtual_address=admin.free_address(1))  # the lab's bridge
     with background_writes(s3_login) as (_, errors):
-        assert "another machine has" in admin.tries("run").text
-    admin.ask("store", virtual_address=admin.free_address(100))
+        assert "another machine has" in admin.try_command("run").text
+    admin.annotate("store", virtual_address=admin.free_address(100))
     admin("run")
     assert errors == []
 
@@ -109,12 +108,12 @@ def test_only_a_peer_can_take_the_address_away(admin, s3_login):
     assert not gives_way(admin, holder, "ceph-1", admin.address(holder))
     assert gives_way(admin, holder, peer, admin.address(holder))
 
-    admin.ask("store", virtual_hosts=holder)
+    admin.annotate("store", virtual_hosts=holder)
     admin("run")
     with background_writes(s3_login) as (_, errors):
         for target in (admin.address(holder), "224.0.0.18"):
             assert not gives_way(admin, holder, "ceph-1", target)
-    admin.ask("store", virtual_hosts="")
+    admin.annotate("store", virtual_hosts="")
     admin("run")
     assert errors == []
 
@@ -125,7 +124,7 @@ def test_s3_goes_on_after_a_power_cut(admin, s3_login):
     with background_writes(s3_login, patience=1.5) as (times, _):
         admin.site.lab("kill", lost)
     print(f"longest pause: {max(b - a for a, b in pairwise(times)):.1f} s")  # noqa: T201
-    assert admin.tries("run --timeout 0").code == EXIT_BLOCKED
+    assert admin.try_command("run --timeout 0").code == EXIT_BLOCKED
     admin.site.lab("start", lost)
     admin("run")
     assert admin.holder(admin.free_address(100)) != lost
@@ -134,7 +133,7 @@ def test_s3_goes_on_after_a_power_cut(admin, s3_login):
 @pytest.mark.long
 def test_the_address_follows_gateways_that_go_and_come(admin, s3_login):
     for count in (1, 2):
-        admin.change("store", gateway={"instances": count})
+        admin.edit_spec("store", gateway={"instances": count})
         admin("run")
         proxies = [admin.site.ssh(host, "pgrep haproxy || true") for host in EDGE_HOSTS]
         with background_writes(s3_login) as (_, errors):
@@ -144,25 +143,25 @@ def test_the_address_follows_gateways_that_go_and_come(admin, s3_login):
 
 @pytest.mark.long
 def test_a_host_without_a_gateway_has_the_address(admin, s3_login):
-    admin.ask("store", virtual_hosts="ceph-1")
+    admin.annotate("store", virtual_hosts="ceph-1")
     admin("run")
     assert f"{admin.free_address(100)}/" in admin.site.ssh("ceph-1", "ip -brief address")
     with background_writes(s3_login) as (_, errors):
         admin("restart rgw.objects")
-    admin.ask("store", virtual_hosts="")
+    admin.annotate("store", virtual_hosts="")
     admin("run")
     assert (errors, admin.holder(admin.free_address(100)) in EDGE_HOSTS) == ([], True)
 
 
 @pytest.mark.long
 def test_the_programs_of_the_address_are_listed_with_their_logs(admin, s3_login):
-    admin.ask("cluster", orch_backend="true")
+    admin.annotate("cluster", orch_backend="true")
     admin("run")
     name = f"keepalived.rgw.objects.{admin.holder(admin.free_address(100))}"
     row = admin.daemons()[name]
     assert (row["detail"], row["memory_bytes"] > 0) == (f"has {admin.free_address(100)}", True)
     assert "MASTER" in admin(f"logs {name}")
-    assert "systemctl restart" in admin.tries(f"restart {name}").err
+    assert "systemctl restart" in admin.try_command(f"restart {name}").err
     assert name in admin.site.ssh("ceph-1", "ceph orch ps")
     assert "ingress.rgw.objects" in admin.site.ssh("ceph-1", "ceph orch ls")
     assert admin.site.ceph("orch ls ingress")[0]["status"]["running"] == 4
@@ -172,6 +171,8 @@ def test_the_programs_of_the_address_are_listed_with_their_logs(admin, s3_login)
 def test_adopt_keeps_https_and_the_address(admin, s3_login, tmp_path):
     admin(f"adopt -i inventory.yml -o {tmp_path}")
     assert admin.free_address(100) in (tmp_path / "cluster.yaml").read_text()
-    plan = json.loads(admin.tries(f"plan -i inventory.yml -f {tmp_path}/cluster.yaml -o json").out)
+    plan = json.loads(
+        admin.try_command(f"plan -i inventory.yml -f {tmp_path}/cluster.yaml -o json").out
+    )
     changes = [change for step in plan["steps"] for change in step["changes"]]
     assert [change for change in changes if change["action"] in {"remove", "restart"}] == []

@@ -1,7 +1,6 @@
 """One address for NFS. The kernel's client holds a lock, and writes through every failover.
 
-`admin("ARGS")` runs `orchestrator ARGS`, and `admin.ask` sets annotations of a manifest.
-`admin.holder` returns the one that has the address.
+`admin("ARGS")` runs `orchestrator ARGS`. `admin.holder` returns the one that has the address.
 """
 
 import json
@@ -41,7 +40,7 @@ def hosts_with_sessions(admin):
 @pytest.fixture(scope="module")
 def address(admin, shares):
     """Give the NFS servers a virtual address, and return it."""
-    admin.ask("nfs", virtual_address=admin.free_address(101))
+    admin.annotate("nfs", virtual_address=admin.free_address(101))
     admin("run")
     assert hosts_with_sessions(admin) == [admin.holder(admin.free_address(101))]
     assert json.loads(admin("credentials CephNFS/files -o json"))["server"].endswith(".101")
@@ -109,7 +108,7 @@ def test_the_mount_works_after_both_hosts_had_the_address(admin, address, client
 
 
 def test_all_servers_serve_again_without_the_annotation(admin, address):
-    admin.ask("nfs", virtual_address=None)
+    admin.annotate("nfs", virtual_address=None)
     admin("run")
     assert hosts_with_sessions(admin) == list(EDGE_HOSTS)
     for host in EDGE_HOSTS:
@@ -122,7 +121,7 @@ def test_a_file_of_a_removed_server_is_read_at_once(admin, address):
     stays, goes = (f"'nfs://{admin.address(host)}/files/last?version=4'" for host in EDGE_HOSTS)
     write = f"echo hello >/tmp/last; nfs-cp /tmp/last {goes} && echo written || true"
     eventually(lambda: "written" in admin.site.ssh("ceph-1", write), pause=2)  # the grace period
-    admin.change("nfs", server={"active": 1})
+    admin.edit_spec("nfs", server={"active": 1})
     admin("run")
     assert hosts_with_sessions(admin) == [EDGE_HOSTS[0]]
     read = f"timeout 30 nfs-cat {stays} || true"

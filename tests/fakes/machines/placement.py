@@ -17,7 +17,7 @@ SIZE = REPLICATED.size
 # A CRUSH weight of 1.0, in Ceph's fixed-point format.
 ONE = 0x10000
 # The uuid of a destroyed OSD.
-DESTROYED_UUID = "00000000-0000-0000-0000-000000000000"
+DESTROYED = "00000000-0000-0000-0000-000000000000"
 # Seconds until a down OSD is marked out, an outdated copy has caught up, and a new one is filled.
 _OUT_AFTER, _CATCH_UP, _BACKFILL = 600, 8, 40
 
@@ -201,7 +201,3 @@ def _state(pool: Pool, up: list[Copy], acting: list[Copy]) -> str:
     if set(up) != set(acting):
         words += ["remapped", "backfilling" if set(up) - set(acting) else "clean"]
     return "+".join(words if len(words) > 1 else [*words, "clean"])
-
-
-# Former names, until the last tests that use them are renamed.
-DESTROYED = DESTROYED_UUID
