@@ -81,7 +81,7 @@ def audit(
             question["ratios"] = {"backfillfull_ratio": limit}
         forecast = ask(question)
     if not forecast.error:
-        losses = {level: evaluator.each(level, forecast) for level in levels}
+        losses = {level: evaluator.evaluate_each(level, forecast) for level in levels}
     today = _without_loss(cluster, evaluator, ask)
     inputs = CheckInputs(
         facts=facts, cluster=cluster, evaluator=evaluator, today=today, losses=losses
@@ -117,7 +117,7 @@ def _without_loss(cluster: Cluster, evaluator: LossEvaluator, ask: Ask) -> LossR
     by_rules = evaluator.estimate_from_rules([])
     if all(osd.up for osd in cluster.osds) and not by_rules.damage.may_stop:
         return by_rules
-    return evaluator.lose([], ask)[0]
+    return evaluator.evaluate_loss([], ask)[0]
 
 
 def severities(facts: Facts | None) -> dict[str, int]:

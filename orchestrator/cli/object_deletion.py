@@ -52,12 +52,14 @@ def parse_kind(name: str) -> Kind:
 def _find_resource(argument: str, resource_kind: Kind, resources: Children) -> Child[Any]:
     """Return the one resource that `KIND/NAME` means, or raise UsageError.
 
-    NAME may be the name of the resource, or its name in Ceph, which `Kind.called` returns.
+    NAME may be the name of the resource, or its name in Ceph, which `Kind.name_in_ceph` returns.
     """
     resource_name = argument.partition("/")[2]
     of_kind = [child for child in resources if child.key.kind == resource_kind.name]
     matches = [
-        child for child in of_kind if resource_name in {child.key.name, resource_kind.called(child)}
+        child
+        for child in of_kind
+        if resource_name in {child.key.name, resource_kind.name_in_ceph(child)}
     ]
     if len(matches) == 1:
         return matches[0]

@@ -171,7 +171,7 @@ def _evaluate_loss(
     That happens if no mgr is active. The PG states are then stale too, so we cannot fall back on
     the CRUSH rules alone.
     """
-    loss, predicted = evaluator.lose(parts, ask)
+    loss, predicted = evaluator.evaluate_loss(parts, ask)
     _fail_if_error(predicted.error if predicted.transient else "")
     return loss, predicted
 
@@ -188,7 +188,7 @@ def _worst_loss_per_level(
     _fail_if_error(predicted.error if predicted.transient else "")
     for level in levels:
         # The forecast does not simulate each recovery. If the worst loss has none, ask about it.
-        worst = evaluator.each(level, predicted)[0]
+        worst = evaluator.evaluate_each(level, predicted)[0]
         yield (
             (worst, predicted)
             if worst.damage.healing

@@ -185,7 +185,7 @@ def by_object(kind_plans: Sequence[ObjectPlan], wanted: Objects) -> dict[ObjectK
     plans = {}
     kinds = (kind for kind in CHILDREN if wanted.of(kind.name))
     for kind, kind_plan in zip(kinds, kind_plans, strict=True):
-        names = {child.key: kind.called(child) for child in wanted.of(kind.name)}
+        names = {child.key: kind.name_in_ceph(child) for child in wanted.of(kind.name)}
         changes = grouped(
             kind_plan.changes,
             lambda change: change.object and names[change.object],  # noqa: B023 - used at once

@@ -5,9 +5,9 @@ along with the resource is in its removal plan. The names come from Ceph, so the
 that no manifest describes.
 
 Each `_of_*` function yields the dependents of one kind of resource. Its `name` is the resource's
-name in Ceph (`kind.called`), such as `POOL/NAMESPACE` or `FILESYSTEM/GROUP`. A `Target` is a pool,
-RADOS namespace or filesystem that can be mirrored. Its `stored_settings` has the mirroring settings
-that we applied, and its `subject` is the text that names its mirroring in messages.
+name in Ceph, such as `POOL/NAMESPACE` or `FILESYSTEM/GROUP`. A `Target` is a pool, RADOS namespace
+or filesystem that can be mirrored. Its `stored_settings` has the mirroring settings that we
+applied, and its `subject` is the text that names its mirroring in messages.
 """
 
 import re
@@ -32,7 +32,7 @@ _MOST_NAMES = 20
 
 
 def notices(kind: Kind, child: Child[Any], facts: Facts) -> tuple[Reason, ...]:
-    name, find = kind.called(child), _FINDERS.get(kind.name)
+    name, find = kind.name_in_ceph(child), _FINDERS.get(kind.name)
     if not find or not (names := tuple(find(name, child, facts))):
         return ()
     listed = wording.join_limited(names, _MOST_NAMES)

@@ -6,8 +6,8 @@ Removing a resource from the manifest does not delete it, because an editing mis
 destroy data. The plan then only shows the delete command in a notice.
 
 Each `Kind` supplies the functions that are used here: `created_objects` lists the resources that we
-created, `remove` plans the removal of one, and `called` gives its name in Ceph. `needed_by` maps
-each dependent kind to its field that refers to this kind, and `refers_to` reads such a field.
+created, `remove` plans the removal of one, and `name_in_ceph` gives its name in Ceph. `needed_by`
+maps each dependent kind to its field that refers to this kind, and `refers_to` reads such a field.
 
 A `Child` is a resource that belongs to a CephCluster, and `CHILDREN` lists the kinds of these.
 """
@@ -31,7 +31,7 @@ DELETABLE = tuple(kind for kind in CHILDREN if kind.created_objects and kind.rem
 
 def kind_and_ceph_name(child: Child[Any]) -> Identity:
     """Return the resource's kind and its name in Ceph."""
-    return child.key.kind, _kind(child).called(child)
+    return child.key.kind, _kind(child).name_in_ceph(child)
 
 
 def label(child: Child[Any]) -> str:

@@ -3,9 +3,10 @@
 We use Rook's names for phases and conditions, because other tools wait for these names. The status
 and its timestamps change only when the state of the resource changes.
 
-`kind` describes a resource kind. `kind.called(child)` is a resource's name in Ceph, `kind.reported`
-returns its own status fields, and `kind.profile` its ClientProfile for CSI drivers. For a kind that
-holds data, `kind.contents` is the prefix of a condition, such as `Pool` in `PoolDeletionIsBlocked`.
+`kind` describes a resource kind. `kind.name_in_ceph(child)` is a resource's name in Ceph,
+`kind.status_fields` returns its own status fields, and `kind.csi_profile` its ClientProfile for CSI
+drivers. For a kind that holds data, `kind.contents` is the prefix of a condition, such as `Pool` in
+`PoolDeletionIsBlocked`.
 
 A `Failure` is an error of a run. Each of its `causes` names the Ceph object that it is about.
 """
@@ -100,7 +101,7 @@ def compute_after_run(
 def ready_state(kind: Kind, child: Child[Any], facts: Facts) -> State:
     """Return the `Ready` state, for a resource that matches its manifest."""
     cluster = facts.cluster
-    pools = owners.managed_pools(kind.name, kind.called(child), cluster) if cluster else ()
+    pools = owners.managed_pools(kind.name, kind.name_in_ceph(child), cluster) if cluster else ()
     risks = redundancy.condition(pools, cluster) if cluster else None
     fields, lost = status_fields(kind, child, facts), _losses(kind, child, facts)
     return State(
@@ -120,10 +121,10 @@ def _losses(kind: Kind, child: Child[Any], facts: Facts) -> Sequence[Loss] | Non
 
 def status_fields(kind: Kind, child: Child[Any], facts: Facts) -> Mapping[str, Any]:
     """Return the kind-specific status fields, plus the `clusterID` for StorageClasses."""
-    fields = kind.reported(child, facts)
-    if kind.profile is None:
+    fields = kind.status_fields(child, facts)
+    if kind.csi_profile is None:
         return fields
-    cluster_id_field = {"clusterID": kind.profile(child).cluster_id}
+    cluster_id_field = {"clusterID": kind.csi_profile(child).cluster_id}
     return {**fields, "info": {**(fields.get("info") or {}), **cluster_id_field}}
 
 

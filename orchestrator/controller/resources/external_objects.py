@@ -1,7 +1,7 @@
 """Reconciles the child resources of an external cluster, whose mons are never changed.
 
 - A RADOS namespace or subvolume group gets a ClientProfile for the CSI drivers. Only these kinds
-  have a `kind.profile`.
+  have a `kind.csi_profile`.
 - An object store gets its endpoints in its status. If a Secret has the keys of its admin API, a
   playbook also manages its users and OBCs (the kinds in `external.SERVED`).
 
@@ -58,7 +58,7 @@ def reconcile_without_ceph(
 def _serve_without_ceph(writer: ObjectWriter, resource: ChildResource, profiles: Profiles) -> None:
     """Write the status and the ClientProfile of one resource, or remove its finalizer."""
     kind = resource.kind
-    is_supported = kind.profile is not None or _is_external(resource)
+    is_supported = kind.csi_profile is not None or _is_external(resource)
     # Only kinds that may be in any namespace, such as an OBC, have `cluster_namespace`.
     is_of_tenant = bool(kind.cluster_namespace)
     if not (is_supported or is_of_tenant) or cluster_view(resource.raw).do_not_reconcile:

@@ -183,10 +183,10 @@ def _may_be_the_same(deleted: ChildResource, other: ChildResource) -> bool:
 
     If one of them cannot be parsed, their raw names are compared.
     """
-    name = deleted.kind.called(deleted.child)  # its name in Ceph
+    name = deleted.kind.name_in_ceph(deleted.child)  # its name in Ceph
     if not other.is_unparsable:
         with suppress(Exception):
-            return other.kind.called(other.child) == name
+            return other.kind.name_in_ceph(other.child) == name
     deleted_name, other_name = (
         (text_at(raw, "metadata", "namespace"), text_at(raw, "spec", "name") or key_of(raw).name)
         for raw in (deleted.raw, other.raw)

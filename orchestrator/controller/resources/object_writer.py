@@ -5,7 +5,7 @@ continues with the others.
 
 A child resource belongs to a CephCluster, as a CephBlockPool does. `resource.raw` is the object
 from the API server, and `resource.child` is its parsed form. A ClientProfile is the object through
-which the CSI drivers find a resource; `resource.kind.profile` builds it, if the kind needs one.
+which the CSI drivers find a resource; `resource.kind.csi_profile` builds it, if the kind needs one.
 """
 
 import random
@@ -132,7 +132,7 @@ class ObjectWriter:
     def list_profiles(self, resources: Sequence[ChildResource]) -> Profiles:
         """List all ClientProfiles. Ask the API server only if some resource needs a profile."""
         namespaces = [
-            resource.child.key.namespace for resource in resources if resource.kind.profile
+            resource.child.key.namespace for resource in resources if resource.kind.csi_profile
         ]
         try:
             return self.objects.profiles.list_by_name(namespaces[0]) if namespaces else {}
@@ -146,9 +146,9 @@ class ObjectWriter:
 
         Returns the resource's state, with a message added if CSI drivers cannot use the resource.
         """
-        if resource.kind.profile is None or state.phase is not Phase.READY:
+        if resource.kind.csi_profile is None or state.phase is not Phase.READY:
             return state
-        wanted, namespace = resource.kind.profile(resource.child), resource.child.key.namespace
+        wanted, namespace = resource.kind.csi_profile(resource.child), resource.child.key.namespace
         if profiles and client_profiles.is_up_to_date(profiles, namespace, wanted):
             return state
         try:

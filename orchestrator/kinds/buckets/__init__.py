@@ -8,8 +8,7 @@ The fields of `Kind` whose names do not explain them:
 - `phase_names`: maps our usual values of `status.phase` to the names that this kind uses
 - `lasting_phase`: once an object has this phase, only its deletion changes it
 - `companions`: related kinds that only the operator writes
-- `context`: reads the other objects that a claim depends on, such as its StorageClass
-- `called`: returns the name under which we know a claim in Ceph
+- `read_context`: reads the other objects that a claim depends on, such as its StorageClass
 - `refers_to`: returns the object store that a claim depends on
 """
 
@@ -65,7 +64,7 @@ CLAIM = Kind(
     plan=planning.plan,
     remove=removal.plan,
     created_objects=removal.created_claims,
-    called=names.qualified,
+    name_in_ceph=names.qualified,
     refers_to=removal.store_of,
     access=access.claim_access,
 )

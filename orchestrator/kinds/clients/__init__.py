@@ -4,8 +4,6 @@ Some arguments of `Kind`:
 
 - `open_spec_paths`: the spec fields in which the API server keeps unknown fields
 - `access`: returns the connection details for `orchestrator credentials`
-- `reported`: returns the status fields that are specific to this kind
-- `called`: returns a resource's name in Ceph
 """
 
 from orchestrator.kinds import field_effects
@@ -28,7 +26,7 @@ CLIENT = Kind(
     plan=planning.plan,
     access=access.client_access,
     remove=removal.plan,
-    reported=secrets.status_fields,
+    status_fields=secrets.status_fields,
     created_objects=removal.created_clients,
-    called=lambda child: access.ceph_user_name(child).removeprefix("client."),
+    name_in_ceph=lambda child: access.ceph_user_name(child).removeprefix("client."),
 )

@@ -3,9 +3,7 @@
 The fields of `Kind` whose names need an explanation:
 
 - `peer_access`: returns what another cluster needs to mirror
-- `created_objects`: lists what we have created in Ceph; `called` returns a resource's name in Ceph
 - `needed_by`: the kinds that depend on this one, each with the field that refers to it
-- `profile`: returns the ClientProfile for the CSI drivers
 """
 
 from orchestrator.kinds import field_effects
@@ -47,7 +45,7 @@ FILESYSTEM = Kind(
     supported_fields=field_effects.FILESYSTEM,
     default_status={"cephx": {"daemon": {"keyGeneration": 1}}},
     plan=planning.plan,
-    reported=lambda child, facts: {
+    status_fields=lambda child, facts: {
         **key_generations.daemon_status(facts, "mds"),
         **mirroring.status_fields(child, facts),
     },
@@ -81,7 +79,7 @@ SUB_VOLUME_GROUP = Kind(
     plan=groups.plan,
     remove=group_removal.plan,
     created_objects=group_removal.created_groups,
-    called=group_removal.qualified_name,
-    reported=groups.status_fields,
-    profile=groups.client_profile,
+    name_in_ceph=group_removal.qualified_name,
+    status_fields=groups.status_fields,
+    csi_profile=groups.client_profile,
 )

@@ -23,9 +23,8 @@ def _kind(daemon_type: DaemonType) -> Kind:
     """Return what the entries of both kinds have in common.
 
     - `open_spec_paths`: the spec fields in which the API server keeps unknown fields
-    - `called`: a resource's name in Ceph. Here all have the name of the program, so nothing is
-      removed from Ceph until the last one is deleted.
-    - `reported`: returns the status fields that are specific to this kind
+    - `name_in_ceph`: a resource's name in Ceph. Here all have the name of the program, so nothing
+      is removed from Ceph until the last one is deleted.
     """
     check_resources = partial(resource_rules.check_daemon_resources, ("resources",), daemon_type)
     return Kind(
@@ -40,8 +39,8 @@ def _kind(daemon_type: DaemonType) -> Kind:
         plan=partial(planning.plan, daemon_type),
         remove=partial(planning.plan_removal, daemon_type),
         created_objects=partial(planning.created_mirrors, daemon_type),
-        called=lambda _child: daemon_type.about.program,
-        reported=lambda _child, facts: key_generations.daemon_status(facts, daemon_type),
+        name_in_ceph=lambda _child: daemon_type.about.program,
+        status_fields=lambda _child, facts: key_generations.daemon_status(facts, daemon_type),
     )
 
 

@@ -36,5 +36,5 @@ NFS = Kind(
     remove=removal.plan,
     created_objects=removal.created_clusters,  # lists the NFS clusters that we created
     # The status fields that only this kind has: the generation of its daemons' cephx keys.
-    reported=lambda _child, facts: key_generations.daemon_status(facts, "nfs"),
+    status_fields=lambda _child, facts: key_generations.daemon_status(facts, "nfs"),
 )

@@ -1,8 +1,7 @@
 """The entries for CephBucketTopic and CephBucketNotification in the table of kinds.
 
 In a `Kind`, `supported_fields` lists the spec fields that are supported (`everywhere`: on hosts and
-in Kubernetes). `created_objects` lists the objects that we created, `called` returns an object's
-name in Ceph, and `reported` returns its status fields.
+in Kubernetes).
 """
 
 from orchestrator.kinds.notifications import (
@@ -72,8 +71,8 @@ TOPIC = Kind(
     plan=topics.plan,
     remove=removal.plan_topic,
     created_objects=removal.created_topics,
-    called=removal.topic_name,
-    reported=topics.status_fields,
+    name_in_ceph=removal.topic_name,
+    status_fields=topics.status_fields,
 )
 
 NOTIFICATION = Kind(
@@ -99,5 +98,5 @@ NOTIFICATION = Kind(
     plan=planning.plan,
     remove=removal.plan_notification,
     created_objects=removal.created_notifications,
-    called=removal.notification_name,
+    name_in_ceph=removal.notification_name,
 )

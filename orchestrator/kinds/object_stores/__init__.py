@@ -3,7 +3,6 @@
 `Kind` describes all of its arguments. These are the less obvious ones:
 
 - `open_spec_paths`: the paths in the spec where the API server keeps unknown fields
-- `created_objects`: lists the resources that we created; `called` returns a resource's name in Ceph
 - `needed_by`: the dependent kinds, each with its reference field, which `refers_to` reads
 - `read_context`: reads data for the planner from other resources
 - `access`: returns the connection details for `orchestrator credentials`
@@ -92,7 +91,7 @@ OBJECT_STORE = Kind(
     },
     refers_to=_referred_name,
     replicas=".spec.gateway.instances",
-    reported=reported.status_fields,
+    status_fields=reported.status_fields,
     is_external=reported.is_external,
 )
 
@@ -115,10 +114,10 @@ OBJECT_STORE_USER = Kind(
     plan=users.plan,
     remove=user_removal.plan,
     created_objects=user_removal.created_users,
-    called=user_removal.qualified_name,
+    name_in_ceph=user_removal.qualified_name,
     refers_to=_referred_name,
     access=access.user_access,
-    reported=secrets.status_fields,
+    status_fields=secrets.status_fields,
 )
 
 OBJECT_STORE_ACCOUNT = Kind(
@@ -136,8 +135,8 @@ OBJECT_STORE_ACCOUNT = Kind(
     plan=accounts.plan,
     remove=accounts.plan_removal,
     created_objects=accounts.created_accounts,
-    called=accounts.qualified_name,
+    name_in_ceph=accounts.qualified_name,
     needed_by={"CephObjectStoreUser": "accountRef"},
     access=access.account_access,
-    reported=accounts.status_fields,
+    status_fields=accounts.status_fields,
 )

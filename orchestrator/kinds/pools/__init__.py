@@ -4,12 +4,10 @@ The fields of `Kind` whose names need an explanation:
 
 - `open_spec_paths`: the paths in the spec where the API server keeps unknown fields
 - `access`: returns the connection details for `orchestrator credentials`
-- `created_objects`: lists what we have created in Ceph; `called` returns a resource's name in Ceph
 - `needed_by`: the kinds that depend on this one, each with the field that refers to it
 - `data_condition_prefix`: the prefix of the condition that data blocks a deletion, as in
   `PoolDeletionIsBlocked`
 - `peer_access`: returns what another cluster needs to mirror
-- `profile`: returns the ClientProfile for the CSI drivers
 """
 
 from orchestrator.kinds import field_effects
@@ -45,14 +43,14 @@ BLOCK_POOL = Kind(
     access=access.pool_access,
     remove=removal.plan,
     created_objects=removal.created_block_pools,
-    called=planning.pool_name,
+    name_in_ceph=planning.pool_name,
     needed_by={
         "CephBlockPoolRadosNamespace": "blockPoolName",
         "CephObjectStore": "sharedPools",
         "CephObjectZone": "sharedPools",
     },
     data_condition_prefix="Pool",
-    reported=removal.status_fields,
+    status_fields=removal.status_fields,
     needed_secrets=peers.secret_names,
     peer_access=mirroring.peer_access,
     polled_fields=reported.FIELDS,
@@ -78,10 +76,10 @@ RADOS_NAMESPACE = Kind(
     plan=namespaces.plan,
     remove=namespaces.plan_removal,
     created_objects=namespaces.created_namespaces,
-    called=namespaces.qualified_name,
+    name_in_ceph=namespaces.qualified_name,
     data_condition_prefix="RadosNamespace",
-    profile=namespaces.client_profile,
-    reported=mirroring.namespace_status,
+    csi_profile=namespaces.client_profile,
+    status_fields=mirroring.namespace_status,
     polled_fields=reported.FIELDS,
     poll_seconds=mirroring.namespace_poll_seconds,
     replication_states=mirroring.namespace_replication,

@@ -92,7 +92,7 @@ class Kind:
       read
     - `access`: returns the connection details for `orchestrator credentials`
     - `peer_access`: like `access`, but for `--peer-token`, which another cluster uses for mirroring
-    - `profile`: returns the CSI ClientProfile; its clusterID is written into `status.info`
+    - `csi_profile`: returns the CSI ClientProfile; its clusterID is written into `status.info`
     - `replicas`: the field that `kubectl scale` changes, such as `.spec.gateway.instances`
     - `is_external`: whether an object only points to a service in an external cluster
     - `companions`: related kinds that only the operator writes. For example, it writes an
@@ -104,7 +104,7 @@ class Kind:
     - `phase_names`: this kind's own names for values of `status.phase`
     - `lasting_phase`: once an object has this phase, only deletion changes it. A failure does not.
     - `default_status`: default status fields, which are added when an object is ready
-    - `reported`: returns the status fields that are specific to this kind
+    - `status_fields`: returns the status fields that are specific to this kind
     - `replication_states`: returns the state of all that an object copies to or from other sites
     - `polled_fields`: status fields that are refreshed regularly from new facts; changes cause no
       Event
@@ -116,8 +116,8 @@ class Kind:
     - `remove`: plans what to remove from Ceph when an object is deleted. If it is None, nothing
       is removed, and objects get no finalizer.
     - `created_objects`: lists the objects that we created; on hosts, only these can be deleted
-    - `called`: returns an object's name in Ceph. If several objects share this name, nothing is
-      removed from Ceph until the last one is deleted.
+    - `name_in_ceph`: returns an object's name in Ceph. If several objects share this name, nothing
+      is removed from Ceph until the last one is deleted.
     - `needed_by`: the kinds that depend on this kind, each with its reference field, such as
       `{"CephObjectStore": "zone"}`
     - `refers_to`: reads such a reference field from an object of the dependent kind
@@ -158,16 +158,16 @@ class Kind:
     poll_seconds: Callable[[Child[Any]], float | None] = lambda _child: None
     remove: Removing | None = None
     created_objects: Made | None = None
-    called: Callable[[Child[Any]], str] = lambda child: child.key.name
+    name_in_ceph: Callable[[Child[Any]], str] = lambda child: child.key.name
     needed_by: Mapping[str, str] = field(default_factory=dict)
     data_condition_prefix: str = ""
     replicas: str = ""
     is_external: Callable[[Any], bool] = lambda _spec: False
-    reported: Reported = lambda _child, _facts: {}
+    status_fields: Reported = lambda _child, _facts: {}
     replication_states: Callable[[Child[Any], Facts], Iterable[Replication]] = (
         lambda _child, _facts: ()
     )
-    profile: Callable[[Child[Any]], ClientProfile] | None = None
+    csi_profile: Callable[[Child[Any]], ClientProfile] | None = None
     cluster_namespace: Callable[[Raw, Surroundings], str] | None = None
     read_context: Callable[[Raw, Surroundings], Any] | None = None
     check_context: Callable[[Child[Any], CephClusterSpec], Iterator[Finding]] = lambda *_: iter(())
@@ -194,7 +194,7 @@ class Kind:
 
     def label(self, child: Child[Any]) -> str:
         """Return the kind and the name in Ceph, such as `CephBlockPool/images`."""
-        return f"{self.name}/{self.called(child)}"
+        return f"{self.name}/{self.name_in_ceph(child)}"
 
     def answers_to(self, word: str) -> bool:
         """Return whether the word is a name that kubectl accepts for this kind."""

@@ -322,7 +322,7 @@ class LossEvaluator:
         # `key` names the change. With `forced`, the forecast includes it even if it is harmful.
         return {"key": "move", "forced": True, **what, "location": location}
 
-    def lose(self, parts: Sequence[Part], ask: Ask) -> tuple[LossResult, Forecast]:
+    def evaluate_loss(self, parts: Sequence[Part], ask: Ask) -> tuple[LossResult, Forecast]:
         """Evaluate the loss of these parts at the same time."""
         forecast = ask({"lose": [item for part in parts for item in self.items(part)]})
         if forecast.error:
@@ -344,7 +344,7 @@ class LossEvaluator:
         }
         return {"each": list(levels), "groups": groups}
 
-    def each(self, level: str, forecast: Forecast) -> list[LossResult]:
+    def evaluate_each(self, level: str, forecast: Forecast) -> list[LossResult]:
         """Evaluate each part of a level, the worst first, by the reply to `question_about_each`."""
         damage_by_item = {damage.name: damage for damage in forecast.losses}
 

@@ -376,8 +376,8 @@ class Objects:
     def _release_object(self, kind: TableKind, raw: Object) -> None:
         if kind.name == bucket_names.KIND:
             claims.release(self.connection, raw)
-        # `kind.profile` is set if objects of this kind have a ClientProfile for the CSI driver.
-        if kind.profile and not self._is_profile_shared(raw):
+        # `kind.csi_profile` is set if objects of this kind have a ClientProfile for the CSI driver.
+        if kind.csi_profile and not self._is_profile_shared(raw):
             self.profiles.delete(key_of(raw).namespace, _cluster_id(raw))
         self._remove_finalizer(kind, raw)
 
@@ -396,7 +396,7 @@ class Objects:
         Two resources share a ClientProfile if they have the same clusterID. This happens, for
         example, if they refer to the same RADOS namespace.
         """
-        kinds = (kind for kind in CHILDREN if kind.profile)
+        kinds = (kind for kind in CHILDREN if kind.csi_profile)
         others = (
             other for kind in kinds for other in self._list_objects(kind, key_of(raw).namespace)
         )

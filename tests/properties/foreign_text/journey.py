@@ -71,7 +71,7 @@ def trace_object(odd: dict, kind: str, platform: Platform, *, mark: str = START_
         _remove_refused(journey)
         assert objects == _left(kind)[0], "another object is refused or changed with it"
         return Trace(errors=journey.errors, plans=[_left(kind)[1]])
-    if platform is Platform.KUBERNETES and (profile := scenes.KINDS_BY_NAME[kind].profile):
+    if platform is Platform.KUBERNETES and (profile := scenes.KINDS_BY_NAME[kind].csi_profile):
         journey.sent.objects.append(asdict(profile(objects.children[0])))
     for scene_facts, mode in _scenes(kind, platform):
         plan = planner.plan(objects, scene_facts, planner.Memory(mode=mode))

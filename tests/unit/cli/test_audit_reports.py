@@ -168,11 +168,13 @@ def test_a_machine_with_two_buckets_is_lost_as_a_whole(failure_domain):
     report = with_two_buckets_on_each_machine(report_of(shape=shape, crush_rule=rule))
     source = sources.of_report("", report)
     evaluator = LossEvaluator(source.facts, source.cluster)
-    results = evaluator.each("host", source.forecast(evaluator.question_about_each(["host"])))
+    results = evaluator.evaluate_each(
+        "host", source.forecast(evaluator.question_about_each(["host"]))
+    )
     machines = [result for result in results if len(result.lost[0].osds) == 4]
     assert len(machines) == 4
     for machine in machines:
-        alone = evaluator.lose(machine.lost, source.forecast)[0]
+        alone = evaluator.evaluate_loss(machine.lost, source.forecast)[0]
         assert replace(machine.damage, name="") == alone.damage
         assert machine.damage.inactive_pgs
 

@@ -9,7 +9,7 @@ an edit into a manifest.
 EDITS has a manifest for each daemon type, and an edit that needs a restart. In a Directive, `held`
 pins a daemon's version during an upgrade, and `rest` says why it is suspended. A daemon's `record`
 is the hash of its applied configuration, `described` has those settings, and `left_alone` is Rook's
-do-not-reconcile label. A change's `stops` lists the daemons that it stops. `reported` returns
+do-not-reconcile label. A change's `stops` lists the daemons that it stops. `status_fields` returns
 status fields. OLD and NEW are certificates for 9 and 89 days.
 """
 
@@ -212,7 +212,7 @@ def test_status_secret_and_config_map_have_the_served_address(edit, served_ports
     secret = "web" if "https" in served_ports else ""
     view = in_pods.node_facts(daemons=[replace(gateways, served_secret=secret)])
 
-    info = OBJECT_STORE.reported(store, view)["info"]
+    info = OBJECT_STORE.status_fields(store, view)["info"]
     assert info.get("secureEndpoint", info.get("endpoint")) == url
     named = {"SSLCertSecretName": secret} if secret else {}
     assert secrets.public_values(store, view) == {"Endpoint": url, **named}
@@ -225,7 +225,7 @@ def test_nothing_is_published_while_no_port_answers():
         daemons=[in_pods.running_gateway_pods()],
         config=in_pods.GATEWAY_OPTIONS,
     )
-    status = OBJECT_STORE.reported(in_pods.make_pod_store(), view)
+    status = OBJECT_STORE.status_fields(in_pods.make_pod_store(), view)
     assert (status["info"], status["replicas"]) == ({}, 0)
     wanted = Objects(cluster=make_ceph_cluster(), children=(in_pods.make_pod_store(),))
     assert planning.usability_by_store(wanted, view) == {

@@ -61,7 +61,7 @@ def test_an_object_is_ready_although_another_one_failed():
 
 def test_the_cluster_id_for_storage_classes_is_beside_the_other_information():
     profile = ClientProfile(cluster_id="team-a", section="rbd", fields={})
-    kind = replace(BLOCK_POOL, profile=lambda _child: profile)
+    kind = replace(BLOCK_POOL, csi_profile=lambda _child: profile)
     cluster_facts = pool_facts(Pool(id=1, name="images", rule="by-osd"))
     rules = (CrushRule(name="by-osd", failure_domain="osd"),)
     cluster_facts = replace(

@@ -1,7 +1,7 @@
 """Test the status that the operator writes to objects, and how it refuses forbidden edits.
 
 `VALID_SPECS` has a valid spec for each kind, and `resource_manifest` builds an object named "x". A
-resource's `problems` say why it is invalid, and `kind.called` returns its name in Ceph.
+resource's `problems` say why it is invalid, and `kind.name_in_ceph` returns its name in Ceph.
 `make_pool(name)` is a CephBlockPool.
 """
 
@@ -62,7 +62,9 @@ def test_an_edit_of_an_immutable_field_is_refused_until_it_is_undone(kind, field
     raw["spec"][field] = "edited"
     put(store, Phase.FAILURE)
     assert f"spec.{field} is immutable" in reread_resource(store).problems
-    assert before.kind.called(reread_resource(store).child) == before.kind.called(before.child)
+    assert before.kind.name_in_ceph(reread_resource(store).child) == before.kind.name_in_ceph(
+        before.child
+    )
     assert "edited" not in str(children.list_valid_resources(store.connection, make_ceph_cluster()))
 
     raw["spec"] = VALID_SPECS[kind]

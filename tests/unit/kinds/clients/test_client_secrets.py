@@ -125,6 +125,6 @@ def test_an_unwanted_secret_is_removed():
 
 def test_the_status_names_the_secret_once_it_is_there():
     assert secrets.status_fields(owning_client(), facts_with_secrets()) == {"info": {}}
-    assert CLIENT.reported(owning_client(), facts_with_secrets(secret_facts())) == {
+    assert CLIENT.status_fields(owning_client(), facts_with_secrets(secret_facts())) == {
         "info": {"secretName": NAME}
     }

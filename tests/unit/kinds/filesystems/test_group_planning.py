@@ -4,7 +4,7 @@
 `facts_with_filesystem()` those with the filesystem `files`, whose id is 0. Their `made` has our
 markers in the mons of what we created; None means unknown. A group's marker is
 `<hash of its settings>-<filesystem id>`, and the hash is the `record` of its module input.
-`reported` returns the fields of a resource's status.
+`status_fields` returns the fields of a resource's status.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.
@@ -102,11 +102,11 @@ def test_the_status_has_the_values_of_rook():
     subvolume_group = replace(
         make_subvolume_group(), key=replace(make_subvolume_group().key, name="group-a")
     )
-    profile = SUB_VOLUME_GROUP.profile(
+    profile = SUB_VOLUME_GROUP.csi_profile(
         replace(subvolume_group, spec=read_group(filesystemName="myfs"))
     )
     assert profile.cluster_id == "4df0bb6e1b7ddc0c1ea080cbe043dd1a"
-    assert SUB_VOLUME_GROUP.reported(subvolume_group, mds_host_facts()) == {"info": {}}
+    assert SUB_VOLUME_GROUP.status_fields(subvolume_group, mds_host_facts()) == {"info": {}}
     made = {
         groups.record_key(subvolume_group): f"{groups.module_input(subvolume_group)['record']}-7"
     }
@@ -116,7 +116,7 @@ def test_the_status_has_the_values_of_rook():
             mds_host_facts().cluster, made=made, filesystems=(Filesystem(name="files", id=7),)
         ),
     )
-    assert SUB_VOLUME_GROUP.reported(subvolume_group, applied) == {
+    assert SUB_VOLUME_GROUP.status_fields(subvolume_group, applied) == {
         "info": {"pinning": "distributed=1"}
     }
 

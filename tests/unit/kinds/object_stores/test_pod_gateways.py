@@ -6,8 +6,8 @@ also cover the deletion of a store.
 MINIMAL_STORE_SPEC is a minimal spec of a store, and `store_facts` returns the facts of three hosts.
 `change_lines` gives a plan's changes as text, and `reason_codes` the codes of reasons. `made` has
 our markers in the mons of what we created or set, and `intents` other state that we store there.
-`reported` returns the fields of a resource's status. `staying` is how many pods must keep running
-while nodes are drained. A `transient` reason ends by itself.
+`status_fields` returns the fields of a resource's status. `staying` is how many pods must keep
+running while nodes are drained. A `transient` reason ends by itself.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.
@@ -191,7 +191,7 @@ def test_a_store_with_a_certificate_alone_is_made():
 def test_the_status_tells_how_to_reach_the_store():
     https_fields = {"securePort": 443, "sslCertificateRef": "web"}
     gateways = replace(facts.gateway_pods(STORE_NAME, http=80, https=443), ready_pods=2)
-    status = OBJECT_STORE.reported(
+    status = OBJECT_STORE.status_fields(
         make_pod_store(spec_with_gateway(**https_fields)), node_facts(daemons=[gateways])
     )
     assert status["info"] == {
@@ -204,7 +204,7 @@ def test_the_status_tells_how_to_reach_the_store():
         "rook_object_store=my-store"
     )
     hosting = {"advertiseEndpoint": {"dnsName": "s3.example.com", "port": 443, "useTls": True}}
-    status = OBJECT_STORE.reported(
+    status = OBJECT_STORE.status_fields(
         make_pod_store({**MINIMAL_STORE_SPEC, "hosting": hosting}), node_facts(daemons=[gateways])
     )
     assert status["info"]["secureEndpoint"] == "https://s3.example.com:443"
@@ -213,7 +213,7 @@ def test_the_status_tells_how_to_reach_the_store():
 def test_the_status_of_an_external_store_names_its_gateways():
     endpoints = ({"ip": "192.0.2.7"}, {"hostname": "s3.example.com"})
     store = make_pod_store({"gateway": {"port": 80, "externalRgwEndpoints": endpoints}})
-    status = OBJECT_STORE.reported(store, node_facts())
+    status = OBJECT_STORE.status_fields(store, node_facts())
     assert status["endpoints"]["insecure"] == ["http://192.0.2.7:80", "http://s3.example.com:80"]
     assert status["info"] == {"endpoint": "http://192.0.2.7:80"}
     assert (status["replicas"], OBJECT_STORE.is_external(store.spec)) == (0, True)

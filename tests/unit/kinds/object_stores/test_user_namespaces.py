@@ -4,7 +4,8 @@ A tenant is a Kubernetes namespace other than the cluster's. ALICE is the user i
 namespace, and ALICE_KEYS_NAME is the name of its Secret. `facts_with_secrets(made=...)` returns the
 facts of a Kubernetes cluster with our markers in the mons: USER_MARKERS says that we created alice,
 and OF_SHOP also that the namespace `shop` owns it. `proof` names the Secret that must already have
-the keys of an existing user. `called` returns the name by which a deletion tells resources apart.
+the keys of an existing user. `name_in_ceph` returns the name by which a deletion tells resources
+apart.
 """
 
 from dataclasses import replace
@@ -84,7 +85,7 @@ def test_only_its_owner_deletes_a_user():
         for user, made in cases
     ]
     assert deletes == [True, False, False, False]
-    assert OBJECT_STORE_USER.called(tenant_user()) != OBJECT_STORE_USER.called(ALICE)
+    assert OBJECT_STORE_USER.name_in_ceph(tenant_user()) != OBJECT_STORE_USER.name_in_ceph(ALICE)
 
 
 @pytest.mark.parametrize(

@@ -3,7 +3,7 @@
 `user_alice()` is the user, and `store_facts(*STORE_POOLS)` returns facts with the pools of its
 store. USER_MARKERS is our marker in the mons that the user was created with its present settings.
 In the role's entry for a Secret, `texts` has literal values, and `keys` says which key of which
-user is the value. `object_users_shown` lists the users whose keys the role reads. `reported`
+user is the value. `object_users_shown` lists the users whose keys the role reads. `status_fields`
 returns status fields.
 """
 
@@ -95,7 +95,7 @@ def test_the_keys_of_a_user_that_is_made_again_are_compared_with_the_secret():
 
 
 def test_the_status_names_the_secret_once_it_is_there():
-    assert OBJECT_STORE_USER.reported(ALICE, facts_with_secrets()) == {"info": {}, "keys": []}
-    assert OBJECT_STORE_USER.reported(ALICE, facts_with_secrets(secret_facts()))["info"] == {
+    assert OBJECT_STORE_USER.status_fields(ALICE, facts_with_secrets()) == {"info": {}, "keys": []}
+    assert OBJECT_STORE_USER.status_fields(ALICE, facts_with_secrets(secret_facts()))["info"] == {
         "secretName": ALICE_KEYS_NAME
     }

@@ -27,9 +27,9 @@ def judge_loss(found, name, **damage):
 
 
 def test_a_rack_with_two_mons_is_the_worst_and_stops_all_pools():
-    worst = LossEvaluator(facts_with_racks(), facts_with_racks().cluster).each("rack", Forecast())[
-        0
-    ]
+    worst = LossEvaluator(facts_with_racks(), facts_with_racks().cluster).evaluate_each(
+        "rack", Forecast()
+    )[0]
     assert (str(*worst.lost), worst.has_quorum, worst.pools) == ("rack/r1", False, ("data",))
     assert judge_loss(facts_with_racks(), "rack/r2").survives
 
