@@ -165,7 +165,7 @@ ALONE = {
     "foreign-text": Part(
         [*files("properties/foreign_text", "facts manifests"), *files("integration", "ceph_conf")]
     ),
-    "simulation": Part(files("simulation", "honesty lives")),
+    "simulation": Part(files("simulation", "broken_clusters honesty lives")),
     "without-ceph": Part(
         [
             *files("integration", "key_stores sops"),

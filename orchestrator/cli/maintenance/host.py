@@ -84,6 +84,7 @@ def return_host(call: Invocation, host_name: HostName) -> None:
 @click.option("-y", "--yes", is_flag=True, help="Go on without asking.")
 @click.option("--check", is_flag=True, help="Only show what would be done.")
 @click.option("--cancel", is_flag=True, help="Give up what an earlier call left.")
+@options.allow_partial_option
 @ending.report_user_errors
 def reboot(
     target: options.Target,
@@ -105,9 +106,9 @@ def reboot(
         raise click.UsageError("--cancel has no --check")
     if not cancel and bool(arguments["names"]) == every:  # exactly one of the two is needed
         raise click.UsageError("name hosts, or use --all")
-    timeout = arguments.pop("timeout")
+    timeout, allow_partial = arguments.pop("timeout"), arguments.pop("allow_partial")
     call = reboot_dialog.build(target, RebootOptions(**arguments), timeout)
     if cancel:
         call.cancel()
     else:
-        reboot_dialog.carry_out(call, check=check, yes=yes)
+        reboot_dialog.carry_out(call, check=check, yes=yes, allow_partial=allow_partial)

@@ -29,7 +29,7 @@ def build(target: options.Target, arguments: RebootOptions, timeout: float) -> R
     return Reboot(workstation, arguments, WaitLimit(seconds=timeout, sleep=time.sleep), echo)
 
 
-def carry_out(reboot: Reboot, *, check: bool, yes: bool) -> None:
+def carry_out(reboot: Reboot, *, check: bool, yes: bool, allow_partial: bool) -> None:
     """Print the plan, ask for confirmation unless `yes`, and reboot. With `check`, only print."""
     try:
         host_groups = reboot.propose()
@@ -38,6 +38,7 @@ def carry_out(reboot: Reboot, *, check: bool, yes: bool) -> None:
     except RefusedError as error:
         ending.refuse(str(error))
     if not host_groups:
+        _end_if_partial(reboot, "", allow_partial=allow_partial)
         return
     if check:
         sys.exit(ending.PENDING)
@@ -46,7 +47,15 @@ def carry_out(reboot: Reboot, *, check: bool, yes: bool) -> None:
     ending.set_interruption_advice(GO_ON)
     with signals.temporary_handler((signal.SIGTERM,), ending.exit_interrupted):
         reboot.carry_out(host_groups)
+    advice = "; when it is back, the same command reboots it, and --cancel gives up"
+    _end_if_partial(reboot, advice, allow_partial=allow_partial)
     echo("done")
+
+
+def _end_if_partial(reboot: Reboot, advice: str, *, allow_partial: bool) -> None:
+    if reboot.left_out:
+        code = ending.CONVERGED if allow_partial else ending.BLOCKED
+        ending.stop(code, ending.done_except_text(reboot.left_out) + advice)
 
 
 def _require_playbook(path: Path) -> None:

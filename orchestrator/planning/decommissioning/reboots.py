@@ -9,7 +9,7 @@ keepalived. A row's `set_name` names the daemons that can replace each other, su
 """
 
 import re
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from orchestrator.model.daemons import roster, survival
@@ -54,6 +54,11 @@ def has_begun(facts: Facts, name: HostName) -> bool:
     return bool(boot_before) and (not host.reachable or boot_before != boot_marker(host))
 
 
+def unreachable_before_reboot(facts: Facts, names: Iterable[HostName]) -> list[HostName]:
+    """Return the hosts that are away for another cause than our reboot. They are left for later."""
+    return [name for name in names if not (facts.hosts[name].reachable or has_begun(facts, name))]
+
+
 def foreign_request_reason(facts: Facts, name: HostName) -> str:
     """Return a message if somebody else has drained the host or put it into maintenance, or "".
 
@@ -84,16 +89,7 @@ def choose_hosts(facts: Facts, names: Sequence[HostName], *, only_asking: bool) 
             f"the cluster has no host {unknown[0]}; it has {join_limited([*facts.hosts])}"
         )
     if remaining := [name for name in facts.hosts if name in facts.requests.reboots]:
-        # The user may name the remaining hosts, or repeat the names of the earlier command.
-        earlier_names = facts.requests.reboots[remaining[0]].names
-        if names and {*names} != {*remaining} and tuple(sorted(names)) != earlier_names:
-            raise RefusedError(
-                f"an earlier reboot has not ended for {join_limited(remaining)}; go on with "
-                "--all, or give it up with --cancel"
-            )
-        for name in remaining:
-            if why := foreign_request_reason(facts, name):
-                raise RefusedError(why)
+        _require_resumable(facts, remaining, names)
         return remaining
     in_use = (
         host.name
@@ -104,12 +100,36 @@ def choose_hosts(facts: Facts, names: Sequence[HostName], *, only_asking: bool) 
         chosen = list(dict.fromkeys(names))
     else:
         chosen = [name for name in in_use if not decommissioning.is_drained(facts, name)]
-    for host in (facts.hosts[name] for name in chosen):
-        if not host.reachable:
-            raise RefusedError(f"{host.name} is unreachable; bring it back, or name the others")
-        if why := foreign_request_reason(facts, host.name):
+    away = unreachable_before_reboot(facts, chosen)
+    if away and names:
+        raise RefusedError(f"{away[0]} is unreachable; bring it back, or name the others")
+    for name in chosen:
+        if name not in away and (why := foreign_request_reason(facts, name)):
             raise RefusedError(why)
-    return [name for name in chosen if facts.hosts[name].wants_reboot or not only_asking]
+    # Whether an unreachable host asks for a reboot is unknown.
+    return [
+        name for name in chosen if not only_asking or name in away or facts.hosts[name].wants_reboot
+    ]
+
+
+def _require_resumable(facts: Facts, remaining: list[HostName], names: Sequence[HostName]) -> None:
+    """Raise RefusedError unless a command with these `names` can go on with an earlier reboot."""
+    # The user may name the remaining hosts, or repeat the names of the earlier command.
+    earlier_names = facts.requests.reboots[remaining[0]].names
+    if names and {*names} != {*remaining} and tuple(sorted(names)) != earlier_names:
+        raise RefusedError(
+            f"an earlier reboot has not ended for {join_limited(remaining)}; go on with "
+            "--all, or give it up with --cancel"
+        )
+    away = unreachable_before_reboot(facts, remaining)
+    if away == remaining:
+        raise RefusedError(
+            f"an earlier reboot still waits for {join_limited(away)} to be reachable; to begin "
+            "a new one, give it up with --cancel"
+        )
+    for name in remaining:
+        if name not in away and (why := foreign_request_reason(facts, name)):
+            raise RefusedError(why)
 
 
 def reboot_groups(facts: Facts, names: Collection[HostName]) -> list[Group]:
@@ -119,7 +139,8 @@ def reboot_groups(facts: Facts, names: Collection[HostName]) -> list[Group]:
     type (other than OSDs), such as two mon hosts, are put in different groups.
 
     Hosts whose reboot has begun come first, and then those in maintenance. The hosts of the
-    active mgr and MDS come last, so that these fail over only once.
+    active mgr and MDS come last, so that these fail over only once. Hosts that are
+    unreachable for another cause are in no group.
     """
     cluster, daemon_rows = require_cluster(facts), roster.rows(facts)
     # Group by a CRUSH bucket type that the pools use as their failure domain, such as `rack`.
@@ -137,7 +158,8 @@ def reboot_groups(facts: Facts, names: Collection[HostName]) -> list[Group]:
         if row.host and row.host in daemon_types and row.type in redundant_types:
             daemon_types[row.host].add(row.type)
     already_rebooting = tuple(name for name in names if has_begun(facts, name))
-    others = (facts.hosts[name] for name in names if name not in already_rebooting)
+    skipped = {*already_rebooting, *unreachable_before_reboot(facts, names)}
+    others = (facts.hosts[name] for name in names if name not in skipped)
     hosts_by_domain = grouped(
         others, lambda host: survival.location(host, cluster).get(domain_type, host.name)
     )

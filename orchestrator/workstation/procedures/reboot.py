@@ -9,6 +9,7 @@ wait as texts, in which "" means no reason.
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from itertools import chain
 from pathlib import Path
 
 from orchestrator.ansible.arguments.variables import Variables
@@ -69,6 +70,8 @@ class Reboot:
         self._arguments = arguments
         self._timeout = patience
         self._print = say
+        self.left_out: list[HostName] = []
+        """The hosts that were unreachable when it was their turn."""
         workstation.world.memory.mode = planner.Restarts()  # don't apply manifest changes now
 
     @property
@@ -102,6 +105,9 @@ class Reboot:
                 raise RefusedError(
                     f"this reboot began with --{min(missing_hooks)}; give it again, or use --cancel"
                 )
+        self.left_out = reboots.unreachable_before_reboot(facts, names)
+        for name in self.left_out:
+            self._print(f"{name} is unreachable, and is left for later")
         if not (rounds := reboots.reboot_groups(facts, names)):
             self._print("no host asks for a reboot")
             return rounds
@@ -115,11 +121,40 @@ class Reboot:
     def carry_out(self, rounds: Sequence[Group]) -> None:
         """Store a request for each host, unless a reboot is resumed. Then reboot each group."""
         if not reboots.reboot_requests(self._facts):
-            self._update_requests(
-                {name: self._arguments.request for group in rounds for name in group}
-            )
-        for group in rounds:
-            self._reboot_group(group)
+            names = chain(*rounds, self.left_out)
+            self._update_requests(dict.fromkeys(names, self._arguments.request))
+        self._reboot_groups(rounds)
+        self._read_again(self.left_out)
+        returned = reboots.reboot_groups(self._facts, self.left_out)
+        self.left_out = reboots.unreachable_before_reboot(self._facts, self.left_out)
+        self._reboot_groups(returned)
+
+    def _reboot_groups(self, rounds: Sequence[Group]) -> None:
+        """Reboot each group, but for its hosts that have become unreachable meanwhile."""
+        remaining = list(rounds)
+        while remaining:
+            remaining.remove(group := self._next_group(remaining))
+            self._read_again(group)
+            away = reboots.unreachable_before_reboot(self._facts, group)
+            for name in away:
+                self._print(f"{name} is unreachable, and is left for later")
+            self.left_out += away
+            if reachable := tuple(name for name in group if name not in away):
+                self._reboot_group(reachable)
+
+    def _next_group(self, remaining: Sequence[Group]) -> Group:
+        """Return the first group. While a host is dead, prefer one that the gate lets stop.
+
+        A dead host with a mon, for example, keeps only the other mons' hosts from stopping.
+        """
+        if not self.left_out or reboots.has_begun(self._facts, remaining[0][0]):
+            return remaining[0]
+        allowed = (group for group in remaining if not any(self._restart_blockers(group)))
+        return next(allowed, remaining[0])
+
+    def _read_again(self, hosts: Collection[HostName]) -> None:
+        if hosts:
+            one_round.expire_facts(self._workstation.cluster.key, self._workstation.world, hosts)
 
     def _reboot_group(self, group: Group) -> None:
         """Reboot one group, or resume its reboot. Once it serves again, end its maintenance."""
@@ -221,6 +256,7 @@ class Reboot:
                 (facts.hosts[name], daemon)
                 for name in group
                 for daemon in facts.hosts[name].daemons
+                if not (daemon.osd_uuid and daemon.failed)  # a dead OSD has nothing to lose
             )
             yield from (requested_restarts.why_blocked(gate, [daemon]) for daemon in placed)
 

@@ -11,6 +11,7 @@ or shards that hold all data of a PG.
 import errno
 import json
 from collections import Counter
+from datetime import UTC, datetime
 from functools import cached_property
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
@@ -173,6 +174,14 @@ class Client:
             "epoch": data.epoch,
             "crush_version": data.epoch,
             "osds": osds,
+            "osd_xinfo": [
+                {
+                    "osd": osd_id,
+                    "down_stamp": f"{datetime.fromtimestamp(osd.down_at, UTC):%FT%T.%f%z}",
+                }
+                for osd_id, osd in data.osds.items()
+                if not osd.up
+            ],
             "pools": [pool.entry() for pool in self._pools],
             "pg_upmap": [{"pgid": pg_name(pg), "osds": [*to]} for pg, to in data.upmaps.items()],
             "pg_upmap_items": [],

@@ -295,12 +295,26 @@ class Living(Machines):
             self.lock = {**owner, "seconds_left": extra["lock_seconds"]}
         answers = None
         try:
+            began = self.clock
             answers = self._play(variables)
+            self._record_upgrade_time(extra, began)
             if extra.get("lock_release_hosts"):
                 self.lock = None
         except (CephError, TaskError, decommission_commands.RefusedError) as error:
             failures = (Failure(host=needed[0], task="a task", message=str(error)),)
         return replace(self._outcome(variables.playbook, names, failures), recovery=answers or {})
+
+    def _record_upgrade_time(self, extra, began):
+        """Store when the daemons of a type were upgraded, as `unlock.yml` does."""
+        if name := extra.get("upgrade_times_name"):
+            earlier = extra["upgrade_times"]
+            times = {
+                "began": earlier.get("began", began),
+                "ended": self.clock,
+                "seconds": earlier.get("seconds", 0) + self.clock - began,
+                "daemons": earlier.get("daemons", 0) + len(extra["upgrade_daemons"]),
+            }
+            self.keys[intents.PREFIX + name] = json.dumps(times)
 
     def _outcome(self, playbook, names, failures):
         """`reboot.yml` ends before its hosts go down, and gathers no facts."""
