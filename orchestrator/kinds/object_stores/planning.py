@@ -24,6 +24,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan, Reason, about
 from orchestrator.model.view import View
+from orchestrator.planning.daemons import postponed_edits
 from orchestrator.shared.stored import RGW_ROOT_POOL
 
 KIND = "CephObjectStore"
@@ -55,6 +56,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
                 store.key,
                 store.refused_pools,
                 store.blocked,
+                postponed_edits.repairs((rgw for _, rgw in store.gateways.existing), store.blocked),
                 store.gateways.plan.blocked,
                 store.secrets.certificate_errors(),
             )

@@ -8,7 +8,7 @@ A daemon's `Directive` says why it is skipped: `rest` is the reason why it is su
 applied last, and `daemon.described` has the settings from which that hash was computed.
 """
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 
 from orchestrator.model.daemons.directive import Directive
 from orchestrator.model.facts import Daemon, DaemonType, Host
@@ -54,6 +54,17 @@ def reason(subject: str, cause: str) -> Reason:
     """Return the message that the change of `subject` is postponed."""
     text = f"the change of {subject} waits, because {cause}"
     return Reason(code="RestartWaits", message=text, transient=True)
+
+
+def repairs(daemons: Iterable[Daemon], blockers: Iterable[Reason]) -> Iterator[Reason]:
+    """Yield a reason for each damaged daemon of a resource whose manifest is refused.
+
+    A repair would apply that manifest, so it waits too. Clients may be without service meanwhile.
+    """
+    for daemon in () if all(blocker.transient for blocker in blockers) else daemons:
+        if damage := ", ".join(daemon.drifted) or ("" if daemon.running else "it does not run"):
+            text = f"{daemon.name} needs a repair ({damage}), which waits until its manifest can be"
+            yield Reason(code="RestartWaits", message=f"{text} applied; correct or undo the edit")
 
 
 def _needed_change(daemon: Daemon, record: str, directive: Directive) -> str:

@@ -137,3 +137,20 @@ def test_who_waits_for_an_external_store_learns_which_secret_it_lacks():
     store = make_pod_store(spec_with_gateway(externalRgwEndpoints=({"ip": "::1"},)))
     cluster_facts = replace(node_facts(), cluster=replace(node_facts().cluster, made={}))
     assert "Secret rgw-admin-ops-user" in planning.waiting_text("user alice", store, cluster_facts)
+
+
+@pytest.mark.parametrize(
+    ("damage", "text"),
+    [
+        ({}, None),
+        ({"drifted": ("Service rook-ceph-rgw-my-store is missing",)}, "my-store is missing"),
+        ({"active": "inactive"}, "it does not run"),
+    ],
+)
+def test_a_refused_store_names_the_repair_that_waits(damage, text):
+    gateway = replace(running_gateway_pods(), **damage)
+    damaged = node_facts(*POD_STORE_POOLS, daemons=[gateway], config=GATEWAY_OPTIONS)
+    plan = plan_pod_store(damaged, spec_with_gateway(externalRgwEndpoints=({"ip": "10.0.0.9"},)))
+    waiting = [reason.message for reason in plan.blocked if reason.code == "RestartWaits"]
+    assert "ObjectStoreImpossible" in reason_codes(plan.blocked)
+    assert [text in message for message in waiting] == ([True] if text else [])
