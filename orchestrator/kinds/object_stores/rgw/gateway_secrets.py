@@ -178,6 +178,8 @@ class GatewaySecrets:
         subject = Subject(Noun.OBJECT_STORE, self.store).part("certificate")
         why = "it is noted, so that a renewed one restarts the RGWs"
         if self._first_digest:
+            # With the same subject, this second note would look like a first one without effect.
+            subject = Subject(Noun.OBJECT_STORE, self.store).part("served certificate")
             why = "its names and its end are noted, so that both are watched"
         return ObjectPlan(
             changes=(Change(action=Action.SET, subject=subject, reason=why),),
