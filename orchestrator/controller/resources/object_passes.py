@@ -9,7 +9,7 @@ Tenants' resources, such as ObjectBucketClaims (OBCs), may be in any namespace.
 import time
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 
 from orchestrator.console.progress import ProgressView
@@ -18,6 +18,7 @@ from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.next_pass import RESYNC_SECONDS
 from orchestrator.controller.object_changes import cluster_view
 from orchestrator.controller.process.logs import log
+from orchestrator.controller.resources import invalid_references
 from orchestrator.controller.resources.affected_claims import Claims
 from orchestrator.controller.resources.ceph_health import is_ceph_usable
 from orchestrator.controller.resources.external_objects import reconcile_without_ceph
@@ -220,9 +221,16 @@ def _apply_and_remove(
 
     Returns the seconds until the next reconcile pass, or None after a failure.
     """
-    valid = work.validate_and_add_finalizers(
-        to_apply
-    )  # adds our finalizer to valid resources, and reports the others
+    valid = work.validate_and_add_finalizers(to_apply)  # it also reports the invalid ones
+    # Tenants' resources are left out, because one tenant must not learn the names of another's.
+    work = replace(
+        work,
+        invalid=[
+            resource.child.key
+            for resource in to_apply
+            if resource.problems and not resource.kind.cluster_namespace
+        ],
+    )
     if not removable and not valid:
         return WAITING_SECONDS if deleted_count else RESYNC_SECONDS
 
@@ -263,7 +271,8 @@ def _report_and_schedule(
     """
     facts, call_or_report_error = planned.facts, work.writer.call_or_report_error
     tried = [resource for resource in planned.valid if resource.child.key not in untried]
-    phases = work.reporter.write_statuses(tried, planned.plan.resources, facts, failures)
+    plans = invalid_references.explain(planned.plan.resources, work.invalid)
+    phases = work.reporter.write_statuses(tried, plans, facts, failures)
     released = [
         call_or_report_error(
             resource, partial(work.removals.release_if_removed, resource, facts, failures)

@@ -19,7 +19,7 @@ from orchestrator.kinds import all_resources, replicated, states, upgrading
 from orchestrator.kinds.states import Phase
 from orchestrator.model.daemons import overview
 from orchestrator.model.facts import USUAL_QUERY, Facts, FactsQuery
-from orchestrator.model.names import Fsid
+from orchestrator.model.names import Fsid, ObjectKey
 from orchestrator.model.objects import Children, Objects
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import ObjectPlan, Plan, Step
@@ -51,7 +51,10 @@ class Planned:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ObjectWork:
-    """The work of one pass in Ceph. `query` says which facts are gathered."""
+    """The work of one pass in Ceph. `query` says which facts are gathered.
+
+    `invalid` names the resources that the planners do not get, because their spec has mistakes.
+    """
 
     writer: ObjectWriter
     removals: Removals
@@ -59,6 +62,7 @@ class ObjectWork:
     managed: ManagedCluster
     cluster: CephCluster
     query: FactsQuery = USUAL_QUERY
+    invalid: Sequence[ObjectKey] = ()
 
     def validate_and_add_finalizers(
         self, resources: Sequence[ChildResource]

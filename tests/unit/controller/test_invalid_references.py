@@ -1,0 +1,24 @@
+"""A user whose object store is invalid must not be told to correct the store's name."""
+
+from orchestrator.controller.resources import invalid_references
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.plan import ObjectPlan, Reason
+
+STORE = ObjectKey("CephObjectStore", "rook-ceph", "s3")
+USER = ObjectKey("CephObjectStoreUser", "rook-ceph", "alice")
+MISSING = Reason(code="ObjectUserImpossible", message="no such store", dangling=True)
+OTHER = Reason(code="ObjectUserWaits", message="it waits")
+PLANS = {USER: ObjectPlan(blocked=(MISSING, OTHER))}
+
+
+def test_only_a_reason_about_a_missing_resource_names_the_invalid_one():
+    missing, other = invalid_references.explain(PLANS, [STORE])[USER].blocked
+    assert missing.message == (
+        "an invalid resource counts as missing, so first correct CephObjectStore s3. "
+        "Otherwise: no such store"
+    )
+    assert other == OTHER
+
+
+def test_without_invalid_resources_nothing_is_added():
+    assert invalid_references.explain(PLANS, []) == PLANS
