@@ -255,7 +255,8 @@ class HostSet:
         subject = f"{about.singular} of {self.wanted.owner}"
         if not supervisor.can_run(host, about.program):
             packages = self.packages or f"the package {about.program}"
-            text = f"{about.program} is not installed; install {packages} to place {subject} here"
+            text = supervisor.missing_program_text(host, about.program, packages)
+            text += f" to place {subject} here"
             return Reason(code="MissingPackage", host=host.name, message=text)
         conflict = ports.blocking_port(host, subject, self.ports)
         return self._port_in_use(host, f"no place for {subject}", conflict) if conflict else None

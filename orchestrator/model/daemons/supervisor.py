@@ -103,6 +103,13 @@ def can_run(host: Host, *programs: str) -> bool:
     return all(program in host.binaries for program in programs)
 
 
+def missing_program_text(host: Host, program: str, packages: str) -> str:
+    """Return that the host lacks a program, and where it must come from."""
+    if host.runtime.has_containers:
+        return f"Ceph's image lacks {program}; use an image that has it"
+    return f"{program} is not installed; install {packages}"
+
+
 def has_no_programs(host: Host) -> bool:
     return not host.binaries
 

@@ -357,7 +357,8 @@ def _too_few_mgrs_reasons(context: Context) -> Iterator[Reason]:
         return
     for host in candidates(context):
         if host.reachable and not supervisor.can_run(host, "ceph-mgr"):
-            text = "ceph-mgr is not installed; install the package ceph-mgr to place one here"
+            text = supervisor.missing_program_text(host, "ceph-mgr", "the package ceph-mgr")
+            text += " to place one here"
             yield Reason(code="MissingPackage", host=host.name, message=text)
     count = context.spec.mgr.count
     rule = ", at most one on a host" if _max_per_host(context) else ""

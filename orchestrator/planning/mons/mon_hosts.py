@@ -260,7 +260,7 @@ class Places:
         if not host.reachable:
             return None  # unreachable hosts are reported elsewhere in the plan
         if not _has_programs(host):
-            text = "ceph-mon is not installed; install the package ceph-mon"
+            text = supervisor.missing_program_text(host, "ceph-mon", "the package ceph-mon")
             has_inventory_decided = host.package_policy or host.runtime is Runtime.PODMAN
             if host.packages.manager and not has_inventory_decided:
                 text += ", or set ceph_packages: managed in the inventory"

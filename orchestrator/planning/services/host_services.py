@@ -331,7 +331,7 @@ def notices(spec: CephClusterSpec, hosts: Sequence[Host]) -> Iterator[Reason]:
     missing_programs = [pair for pair in missing_programs if pair[1] != MONITORS]
     for host, program in missing_programs:
         if not supervisor.runs_image(host):
-            text = f"{program} is not installed; install its package"
+            text = supervisor.missing_program_text(host, program, "its package")
             yield Reason(code="MissingPackage", host=host.name, message=text)
     for program in sorted(
         {program for host, program in missing_programs if supervisor.runs_image(host)}
