@@ -155,7 +155,8 @@ def _hosts_and_requests(
 
 def _operation_text(operation: Mapping[str, str]) -> str:
     state = ": ".join(filter(None, (operation["subject"], operation["progress"])))
-    commands = (("go on", operation["resume"]), ("end it", operation["cancel"]))
+    stop = "pause it" if operation["kind"] == "upgrade" else "end it"  # Ceph has no downgrade
+    commands = (("go on", operation["resume"]), (stop, operation["cancel"]))
     hints = (f"to {verb}: `{command}`" for verb, command in commands if command)
     return escaping.lines((f"{state}; asked by {operation['owner']}", *hints))
 

@@ -27,7 +27,7 @@ from orchestrator.planning.inputs import Planner
 from orchestrator.planning.keys import members, rotation
 from orchestrator.planning.moves import power_off
 from orchestrator.planning.packages import conversions
-from orchestrator.planning.upgrades import autoscaler, releases, upgrade_reasons
+from orchestrator.planning.upgrades import autoscaler, releases, upgrade_blockers, upgrade_reasons
 from orchestrator.shared.wording import join_limited, pluralize
 
 _RUN, _RESUME, _MANIFEST = "orchestrator run", "orchestrator move resume", "the manifest"
@@ -61,6 +61,7 @@ class _State:
     spec: CephClusterSpec
     view: View
     cluster: Cluster
+    annotations: Mapping[str, str]
 
 
 def _decommissioning(state: _State) -> Iterator[Operation]:
@@ -190,7 +191,7 @@ def _upgrade(state: _State) -> Iterator[Operation]:
             for version in sorted(running)
         )
         autoscaler_note = "; it holds the autoscaler" if is_autoscaler_paused else ""
-        yield Operation(
+        operation = Operation(
             kind="upgrade",
             subject=f"Ceph {planned_upgrade.target}" if planned_upgrade else "Ceph",
             progress=f"daemons: {', '.join(counts)}{autoscaler_note}",
@@ -198,6 +199,17 @@ def _upgrade(state: _State) -> Iterator[Operation]:
             cancel="orchestrator upgrade pause",
             blocks_release=is_autoscaler_paused or planned_upgrade is not None,
         )
+        yield _with_pause(operation, state)
+
+
+def _with_pause(upgrade: Operation, state: _State) -> Operation:
+    """Return the upgrade with its pause, if it has one. A run alone does not end a pause."""
+    pause = next(upgrade_blockers.pauses(state.annotations, state.cluster), None)
+    if pause is None:
+        return upgrade
+    before, remedy = pause
+    progress = f"{upgrade.progress}; it is paused{before and f' before the next {before}'}"
+    return replace(upgrade, progress=f"{progress} until you {remedy}", cancel="")
 
 
 def _key_rotation(state: _State) -> Iterator[Operation]:
@@ -295,11 +307,13 @@ TABLE = (
 PLANNERS = tuple(row.planner for row in TABLE if row.planner)
 
 
-def find_open(spec: CephClusterSpec, facts: Facts) -> list[Operation] | None:
+def find_open(
+    spec: CephClusterSpec, facts: Facts, annotations: Mapping[str, str] | None = None
+) -> list[Operation] | None:
     """Return the open operations, or None if the requests in the mons' store could not be read."""
     if facts.cluster is None or not facts.cluster.requests.are_known:
         return None
-    state = _State(spec, View.of(facts), facts.cluster)
+    state = _State(spec, View.of(facts), facts.cluster, annotations or {})
     return [operation for row in TABLE for operation in row.find(state)]
 
 
@@ -313,13 +327,18 @@ def unfinished(spec: CephClusterSpec, facts: Facts) -> list[str]:
 
 
 def into_status(
-    status: Mapping[str, Any], spec: CephClusterSpec, facts: Facts, *, by_operator: bool = False
+    status: Mapping[str, Any],
+    spec: CephClusterSpec,
+    facts: Facts,
+    *,
+    by_operator: bool = False,
+    annotations: Mapping[str, str] | None = None,
 ) -> dict[str, Any]:
     """Return the status with `overview.operations`. Keep the old list if they cannot be read.
 
     With `by_operator`, omit the advice to resume with `orchestrator run`: the operator does that.
     """
-    if (operations := find_open(spec, facts)) is None:
+    if (operations := find_open(spec, facts, annotations)) is None:
         return dict(status)
     operations = [
         replace(operation, resume="") if by_operator and operation.resume == _RUN else operation

@@ -631,7 +631,11 @@ def _write_status(
             new_status = survived.into_status(new_status, facts)  # which failures clients survive
             by_operator = world.memory.has_budget_loop
             new_status = operations.into_status(
-                new_status, cluster.spec, facts, by_operator=by_operator
+                new_status,
+                cluster.spec,
+                facts,
+                by_operator=by_operator,
+                annotations=cluster.annotations,
             )
         return refused_restarts.with_refused_since(
             status.with_devices(new_status, devices), refused_since

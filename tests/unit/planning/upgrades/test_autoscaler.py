@@ -135,3 +135,20 @@ def test_the_splits_of_ceph_21_are_announced(old, new, mode, option, codes):
     )
     assert plan.upgrade.target == new
     assert [note.code for note in plan.notices if note.code == "PgsMaySplit"] == codes
+
+
+@pytest.mark.parametrize(
+    ("stored", "annotations", "ending"),
+    [
+        (
+            {"upgrade/pause": {"before": "osd"}},
+            {},
+            "next osd until you run `orchestrator upgrade resume`",
+        ),
+        ({}, {"ceph-orchestrator/pause-upgrade": "true"}, "paused until you remove the annotation"),
+    ],
+)
+def test_status_says_what_ends_a_pause(upgrade_facts, stored, annotations, ending):
+    cluster_facts = with_upgraded(upgrade_facts, "mon", intents={**NOTE, **stored}, osd_flags=FLAG)
+    (upgrade,) = operations.find_open(facts.make_spec(), cluster_facts, annotations)
+    assert (ending in upgrade.progress, upgrade.cancel) == (True, "")
