@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import contextlib
 import os
+import re
 import shutil
 import subprocess
 import tempfile
@@ -27,6 +28,8 @@ if TYPE_CHECKING:
 
 _LOG = Path("/var/log/ceph/ceph-volume.log")
 _PRIVATE = Path("/run/ceph-orchestrator")
+_SOCKETS = Path("/run/ceph")
+_STACK_FRAME = re.compile(r" ?stderr: {1,4}\d{1,3}: ")
 _LOGS = "log-"
 _OSDS = "/var/lib/ceph/osd/"
 _ROLLBACK = "--> Was unable to complete a new OSD"
@@ -56,6 +59,9 @@ def prepare(
     `lock_descriptors` lists the file descriptors of our locks. The ceph-volume process
     inherits them, so the locks are held until that process exits.
     """
+    # Ceph 18's `ceph-osd --mkfs` aborts without this folder. Only packages and daemons make it.
+    with contextlib.suppress(OSError):
+        _SOCKETS.mkdir(mode=0o755, exist_ok=True)
     with _private_log() as folder, _unmount_tmpfs_on_exit(), output.open("ab") as stream:
         output.chmod(0o600)
         code = _run(
@@ -70,8 +76,11 @@ def prepare(
 
 
 def extract_error(output: str) -> str:
-    """Extract the last command and its error messages from ceph-volume's output."""
-    lines = [line for line in output.splitlines() if line.strip()]
+    """Extract the last command and its error messages from ceph-volume's output.
+
+    The frames of a stack trace are left out, because they would crowd out the cause.
+    """
+    lines = [line for line in output.splitlines() if line.strip() and not _STACK_FRAME.match(line)]
     commands = [at for at, line in enumerate(lines) if line.startswith("Running command: ")]
     return program.last_output_lines("\n".join(lines[commands[-1] if commands else 0 :]))
 

@@ -55,6 +55,7 @@ def fake_ceph_volume(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Program
     monkeypatch.setenv("PATH", f"{fake.bin}:/usr/bin:/bin")
     monkeypatch.setattr(ceph_volume_run, "_LOG", fake.log / "ceph-volume.log")
     monkeypatch.setattr(ceph_volume_run, "_PRIVATE", fake.private)
+    monkeypatch.setattr(ceph_volume_run, "_SOCKETS", tmp_path / "sockets")
     monkeypatch.setattr(managed_file, "uid_and_gid", lambda *_: (-1, -1))
     monkeypatch.setattr(ceph_volume_run, "count_tmpfs_mounts", Counter)
     return fake
@@ -93,6 +94,19 @@ def test_an_error_has_the_last_command_and_its_messages(fake_ceph_volume: Progra
         "ceph-volume could not prepare it: Running command: /usr/bin/ceph-osd --mkfs -i 1\n"
         " stderr: the disk is on fire"
     )
+
+
+def test_a_stack_trace_does_not_hide_the_cause() -> None:
+    frames = "".join(f" stderr: {number}: abort()\n" for number in range(1, 30))
+    assert ceph_volume_run.extract_error(f" stderr: what(): no folder\n{frames}").endswith("folder")
+
+
+def test_a_host_without_daemons_gets_the_folder_for_sockets(
+    fake_ceph_volume: Program, tmp_path: Path
+) -> None:
+    fake_ceph_volume.says(f"test -d {tmp_path}/sockets")
+    fake_ceph_volume.prepare()
+    assert (tmp_path / "sockets").is_dir()
 
 
 def test_an_error_without_commands(fake_ceph_volume: Program) -> None:
