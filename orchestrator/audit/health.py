@@ -34,7 +34,13 @@ _SERIOUS = frozenset(
     )
 )
 """The health checks that mean a present or near outage or loss of data."""
-_ERRORS_WITHOUT_OUTAGE = ("MGR_MODULE_ERROR", "DAEMON_OLD_VERSION", "OSD_UNREACHABLE", "AUTH_")
+_ERRORS_WITHOUT_OUTAGE = (
+    "MGR_MODULE_ERROR",
+    "DAEMON_OLD_VERSION",
+    "OSD_UNREACHABLE",
+    "OSD_OUT_OF_ORDER_FULL",
+    "AUTH_",
+)
 """Clients keep working despite the errors whose codes begin like this."""
 _LONG_BLOCK_SECONDS = 600
 """A busy disk delays a request by a minute or two. One that waits this long is stuck."""

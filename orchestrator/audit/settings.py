@@ -90,8 +90,14 @@ def _unset(flag: str, who: str, cluster: Cluster) -> Remedy:
         commands=("ceph osd pool unset noautoscale" if flag == "noautoscale" else command,),
         # From `edits`, the audit predicts whether the data fits once these OSDs are out.
         edits=tuple({"osd": leaf.id, "reweight": 0} for leaf in kept_in_by_flag),
-        obstacle=pg_log_obstacle(cluster) if flag == "noautoscale" else "",
+        obstacle=_autoscaler_obstacle(cluster) if flag == "noautoscale" else "",
     )
+
+
+def _autoscaler_obstacle(cluster: Cluster) -> str:
+    if len(upgrades.running_versions(cluster)) > 1:  # cephadm and we set the flag for an upgrade
+        return "finish the upgrade, during which PGs should not be split or merged"
+    return pg_log_obstacle(cluster)
 
 
 def memory(inputs: CheckInputs) -> Iterator[Problem]:

@@ -23,7 +23,7 @@ _RISKY_POOLS = ("backups", "scratch_old", "ec-data")
 def synthetic_report(*, pgs: int = 64, **shape: Any) -> Json:
     """Return the report of a healthy cluster of cephadm with the pool `data`, on 4 hosts."""
     report = reports.report(reports.Shape(**{"hosts": 4, "pools": {"data": pgs}, **shape}))
-    return set_metadata(report, container_image="quay.io/ceph/ceph")
+    return set_metadata(report, container_image="ceph", osdspec_affinity="default")
 
 
 def real_report() -> Json:

@@ -106,15 +106,15 @@ def _pools(report: Json) -> Iterator[dict[str, Any]]:
 def _has_cephadm(answers: Json) -> bool:
     """Return whether cephadm manages the cluster.
 
-    OSDs with a `pod_name` run in Kubernetes. If we have only a report, which does not tell, OSDs
-    in other containers are taken as a sign of cephadm.
+    OSDs with a `pod_name` run in Kubernetes. If we have only a report, which does not tell, the
+    sign is an OSD in a container that was made from a service spec (`osdspec_affinity`).
     """
     osds = answers["report"].get("osd_metadata", ())
     if any("pod_name" in osd for osd in osds):
         return False
     if "device ls" in answers:  # the mgr has answered, so `orch ps` would have too
         return bool(answers.get("orch ps"))
-    return any("container_image" in osd for osd in osds)
+    return any("container_image" in osd and osd.get("osdspec_affinity") for osd in osds)
 
 
 def _disk(device: Json) -> dict[str, Any]:

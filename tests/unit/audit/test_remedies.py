@@ -230,3 +230,8 @@ def test_cephx_is_not_tightened_while_that_locks_clients_out():
     without_cephx = {"section": "global", "name": "auth_client_required", "value": "none"}
     finding = findings_by_check(report, config_dump=[without_cephx])["CephxInsecure"]
     assert (finding.commands, len(finding.prerequisites)) == (("ceph health detail",), 2)
+
+
+def test_containers_alone_are_no_sign_of_cephadm():
+    finding = findings_by_check(set_metadata(quincy_report(), osdspec_affinity=""))
+    assert finding["VersionEndOfLife"].commands == ()

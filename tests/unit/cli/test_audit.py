@@ -32,7 +32,7 @@ def run_cli(given, *words, command="audit"):
 
 
 def changed_report(shape=SHAPE, **pool):
-    report = set_metadata(reports.report(shape), container_image="quay.io/ceph/ceph")
+    report = set_metadata(reports.report(shape), container_image="ceph", osdspec_affinity="default")
     report["osdmap"]["pools"][0] |= pool
     return report
 
