@@ -48,6 +48,8 @@ def _messages(view: View, state: str, daemons: Iterator[tuple[Host, Daemon]]) ->
         if suspension := view.directive(host, daemon).rest:
             return f"left alone, because {suspension}"
         if supervisor.awaits_process(host, daemon):
+            if daemon.not_serving:
+                return f"the API server refuses their pods ({daemon.not_serving})"
             return "these have no running pod yet, and `kubectl describe pod` says why"
         return f"running, but Ceph does not list them as {state} yet"
 
