@@ -157,7 +157,7 @@ def _mon_blockers(
         return mon_locations.blocked
     if mons.reachable_hosts(facts, mon_locations.admin_candidates):
         return ()
-    hosts = (facts.hosts.get(name) for name in mon_locations.admin_candidates)
+    hosts = (facts.hosts.get(mon.host) for mon in mon_locations.admin_candidates if mon.host)
     has_failed = any(host and host.refusal == "HostFailed" for host in hosts)
     return (MON_HOSTS_FAILED if has_failed else NO_MON_HOST,)
 
