@@ -48,7 +48,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.cluster import cluster, intents
+from ..module_utils.cluster import cluster, stored_requests
 from ..module_utils.shared.stored import AUTOSCALER_KEY
 
 if TYPE_CHECKING:
@@ -67,7 +67,7 @@ class PauseState(NamedTuple):
 def observe(client: CephClient) -> PauseState:
     return PauseState(
         FLAG in client.command("osd dump")["flags_set"],
-        AUTOSCALER_KEY in intents.read_all(client),
+        AUTOSCALER_KEY in stored_requests.read_all(client),
     )
 
 
@@ -86,11 +86,11 @@ def apply(client: CephClient, state_to_set: PauseState) -> None:
     `osd pool set noautoscale` is not used. It overwrites `osd_pool_default_pg_autoscale_mode`.
     """
     if state_to_set.ours:
-        intents.put(client, AUTOSCALER_KEY, {"flag": FLAG})
+        stored_requests.put(client, AUTOSCALER_KEY, {"flag": FLAG})
         client.command("osd set", key=FLAG)
     else:
         client.command("osd unset", key=FLAG)
-        intents.remove(client, AUTOSCALER_KEY)
+        stored_requests.remove(client, AUTOSCALER_KEY)
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:

@@ -40,14 +40,14 @@ from typing import TYPE_CHECKING, Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph import owned
-from ..module_utils.cluster import cluster, commands, intents, locks
+from ..module_utils.cluster import cluster, commands, locks, stored_requests
 from ..module_utils.cluster.pool import pools
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping
 
 _PREFIX = "ceph-orchestrator/"
-_ADOPTION = f"{intents.PREFIX}adoption/"
+_ADOPTION = f"{stored_requests.PREFIX}adoption/"
 
 
 def tag_removals(dump: Mapping[str, Any]) -> Iterator[commands.Command]:

@@ -84,7 +84,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph import config_keys, config_view, owned
 from ..module_utils.ceph.ceph_client import CephClient, CephError
-from ..module_utils.cluster import cluster, intents
+from ..module_utils.cluster import cluster, stored_requests
 from ..module_utils.shared import redact
 
 if TYPE_CHECKING:
@@ -264,7 +264,7 @@ def _set_certificate(module: AnsibleModule, *, restart_mgrs: bool) -> None:
         names = [dump["active_name"], *(mgr["name"] for mgr in dump["standbys"])]
         if restart_mgrs:
             for name in filter(None, names):
-                intents.put(client, f"restart/mgr.{name}", {})
+                stored_requests.put(client, f"restart/mgr.{name}", {})
     Mgr(module).send("dashboard set-ssl-certificate-key", module.params["private_key"].encode())
     Mgr(module).send("dashboard set-ssl-certificate", module.params["chain"].encode())
 

@@ -50,34 +50,38 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.cluster import cluster, commands, intents
+from ..module_utils.cluster import cluster, commands, stored_requests
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     days = module.params["days"]
-    times = intents.expiry_fields(days) if days else {}
+    times = stored_requests.expiry_fields(days) if days else {}
     wanted = {name: {**intent, **times} for name, intent in module.params["intents"].items()}
     if module.check_mode and cluster.lacks_connection_files():
         return _result(list(wanted), [])
     with cluster.connect(module.params) as client:
-        stored = {name: intents.get(client, name) for name in (*wanted, *module.params["removed"])}
+        stored = {
+            name: stored_requests.get(client, name) for name in (*wanted, *module.params["removed"])
+        }
         written = [name for name in wanted if stored[name] != wanted[name]]
         removed = [name for name in module.params["removed"] if stored[name] is not None]
         if days and wanted:  # this parses all entries, so it fails if any entry is invalid
-            removed += [name for name in intents.expired_names(client) if name not in stored]
+            removed += [
+                name for name in stored_requests.expired_names(client) if name not in stored
+            ]
         if not module.check_mode:
             for name in written:
-                intents.put(client, name, wanted[name])
+                stored_requests.put(client, name, wanted[name])
             for name in removed:
-                intents.remove(client, name)
+                stored_requests.remove(client, name)
     return _result(written, removed)
 
 
 def _result(written: list[str], removed: list[str]) -> dict[str, Any]:
     return commands.result(
         [
-            *(f"ceph config-key set {intents.PREFIX}{name}" for name in written),
-            *(f"ceph config-key rm {intents.PREFIX}{name}" for name in removed),
+            *(f"ceph config-key set {stored_requests.PREFIX}{name}" for name in written),
+            *(f"ceph config-key rm {stored_requests.PREFIX}{name}" for name in removed),
         ]
     )
 

@@ -204,7 +204,7 @@ def _record_progress(client: CephClient, given: Mapping[str, Any]) -> None:
         else:
             key_rotation.record_done(client, given["group"], name, given["generation"])
     # Mark the rotation as complete for each group whose users all have their new keys.
-    key_rotation.close_groups(client, given["groups"], given["generation"])
+    key_rotation.finish_groups(client, given["groups"], given["generation"])
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:

@@ -156,7 +156,7 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.cluster import cluster, commands, intents, key_rotation
+from ..module_utils.cluster import cluster, commands, key_rotation, stored_requests
 from ..module_utils.cluster.cephfs import filesystem_removal
 from ..module_utils.cluster.mirroring import (
     mirror_filesystems,
@@ -185,7 +185,7 @@ class MirroringSetup:
         self._ids = mirror_records.pool_and_filesystem_ids(
             self._client.command("osd dump"), self._client.command("fs dump")
         )
-        self._records = mirror_records.mirroring_entries(intents.read_all(self._client))
+        self._records = mirror_records.mirroring_entries(stored_requests.read_all(self._client))
 
     def ensure_peer_key(self) -> None:
         """Create the Ceph user for RBD mirror peers, or rotate its key.

@@ -69,7 +69,7 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph.ceph_client import CephClient, CephError
-from ..module_utils.cluster import cluster, commands, intents
+from ..module_utils.cluster import cluster, commands, stored_requests
 from ..module_utils.common.managed_file import HostError
 from ..module_utils.placement import throttled_move
 from ..module_utils.shared.stored import MOVE_REQUEST, MOVE_STATE_KEY
@@ -85,12 +85,12 @@ def _store_request(module: AnsibleModule) -> dict[str, Any]:
     """
     request = {"wish": module.params["action"]}
     with cluster.connect(module.params) as client:
-        stored = intents.read_all(client)
+        stored = stored_requests.read_all(client)
         if MOVE_STATE_KEY not in stored or stored.get(MOVE_REQUEST) == request:
             return commands.result([])
         if not module.check_mode:
-            intents.put(client, MOVE_REQUEST, request)
-    return commands.result([f"config-key set {intents.PREFIX}{MOVE_REQUEST}"])
+            stored_requests.put(client, MOVE_REQUEST, request)
+    return commands.result([f"config-key set {stored_requests.PREFIX}{MOVE_REQUEST}"])
 
 
 def _read(client: CephClient, *, check: bool) -> throttled_move.Move:
@@ -108,7 +108,7 @@ def _read(client: CephClient, *, check: bool) -> throttled_move.Move:
 def _move(module: AnsibleModule) -> dict[str, Any]:
     """Run the action `hold` or `advance`, and return the commands that it took (`move.change_log`).
 
-    `move.record` is the stored state of the move. Its `share` is the share of object copies that
+    `move.state` is the stored state of the move. Its `share` is the share of object copies that
     may be misplaced at a time, and `hours` the time of day in which data may move. `replaced` has
     the destroyed OSDs whose ids are reused, and the drained OSDs that return to service.
     """
@@ -116,7 +116,7 @@ def _move(module: AnsibleModule) -> dict[str, Any]:
     with cluster.connect(parameters) as client:
         try:
             move = _read(client, check=module.check_mode)
-            move.record.share, move.record.hours = parameters["share"], parameters["hours"]
+            move.state.share, move.state.hours = parameters["share"], parameters["hours"]
             if parameters["action"] == "hold":
                 move.hold(parameters["replaced"])
             else:

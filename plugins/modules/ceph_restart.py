@@ -1,8 +1,8 @@
 """Waits before a daemon's restart until it may stop, and afterwards until it is back.
 
 An "instance" is the id under which Ceph knows a daemon's running process: a gid or an epoch. It
-changes at a restart. `intents` are the requests in the mons' config-key store. The command
-`orchestrator restart` stores one with a key such as `restart/osd.3`.
+changes at a restart. The command `orchestrator restart` stores a request in the mons' config-key
+store, with a key such as `restart/osd.3`.
 """
 
 from __future__ import annotations
@@ -73,7 +73,7 @@ from typing import TYPE_CHECKING, Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph.ceph_client import CephError
-from ..module_utils.cluster import cluster, commands, intents, restart_checks
+from ..module_utils.cluster import cluster, commands, restart_checks, stored_requests
 from ..module_utils.shared.wording import CANCEL_RESTART
 
 if TYPE_CHECKING:
@@ -88,7 +88,7 @@ def _begin(params: Mapping[str, Any], daemon: str) -> list[str]:
         return []
     with cluster.connect(params) as client:
         before = restart_checks.process_ids(client, daemon)
-        is_requested = f"restart/{daemon}" in intents.read_all(client)
+        is_requested = f"restart/{daemon}" in stored_requests.read_all(client)
     if before and (params["osds_need_consent"] or not daemon.startswith("osd.")):
         try:
             restart_checks.wait_until_stoppable(params, daemon)
@@ -103,7 +103,7 @@ def _finish(params: Mapping[str, Any], daemon: str) -> None:
     if daemon.startswith(_TYPES_IN_CEPH_MAPS):
         restart_checks.wait_for_new_process(params, daemon, params["instances"])
     with cluster.connect(params) as client:
-        intents.remove(client, f"restart/{daemon}")
+        stored_requests.remove(client, f"restart/{daemon}")
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
@@ -115,7 +115,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         }
     if not module.check_mode:
         _finish(params, daemon)
-    done = [f"ceph config-key rm {intents.PREFIX}restart/{daemon}"]
+    done = [f"ceph config-key rm {stored_requests.PREFIX}restart/{daemon}"]
     return {**commands.result(done), "instances": []}
 
 

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from unittest import mock
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import stored_requests
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement import maps
 
 from tests.e2e import bad_days
@@ -96,7 +96,9 @@ class Played:
     def restart_osd(self, number):
         """Store a request to restart the host's first OSD, which the next run carries out."""
         osd = min(self._site.ceph("osd", "ls-tree", bad_days.HOSTS[number]))
-        self._site.ssh("ceph-1", f"ceph config-key set {intents.PREFIX}restart/osd.{osd} '{{}}'")
+        self._site.ssh(
+            "ceph-1", f"ceph config-key set {stored_requests.PREFIX}restart/osd.{osd} '{{}}'"
+        )
 
     def host_fails(self, number):
         """Cut the host's power, and wait until Ceph has marked its OSDs down.
@@ -136,7 +138,7 @@ class Played:
         ceph = self._site.ceph
         status, dump = ceph("status"), ceph("osd", "dump")
         hosts = {mon["name"]: mon["hostname"][-1] for mon in ceph("mon", "metadata")}
-        stored = ceph("config-key", "dump", intents.PREFIX)
+        stored = ceph("config-key", "dump", stored_requests.PREFIX)
         return State(
             mons=status["monmap"]["num_mons"],
             quorum=sorted(hosts[name] for name in status["quorum_names"]),
@@ -144,7 +146,7 @@ class Played:
             noout=sorted(
                 host[-1] for host, flags in dump["crush_node_flags"].items() if "noout" in flags
             ),
-            requests=kinds_of(key.removeprefix(intents.PREFIX) for key in stored),
+            requests=kinds_of(key.removeprefix(stored_requests.PREFIX) for key in stored),
             has_all_copies=all(
                 pgs["state_name"] == "active+clean" for pgs in status["pgmap"]["pgs_by_state"]
             ),

@@ -17,7 +17,7 @@ from functools import partial
 from pathlib import Path
 from types import MappingProxyType
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import stored_requests
 
 from orchestrator.ansible.arguments import variables
 from orchestrator.model.daemons.containers import Runtime
@@ -198,7 +198,7 @@ class Simulation:
     def _store(self, name, request):
         """Write a request directly into the mons' store, if they have a quorum."""
         if self.ceph.quorum():
-            self.ceph.keys[intents.PREFIX + name] = json.dumps(request)
+            self.ceph.keys[stored_requests.PREFIX + name] = json.dumps(request)
 
     def _restart(self, kind, number):
         """Store a request to restart a daemon, without checks, as if they had just passed."""
@@ -316,7 +316,7 @@ class Simulation:
 
     def resume_upgrade(self, _number):
         if self.ceph.quorum():
-            self.ceph.keys.pop(f"{intents.PREFIX}upgrade/pause", None)
+            self.ceph.keys.pop(f"{stored_requests.PREFIX}upgrade/pause", None)
 
     # Hardware and time
 
@@ -394,7 +394,7 @@ class Simulation:
         for host in sorted(self.ceph.in_maintenance()):
             self._ask(partial(host_requests.return_to_service, name=host))
         for dead in (unit for _, unit in self.ceph.units("osd") if unit.active == "failed"):
-            self.ceph.keys.pop(f"{intents.PREFIX}restart/osd.{dead.id}", None)
+            self.ceph.keys.pop(f"{stored_requests.PREFIX}restart/osd.{dead.id}", None)
         for _ in range(6):
             if (result := self.run()).plan.converged and not result.failed:
                 break

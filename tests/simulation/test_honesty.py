@@ -41,7 +41,7 @@ FAULTS = [
         "in main",
     ),
     (
-        *(f"{UTILS}.cluster.restart_checks.objection", always_returning(""), THREE_HOSTS),
+        *(f"{UTILS}.cluster.restart_checks.restart_blocker", always_returning(""), THREE_HOSTS),
         *("edit_mons host_fails_after_look:2 run", "has cost the quorum"),
     ),
     (

@@ -6,12 +6,9 @@ cephadm remains paused until it has discovered every daemon and has a service sp
 ran. `take_over.wait_while_blocked` repeats a function, each time with a new connection, until it
 returns "".
 
-`parameters` are the options of the Ansible module `ceph_cephadm`. `state.read_config_keys` returns
-cephadm's own entries in the config-key store, and `state.parse_entry` parses one of them as JSON.
-
-`intents` are our own entries there. The entry `CEPHADM_KEY` describes cephadm as it was when we
-took the cluster over, for example whether it was `paused`. It is {} if cephadm never managed the
-cluster.
+`parameters` are the options of the Ansible module `ceph_cephadm`. Our config-key entry
+`CEPHADM_KEY` describes cephadm as it was when we took the cluster over, for example whether it was
+`paused`. It is {} if cephadm never managed the cluster.
 """
 
 from __future__ import annotations
@@ -24,7 +21,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..ceph import config_keys, config_removal
 from ..ceph.ceph_client import CephError
-from ..cluster import intents
+from ..cluster import stored_requests
 from ..common import host_image
 from ..daemon import readiness
 from ..shared.stored import CEPHADM_KEY
@@ -51,8 +48,8 @@ def enable(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
     """Enable cephadm's mgr module in the paused state, and select it as the orchestrator."""
     earlier_mgr_map = client.command("mgr dump")
     if not state.is_module_enabled(earlier_mgr_map):
-        if CEPHADM_KEY not in intents.read_all(client):
-            intents.put(client, CEPHADM_KEY, {})
+        if CEPHADM_KEY not in stored_requests.read_all(client):
+            stored_requests.put(client, CEPHADM_KEY, {})
         _forget_former_hosts(client, parameters["hosts"])
         client.command("config-key set", key=f"{state.PREFIX}pause", val="true")
         client.command("mgr module enable", module=state.MODULE)
@@ -146,7 +143,7 @@ def resume(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
     take_over.wait_while_blocked(
         parameters, lambda new_client: _describe_daemon_mismatch(new_client, expected_daemons)
     )
-    takeover = intents.read_all(client).get(CEPHADM_KEY, {})
+    takeover = stored_requests.read_all(client).get(CEPHADM_KEY, {})
     daemons = [
         daemon for daemon in run_orch_command(client, "ps") if daemon["daemon_type"] != "agent"
     ]

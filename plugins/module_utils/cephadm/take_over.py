@@ -11,7 +11,7 @@ import json
 from typing import TYPE_CHECKING, Any
 
 from ..ceph.ceph_client import CephError
-from ..cluster import cluster, intents
+from ..cluster import cluster, stored_requests
 from ..common import managed_file
 from ..daemon import readiness
 from ..host.file_paths import CEPHADM_STATE
@@ -37,16 +37,16 @@ def pause(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
     )
     if blocker := next(state.takeover_blockers(cephadm_entries, options), ""):
         raise CephError(errno.EBUSY, f"cephadm keeps the cluster: {blocker}")
-    # An intent is a note of ours in the mons' config-key store. If this one exists, an earlier run
-    # has saved the original state, which must not be overwritten.
-    if CEPHADM_KEY not in intents.read_all(client):
+    # If our entry exists in the mons' config-key store, an earlier run has saved the original
+    # state, which must not be overwritten.
+    if CEPHADM_KEY not in stored_requests.read_all(client):
         text = json.dumps({"config-key": cephadm_entries, "config": options}, indent=1)
         managed_file.write(managed_file.ManagedFile(str(CEPHADM_STATE), text, 0o600))
         takeover = {
             "paused": cephadm_entries.get("pause") == "true",
             "daemons": drop_osds(parameters["daemons"]),
         }
-        intents.put(client, CEPHADM_KEY, takeover)
+        stored_requests.put(client, CEPHADM_KEY, takeover)
     # `ceph orch pause` works only if cephadm is the orchestrator backend. `wait_while_blocked`
     # retries it.
     if any(

@@ -19,7 +19,7 @@ from ..ceph.ceph_client import CephError
 from ..common import program
 from ..common.managed_file import HostError
 from ..shared.stored import PASSPHRASES, VOLATILE_KEYS
-from . import intents, locks
+from . import locks, stored_requests
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
 FORMAT = 1
 RECORD = "backup/last"
-"""The config-key entry that describes the last backup, below `intents.PREFIX`."""
+"""The config-key entry that describes the last backup, below `stored_requests.PREFIX`."""
 _AS_JSON = {
     "users.json": "auth ls",
     "options.json": "config dump",
@@ -104,7 +104,9 @@ def _digest(documents: Mapping[str, Any], mon_keyring: bytes) -> str:
 
 def matches_last_backup(client: CephClient, summary: Mapping[str, Any]) -> bool:
     """Return whether the last backup that is recorded in the mons has the same content."""
-    return summary["digest"] in intents.dump(client).get(intents.PREFIX + RECORD, "")
+    return summary["digest"] in stored_requests.dump(client).get(
+        stored_requests.PREFIX + RECORD, ""
+    )
 
 
 def _config_keys(client: CephClient) -> tuple[dict[str, str], dict[str, str]]:

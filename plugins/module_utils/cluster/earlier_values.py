@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..shared import config_value
 from ..shared.stored import EARLIER_VALUES
-from . import intents
+from . import stored_requests
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
     EarlierRecord = Mapping[str, Any]
 
-PREFIX = f"{intents.PREFIX}{EARLIER_VALUES}"
+PREFIX = f"{stored_requests.PREFIX}{EARLIER_VALUES}"
 
 
 def record_before_change(
@@ -57,8 +57,8 @@ def drop_settings(record: EarlierRecord, names: Collection[str]) -> dict[str, An
 
 def read(client: CephClient) -> dict[str, EarlierRecord]:
     """Return all records by their scope, such as `pool/images`."""
-    # `parse` decodes the JSON values, and removes `intents.PREFIX` from the keys.
-    stored = intents.parse(client.command("config-key dump", key=PREFIX))
+    # `parse` decodes the JSON values, and removes `stored_requests.PREFIX` from the keys.
+    stored = stored_requests.parse(client.command("config-key dump", key=PREFIX))
     return {name.removeprefix(EARLIER_VALUES): record for name, record in stored.items()}
 
 

@@ -7,7 +7,7 @@ Terms:
 - generation: the number of a rotation
 - group: a set of users, such as all OSDs
 
-Entries in the config-key store, which the module `intents` reads and writes:
+Entries in the config-key store, which the module `stored_requests` reads and writes:
 - `keys/osd/osd.3`: the progress of one user. During the rotation, its field `oldKey` has a
   digest of the old key. This digest shows later whether the key has changed.
 - `keys/osd`: written when all users of the group have new keys. The entries of the single
@@ -24,7 +24,7 @@ from typing import TYPE_CHECKING, Any
 from ..ceph import cephx_keys, owned
 from ..ceph.ceph_client import CephClient, CephError
 from ..common import program
-from . import intents
+from . import stored_requests
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -39,13 +39,13 @@ def begin(client: CephClient, group: str, users: Sequence[str], generation: int)
 
     Repeated calls with the same `generation` return the same keys.
     """
-    records, keys = intents.read_all(client), {}
+    records, keys = stored_requests.read_all(client), {}
     for user in users:
         name, key = f"keys/{group}/{user}", active_key(client, user)
         record = records.get(name, {})
         if record.get("keyGeneration") != generation:
             record = {"keyGeneration": generation, "oldKey": owned.digest(key)}
-            intents.put(client, name, record)
+            stored_requests.put(client, name, record)
         # If the active key has changed, an earlier run has committed the new key already.
         is_old = record.get("oldKey") == owned.digest(key)
         keys[user] = _pending_key(client, user) if is_old else key
@@ -73,7 +73,7 @@ def send_active_key(client: CephClient, daemon: str) -> None:
 
 
 def record_done(client: CephClient, group: str, name: str, generation: int) -> None:
-    intents.put(client, f"keys/{group}/{name}", {"keyGeneration": generation})
+    stored_requests.put(client, f"keys/{group}/{name}", {"keyGeneration": generation})
 
 
 def record_hosts(client: CephClient, group: str, user: str, hosts: Sequence[str]) -> None:
@@ -82,10 +82,12 @@ def record_hosts(client: CephClient, group: str, user: str, hosts: Sequence[str]
     Use this if some hosts are unreachable. The user's key rotation stays unfinished.
     """
     name = f"keys/{group}/{user}"
-    intents.put(client, name, {**intents.read_all(client)[name], "hosts": list(hosts)})
+    stored_requests.put(
+        client, name, {**stored_requests.read_all(client)[name], "hosts": list(hosts)}
+    )
 
 
-def close_groups(client: CephClient, groups: Mapping[str, Sequence[str]], generation: int) -> None:
+def finish_groups(client: CephClient, groups: Mapping[str, Sequence[str]], generation: int) -> None:
     """Mark the key rotation as complete for each group whose Ceph users all have new keys.
 
     Such a group gets one config-key entry, and the entries of its users are deleted.
@@ -93,14 +95,14 @@ def close_groups(client: CephClient, groups: Mapping[str, Sequence[str]], genera
     - `groups`: the Ceph users of each group, such as `{"osd": ["osd.0", "osd.1"]}`
     - `generation`: the number of the rotation
     """
-    records = intents.read_all(client)
+    records = stored_requests.read_all(client)
     for group, names in groups.items():
         prefix = f"keys/{group}/"
         if all(_is_done(records.get(prefix + name, {}), generation) for name in names):
             key = active_key(client, names[0]) if names else ""
-            intents.put(client, f"keys/{group}", _status(client, generation, key))
+            stored_requests.put(client, f"keys/{group}", _status(client, generation, key))
             for name in (entry for entry in records if entry.startswith(prefix)):
-                intents.remove(client, name)
+                stored_requests.remove(client, name)
 
 
 def prefer_type(client: CephClient, key_type: str) -> None:
@@ -114,7 +116,7 @@ def prefer_type(client: CephClient, key_type: str) -> None:
 
 
 def client_needs_rotation(client: CephClient, user: str, generation: int) -> bool:
-    return not _is_done(intents.read_all(client).get(f"keys/client/{user}", {}), generation)
+    return not _is_done(stored_requests.read_all(client).get(f"keys/client/{user}", {}), generation)
 
 
 def rotate_client(client: CephClient, user: str, key_type: str) -> None:
@@ -135,7 +137,7 @@ def rotate_client(client: CephClient, user: str, key_type: str) -> None:
 
 def record_client(client: CephClient, user: str, generation: int) -> None:
     status = _status(client, generation, active_key(client, user))
-    intents.put(client, f"keys/client/{user}", status)
+    stored_requests.put(client, f"keys/client/{user}", status)
 
 
 def _is_done(record: Mapping[str, Any], generation: int) -> bool:

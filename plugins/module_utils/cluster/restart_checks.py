@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..ceph.ceph_client import CephError
 from ..shared import daemon_types, polling
-from . import cluster, intents
+from . import cluster, stored_requests
 from .osds import stoppable
 
 if TYPE_CHECKING:
@@ -25,7 +25,7 @@ Of our daemon types, only these appear in the service map.
 
 def wait_until_stoppable(parameters: Mapping[str, Any], daemon: str) -> None:
     """Wait until the daemon may restart. The module's parameter `wait` is the timeout."""
-    _wait(parameters, f"{daemon} may not restart", lambda client: objection(client, daemon))
+    _wait(parameters, f"{daemon} may not restart", lambda client: restart_blocker(client, daemon))
 
 
 def wait_for_new_process(parameters: Mapping[str, Any], daemon: str, before: Iterable[str]) -> None:
@@ -58,7 +58,7 @@ def _wait(
         raise CephError(errno.EBUSY, f"{failure}: {why}")
 
 
-def objection(client: CephClient, daemon: str) -> str:
+def restart_blocker(client: CephClient, daemon: str) -> str:
     """Return why the daemon must not restart now, or "" if it may restart."""
     kind, __, name = daemon.partition(".")
     if kind == "osd":
@@ -67,7 +67,7 @@ def objection(client: CephClient, daemon: str) -> str:
         return ""
     status = client.command("quorum_status")
     members, quorum = {mon["name"] for mon in status["monmap"]["mons"]}, set(status["quorum_names"])
-    requests = intents.read_all(client).values()
+    requests = stored_requests.read_all(client).values()
     in_maintenance = {
         mon
         for request in requests

@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..ceph import config_dump
 from ..ceph.ceph_client import CephError
-from ..cluster import commands, intents
+from ..cluster import commands, stored_requests
 from ..shared.stored import MOVE_REQUEST, MOVE_STATE_KEY
 from . import maps, move_state, upmaps
 from .crush_map import ONE
@@ -48,7 +48,7 @@ class Move:
 
     With `check`, the commands are only listed in `change_log`, and not sent.
 
-    `record` is the move's state in the config-key store. Its main fields are:
+    `state` is the move's state in the config-key store. Its main fields are:
 
     - `known`: the OSDs that are not new, or whose target weight is stored
     - `weights`, `replaced`: the target weights of new OSDs, and the ids of replaced OSDs
@@ -68,9 +68,9 @@ class Move:
         self._client, self._check, self.maps = client, check, maps.read(client)
         # These entries have the move's state, the user's request for the move (MOVE_REQUEST), and
         # the requests for OSDs and hosts.
-        stored = intents.read_all(client)
+        stored = stored_requests.read_all(client)
         self._saved = stored.get(MOVE_STATE_KEY)
-        self.record = (
+        self.state = (
             MoveState(**deepcopy(self._saved))
             if self._saved
             else MoveState(known=to_bitmap(self.maps.osds))
@@ -100,34 +100,34 @@ class Move:
 
     def _record_new_osds(self) -> set[int]:
         """Store the target weights of new OSDs. Return the OSDs that cannot receive data yet."""
-        record, weights, osds = self.record, self.maps.crush.weights, self.maps.osds
+        state, weights, osds = self.state, self.maps.crush.weights, self.maps.osds
         removed = {
             osd for osd, request in self._osd_requests.items() if request["goal"] == "remove"
         }
-        known = from_bitmap(record.known) & osds.keys()
+        known = from_bitmap(state.known) & osds.keys()
         known -= {osd for osd in removed if not osds[osd]["in"]}  # their ids will be reused
         new = osds.keys() - known - self._osd_requests.keys()
         for osd in new & self.maps.sizes.keys() & weights.keys():
             known.add(osd)
             # Use the size in TiB, as an OSD does for its own initial weight.
-            record.weights[str(osd)] = round(self.maps.sizes[osd] / 2**40, 4)
-        record.known = to_bitmap(known)
+            state.weights[str(osd)] = round(self.maps.sizes[osd] / 2**40, 4)
+        state.known = to_bitmap(known)
         # Forget what is no longer pending. A target weight is kept only while the OSD is in the
         # CRUSH map with next to no weight; `weights` counts in units of 1/ONE.
-        record.weights = {
-            osd: weight for osd, weight in record.weights.items() if weights.get(int(osd), ONE) <= 1
+        state.weights = {
+            osd: weight for osd, weight in state.weights.items() if weights.get(int(osd), ONE) <= 1
         }
-        record.replaced = [
-            osd for osd in record.replaced if osd in osds and self._is_kept_empty(osds[osd])
+        state.replaced = [
+            osd for osd in state.replaced if osd in osds and self._is_kept_empty(osds[osd])
         ]
         marked_out = {str(osd) for osd in self._osd_requests if not osds[osd]["in"]}
-        for weight_kinds in (record.entering, record.entered):
+        for weight_kinds in (state.entering, state.entered):
             for osd_id in list(weight_kinds):
                 if int(osd_id) not in weights or osd_id in marked_out:
                     del weight_kinds[osd_id]
-        awaiting_weight = {*map(int, record.weights), *record.replaced} - self._osd_requests.keys()
+        awaiting_weight = {*map(int, state.weights), *state.replaced} - self._osd_requests.keys()
         out = {osd for osd in awaiting_weight if not osds[osd]["in"]}
-        return (new - known) | out | {osd for osd in record.replaced if not osds[osd]["up"]}
+        return (new - known) | out | {osd for osd in state.replaced if not osds[osd]["up"]}
 
     def _is_kept_empty(self, osd: Json) -> bool:
         """Return whether a replaced OSD still awaits its new disk, or its full reweight."""
@@ -142,11 +142,9 @@ class Move:
 
     @property
     def _addition_edits(self) -> list[Json]:
-        target_weights = {int(osd): weight for osd, weight in self.record.weights.items()}
+        target_weights = {int(osd): weight for osd, weight in self.state.weights.items()}
         ready = (
-            {*target_weights, *self.record.replaced}
-            - self._osd_requests.keys()
-            - self._pending_osds
+            {*target_weights, *self.state.replaced} - self._osd_requests.keys() - self._pending_osds
         )
         return [
             {"osd": osd, "weight": target_weights[osd]}
@@ -168,7 +166,7 @@ class Move:
     @property
     def _allowed_removal_edits(self) -> list[Json]:
         """The edits that take OSDs out now. After `undo`, only newly added OSDs are taken out."""
-        added_osds = {*self.record.weights, *self.record.entered}
+        added_osds = {*self.state.weights, *self.state.entered}
         return [
             edit
             for edit in self._removal_edits
@@ -177,7 +175,7 @@ class Move:
 
     @property
     def sent(self) -> dict[int, set[int]]:
-        return _seeds(self.record.sent)
+        return _seeds(self.state.sent)
 
     def hold(self, replaced: Sequence[int]) -> None:
         """Make OSDs that are created from now on start with no weight, so that they get no data.
@@ -190,7 +188,7 @@ class Move:
         for osd in replaced:
             is_destroyed = "destroyed" in self.maps.osds[osd]["state"]
             if is_destroyed or not self.maps.osds[osd]["in"]:
-                self.record.replaced = sorted({*self.record.replaced, osd})
+                self.state.replaced = sorted({*self.state.replaced, osd})
                 self._send("osd reweight", id=osd, weight=_MIN_REWEIGHT)
             if is_destroyed:  # a new OSD inherits the reweight that its id had when marked out
                 self._send("osd out", ids=[str(osd)])
@@ -208,9 +206,9 @@ class Move:
         self._require_upmaps()
         additions, removals = self._addition_edits, self._allowed_removal_edits
         # `entering` and `has_flag` are still set if an earlier `_add_osds` was interrupted.
-        is_entering = bool(additions or self.record.entering or self.record.has_flag)
+        is_entering = bool(additions or self.state.entering or self.state.has_flag)
         target_edits = (
-            _zero_weight_edits(self.record.entered) if self.requested_state == "undo" else additions
+            _zero_weight_edits(self.state.entered) if self.requested_state == "undo" else additions
         )
         present = SimulatedMaps(self.maps)
         final = (
@@ -219,18 +217,18 @@ class Move:
             else present
         )
         # `Pacing` lists the remaps that lead from the present mapping of PGs to the final one.
-        pacing = Pacing(present, final, self.sent, _seeds(self.record.refused))
+        pacing = Pacing(present, final, self.sent, _seeds(self.state.refused))
         is_in_time_window = move_state.is_in_time_window(
-            self.record.hours, datetime.now(timezone.utc)
+            self.state.hours, datetime.now(timezone.utc)
         )
-        self.record.most_bytes = max(self.record.most_bytes, pacing.bytes)
+        self.state.most_bytes = max(self.state.most_bytes, pacing.bytes)
         # A remapped PG may have fewer replicas for a while. So pause if a host is about to stop for
         # maintenance, because the PG could not lose another replica.
         is_paused = (
             not is_in_time_window or self.requested_state == "pause" or self._hosts_about_to_stop
         )
-        remaps = pacing.next_remaps(0 if is_paused else self.record.share)
-        added_osds = map(int, (*self.record.entering, *self.record.entered))
+        remaps = pacing.next_remaps(0 if is_paused else self.state.share)
+        added_osds = map(int, (*self.state.entering, *self.state.entered))
         progress = {
             "osds": sorted({*(edit["osd"] for edit in self.edits), *added_osds}),
             "unborn": sorted(self._pending_osds),
@@ -239,12 +237,12 @@ class Move:
             "moving_pgs": pacing.moving,
             "next_pgs": 0 if is_entering else len(remaps),
             "bytes_left": pacing.bytes,
-            "most_bytes": self.record.most_bytes,
+            "most_bytes": self.state.most_bytes,
             "recovered_bytes": pacing.recovered_bytes,
             "is_time": is_in_time_window,
             "maintenances": self._hosts_about_to_stop,
         }
-        if remaps or (self.record.sent and (pacing.waiting or pacing.moving)):
+        if remaps or (self.state.sent and (pacing.waiting or pacing.moving)):
             self._override_option(_BALANCER)  # the balancer would undo our upmaps
         if is_entering:
             self._add_osds(additions)
@@ -267,38 +265,38 @@ class Move:
         The mons drop an upmap that changes nothing, so the weights must be set first. In between,
         `norebalance` keeps data from moving. That flag does not block the recovery of degraded PGs.
         """
-        record, addition_ids = self.record, {str(edit["osd"]) for edit in additions}
+        state, addition_ids = self.state, {str(edit["osd"]) for edit in additions}
         # An interrupted run may have set weights without pinning the PGs. To find the OSDs on which
         # the data still is, simulate the map with those weights reset to 0.
         already_weighted = {
-            osd: field for osd, field in record.entering.items() if osd not in addition_ids
+            osd: field for osd, field in state.entering.items() if osd not in addition_ids
         }
         after = SimulatedMaps(self.maps, additions)
         pins = list(
             pinning_upmaps(SimulatedMaps(self.maps, _zero_weight_edits(already_weighted)), after)
         )
         for edit in additions:
-            record.entering[str(edit["osd"])] = "weight" if "weight" in edit else "reweight"
+            state.entering[str(edit["osd"])] = "weight" if "weight" in edit else "reweight"
         # The state is complete before the first command. So it need not be written again while
         # the flag is set, and a write that fails cannot leave the flag behind.
         sets_flag = bool(pins) and _NOREBALANCE not in self.maps.dump["flags_set"]
-        record.has_flag = record.has_flag or sets_flag
-        _add_pgs(record.sent, pins)
+        state.has_flag = state.has_flag or sets_flag
+        _add_pgs(state.sent, pins)
         if pins:
             self._override_option(_BALANCER)
         if sets_flag:
             self._send("osd set", key=_NOREBALANCE)
         self._apply(additions, after)
         self._send_upmaps(pins)
-        if record.has_flag:
+        if state.has_flag:
             self._send("osd unset", key=_NOREBALANCE)
         self._note_refused_upmaps(pins)
-        record.entered.update(record.entering)
-        record.entering, record.has_flag = {}, False
+        state.entered.update(state.entering)
+        state.entering, state.has_flag = {}, False
         self._save()
 
     def _dispatch(self, remaps: Sequence[PgRemap]) -> None:
-        _add_pgs(self.record.sent, remaps)
+        _add_pgs(self.state.sent, remaps)
         self._send_upmaps(remaps)
         self._note_refused_upmaps(remaps)
 
@@ -312,7 +310,7 @@ class Move:
         if not self._check:
             accepted = {entry["pgid"] for entry in self._client.command("osd dump")["pg_upmap"]}
             _add_pgs(
-                self.record.refused,
+                self.state.refused,
                 [remap for remap in remaps if remap.osds and remap.name not in accepted],
             )
             self._save()
@@ -332,7 +330,7 @@ class Move:
 
         A step is skipped while it is still needed, for example for OSDs that are not ready yet.
         """
-        if self.requested_state == "undo" and self.record.entered:
+        if self.requested_state == "undo" and self.state.entered:
             # The upmaps must stay, because they keep these OSDs empty.
             self._save()
             return
@@ -342,8 +340,8 @@ class Move:
             for seed in seeds & upmaps.pg_upmaps(self.maps.dump, pool).keys()
         )
         self._send_all([_upmap("pg-upmap", name, None) for name in our_upmaps])
-        self.record.sent, self.record.refused, self.record.most_bytes = {}, {}, 0
-        self.record.entered = {}
+        self.state.sent, self.state.refused, self.state.most_bytes = {}, {}, 0
+        self.state.entered = {}
         self._restore_option(_BALANCER)
         if not self._pending_osds:
             self._restore_option(_INITIAL_WEIGHT)
@@ -355,22 +353,22 @@ class Move:
 
     def _override_option(self, option: str) -> None:
         if self._options.get(option) != _OUR_VALUES[option]:
-            self.record.options[option] = self._options.get(option)
+            self.state.options[option] = self._options.get(option)
             self._set(option, _OUR_VALUES[option])
 
     def _restore_option(self, option: str) -> None:
         # "true" counts as our value too, because a killed run may already have sent `balancer on`
         # below.
         is_ours = self._options.get(option) in (_OUR_VALUES[option], "true")
-        if option in self.record.options and is_ours:
+        if option in self.state.options and is_ours:
             if option == _BALANCER:
                 # A running mgr does not notice when an option is removed, so use commands. Send
                 # `off` first: `on` has no effect if the balancer was asleep and never saw that it
                 # was disabled.
                 self._send("balancer off", target="mgr")
                 self._send("balancer on", target="mgr")
-            self._set(option, self.record.options[option])
-        self.record.options.pop(option, None)
+            self._set(option, self.state.options[option])
+        self.state.options.pop(option, None)
 
     def _set(self, option: str, value: str | None) -> None:
         who, __, name = option.partition("/")
@@ -382,16 +380,16 @@ class Move:
     def _save(self) -> None:
         if self._has_requested_state and not self._saved:  # left over from an earlier move
             self._forget(MOVE_REQUEST)
-        if asdict(self.record) != self._saved:
-            self._saved = asdict(self.record)
-            self.change_log.append(f"config-key set {intents.PREFIX}{MOVE_STATE_KEY}")
+        if asdict(self.state) != self._saved:
+            self._saved = asdict(self.state)
+            self.change_log.append(f"config-key set {stored_requests.PREFIX}{MOVE_STATE_KEY}")
             if not self._check:
-                intents.put(self._client, MOVE_STATE_KEY, self._saved)
+                stored_requests.put(self._client, MOVE_STATE_KEY, self._saved)
 
     def _forget(self, key: str) -> None:
-        self.change_log.append(f"config-key rm {intents.PREFIX}{key}")
+        self.change_log.append(f"config-key rm {stored_requests.PREFIX}{key}")
         if not self._check:
-            intents.remove(self._client, key)
+            stored_requests.remove(self._client, key)
 
     def _send(self, prefix: str, content: bytes = b"", **arguments: Any) -> None:  # noqa: ANN401 - JSON
         self._save()

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..ceph import cephx_keys
 from ..ceph.ceph_client import CephError
-from ..cluster import backup_archive, intents
+from ..cluster import backup_archive, stored_requests
 from ..common import program
 from ..common.managed_file import HostError
 from . import filesystems, private_mon, stores, users
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from ..ceph.ceph_client import CephClient
 
 # The config-key prefixes of the requests that `orchestrator osd` and `orchestrator host` store.
-_REQUESTS = (f"{intents.PREFIX}osd/", f"{intents.PREFIX}host/")
+_REQUESTS = (f"{stored_requests.PREFIX}osd/", f"{stored_requests.PREFIX}host/")
 _AUTH_FORMAT = "3"  # since Ceph 13
 _RECLAIM = "config/global/auth_allow_insecure_global_id_reclaim"
 
@@ -245,7 +245,7 @@ def _restore_config_keys(client: CephClient, sources: Sources) -> Iterator[str]:
         # An unfinished request may have been canceled since the backup, and could wipe a disk.
         if not json.loads(values[key]).get("done"):
             del values[key]
-            what = " ".join(key[len(intents.PREFIX) :].split("/")[:2])
+            what = " ".join(key[len(stored_requests.PREFIX) :].split("/")[:2])
             yield f"the request for {what} is left out, as it may have been canceled since"
     commands = [("config-key set", {"key": key, "inbuf": value}) for key, value in values.items()]
     for answer in client.together(commands):

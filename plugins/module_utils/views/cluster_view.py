@@ -24,7 +24,7 @@ from ..ceph import (
     owned,
 )
 from ..cephadm import state as cephadm
-from ..cluster import intents, locks, managed_resources, sampling
+from ..cluster import locks, managed_resources, sampling, stored_requests
 from ..cluster.cephfs import file_view, filesystems
 from ..cluster.mirroring import mirror_view
 from ..cluster.osds import decommission_checks, grown_osds, osd_usage, spare_osds, stoppable
@@ -146,7 +146,9 @@ def _placement_facts(
 
     `question` is a what-if query. With the key `details`, it asks for an audit's details instead.
     """
-    is_moving = isinstance(requests_dump, dict) and f"{intents.PREFIX}move/current" in requests_dump
+    is_moving = (
+        isinstance(requests_dump, dict) and f"{stored_requests.PREFIX}move/current" in requests_dump
+    )
     if not (is_moving or question):
         return {}
     if question and "details" in question:
@@ -186,7 +188,7 @@ def run_queries(  # noqa: PLR0913 - one keyword for each optional question
     }
     questions[config_dump.COMMAND] = partial(config_dump.read_options, client)
     questions[MANAGED_RESOURCES] = partial(managed_resources.dump_records, client)
-    questions[STORED_REQUESTS] = partial(intents.dump, client)
+    questions[STORED_REQUESTS] = partial(stored_requests.dump, client)
     questions[OWNED_CONFIG] = partial(large_entries.get, client, owned.KEY)
     questions["dashboard"] = lambda: config_view.read_dashboard(client, answers.get("mgr dump"))
     questions[SAFE_TO_DESTROY] = lambda: spare_osds.query(
@@ -534,7 +536,7 @@ _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
     "dashboard": (("dashboard",), config_view.describe_dashboard),
     "auth": (("auth ls",), describe_users),
     "locks": ((_LOCKS,), lock_holders),
-    "intents": ((STORED_REQUESTS,), intents.parse),
+    "intents": ((STORED_REQUESTS,), stored_requests.parse),
     "rados_namespaces": ((NAMESPACES,), pass_through),
     "realms": ((REALMS,), pass_through),
     "gateways_with_peers": ((PEERS,), pass_through),

@@ -23,7 +23,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ..ceph.ceph_client import CephClient, CephError
-from ..cluster import backup_archive, backup_folder, intents
+from ..cluster import backup_archive, backup_folder, stored_requests
 from ..common.managed_file import HostError
 from ..kubernetes import api as kubernetes_api
 from ..kubernetes import saved_objects
@@ -59,8 +59,7 @@ def _connect_and_work(parameters: Mapping[str, Any]) -> dict[str, Any]:
         return {"silent": "the namespace has none"}  # it has no mons
     with CephClient(name=identity.user) as client:
         if "record" in parameters:
-            # `intents.put` writes to the mons' config-key store.
-            intents.put(client, backup_archive.RECORD, parameters["record"])
+            stored_requests.put(client, backup_archive.RECORD, parameters["record"])
             return {}
         files, summary = backup_archive.collect(client, *saved_objects.read(api))
         archive = backup_archive.encrypt(backup_archive.pack(files), parameters["recipients"])
@@ -72,7 +71,7 @@ def _connect_and_work(parameters: Mapping[str, Any]) -> dict[str, Any]:
         except OSError as error:
             return {"error": f"cannot write {folder}: {error.strerror}"}
         if file or not backup_archive.matches_last_backup(client, summary):
-            intents.put(client, backup_archive.RECORD, summary)
+            stored_requests.put(client, backup_archive.RECORD, summary)
         return {"file": file}
 
 

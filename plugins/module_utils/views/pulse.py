@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from ..ceph import ceph_client
-from ..cluster import intents
+from ..cluster import stored_requests
 from ..kubernetes.clients import client_conf
 
 if TYPE_CHECKING:
@@ -28,7 +28,7 @@ def answer(parameters: Mapping[str, Any]) -> dict[str, Any]:
     try:
         with ceph_client.CephClient(name=identity.user, timeout=parameters["timeout"]) as client:
             status = client.command("status")
-            host_requests = client.command("config-key dump", key=f"{intents.PREFIX}host/")
+            host_requests = client.command("config-key dump", key=f"{stored_requests.PREFIX}host/")
     except ceph_client.CephError:
         return {"cluster": None}
     osds = {

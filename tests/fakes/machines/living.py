@@ -17,9 +17,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
     CephError,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    intents,
     key_rotation,
     restart_checks,
+    stored_requests,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import (
     decommission_checks,
@@ -100,7 +100,8 @@ class Living(Machines):
     def requests(self):
         """Return the stored requests by name, such as `host/store-1`."""
         return {
-            key.removeprefix(intents.PREFIX): json.loads(text) for key, text in self.keys.items()
+            key.removeprefix(stored_requests.PREFIX): json.loads(text)
+            for key, text in self.keys.items()
         }
 
     def in_maintenance(self):
@@ -225,7 +226,7 @@ class Living(Machines):
     def view(self):
         client, basic_view = self.client, Machines.view(self)
         answers = {name: client.command(name) for name in _QUESTIONS}
-        sections, stored = cluster_view.build_sections(answers, []), intents.dump(client)
+        sections, stored = cluster_view.build_sections(answers, []), stored_requests.dump(client)
         states = decommission_checks.request_states(
             client, stored, answers["osd dump"], basic_view["mgr"]
         )
@@ -240,7 +241,7 @@ class Living(Machines):
             "versions": self._versions(),
             "ciphers": ["aes"],
             "required_osd_release": "tentacle",
-            "intents": intents.parse(stored),
+            "intents": stored_requests.parse(stored),
             "request_states": states,
             "ok_to_stop": self._stop_answers(),
         }
@@ -314,7 +315,7 @@ class Living(Machines):
                 "seconds": earlier.get("seconds", 0) + self.clock - began,
                 "daemons": earlier.get("daemons", 0) + len(extra["upgrade_daemons"]),
             }
-            self.keys[intents.PREFIX + name] = json.dumps(times)
+            self.keys[stored_requests.PREFIX + name] = json.dumps(times)
 
     def _outcome(self, playbook, names, failures):
         """`reboot.yml` ends before its hosts go down, and gathers no facts."""
@@ -417,7 +418,7 @@ class Living(Machines):
                 key_rotation.record_hosts(client, group, name, given["only_hosts"])
             else:
                 key_rotation.record_done(client, group, name, generation)
-        key_rotation.close_groups(client, given["groups"], generation)
+        key_rotation.finish_groups(client, given["groups"], generation)
 
     def _start_again(self, unit):
         if unit.active == "active":
@@ -433,9 +434,9 @@ class Living(Machines):
 
     def _request(self, variables):
         for name, request in variables.extra["requests_stored"].items():
-            intents.put(self.client, name, request)
+            stored_requests.put(self.client, name, request)
         for name in variables.extra["requests_removed"]:
-            intents.remove(self.client, name)
+            stored_requests.remove(self.client, name)
 
     def _go_down(self, name):
         self.machines[name].reachable, self.booting[name] = False, self.clock + _BOOT_SECONDS
@@ -450,7 +451,7 @@ class Living(Machines):
 
     def _require_stoppable(self, daemon):
         """Fail the task if the product's own check objects to stopping this daemon."""
-        if why := restart_checks.objection(self.client, daemon):
+        if why := restart_checks.restart_blocker(self.client, daemon):
             raise TaskError(why)
 
     def _retire(self, variables):
@@ -475,11 +476,11 @@ class Living(Machines):
         if unit.active == "active" and (asks or unit.type != "osd"):
             self._require_stoppable(daemon)
         self._start_again(unit)
-        intents.remove(self.client, f"restart/{daemon}")
+        stored_requests.remove(self.client, f"restart/{daemon}")
 
     def _move(self, extra):
         move = throttled_move.Move(self.client, check=False)
-        move.record.share, move.record.hours = extra["move_share"], extra["move_hours"]
+        move.state.share, move.state.hours = extra["move_share"], extra["move_hours"]
         if extra["move_action"] == "hold":
             move.hold(extra["move_replaced"])
         else:

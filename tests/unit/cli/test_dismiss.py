@@ -1,12 +1,12 @@
 """`dismiss` removes notes and unreadable requests, and nothing else.
 
-`intents` is what the mons store of requests and notes, by key; None means that it could not be
-read. In `STORED_REQUESTS`, store-a has a valid request, store-b one with an unknown goal, and
+`intents` is what the mons store of requests and notes, by key; None means that it could not
+be read. In `STORED_REQUESTS`, store-a has a valid request, store-b one with an unknown goal, and
 `lost/a/b` is the note behind the code NewAndEmpty.
 """
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import stored_requests
 
 from orchestrator.workstation.procedures import BlockedError, dismissal
 from tests.fakes.retirement import three_host_facts, with_ceph_state
@@ -37,5 +37,5 @@ def test_a_request_that_may_be_in_use_stays(stored):
 
 def test_a_record_that_is_no_json_goes_by_the_name_in_its_error():
     with pytest.raises(ValueError, match="`orchestrator dismiss osd/3`") as error:
-        intents.parse({f"{intents.PREFIX}osd/3": "{"})
+        stored_requests.parse({f"{stored_requests.PREFIX}osd/3": "{"})
     assert dismissed_keys("osd/3", intents=None, errors=(str(error.value),)) == ["osd/3"]

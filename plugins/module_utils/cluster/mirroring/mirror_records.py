@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from .. import intents
+from .. import stored_requests
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -60,7 +60,7 @@ class MirrorRecord:
     """The stored mirroring settings of one pool, RADOS namespace or filesystem.
 
     They are empty if we have not set up its mirroring. With `check` (Ansible's check mode), nothing
-    is written. `intents` reads and writes our entries in the mons' config-key store.
+    is written.
     """
 
     def __init__(
@@ -75,7 +75,7 @@ class MirrorRecord:
     def write(self, **values: object) -> None:
         self.values.update(values)
         if not self._check:
-            intents.put(self._client, self._key, self.values)
+            stored_requests.put(self._client, self._key, self.values)
 
     def begin(self, wanted: Mapping[str, Any], parent_id: int, *, enabled: bool) -> None:
         """Store the schedules, retention rules and directories that this run will add.
@@ -100,4 +100,4 @@ class MirrorRecord:
 
     def delete(self) -> None:
         if not self._check:
-            intents.remove(self._client, self._key)
+            stored_requests.remove(self._client, self._key)

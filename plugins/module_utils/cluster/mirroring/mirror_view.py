@@ -22,7 +22,7 @@ from ...ceph.ceph_client import CephError
 from ...common.failure import ANY_ERROR, describe
 from ...common.managed_file import HostError
 from ...shared.stored import FS_MIRROR_USER, RBD_PEER_USER
-from .. import intents
+from .. import stored_requests
 from . import (
     mirror_copies,
     mirror_filesystems,
@@ -50,8 +50,8 @@ def query(client: CephClient, answers: Entry, seconds: float) -> dict[str, Any]:
     The result is indexed by name. `answers` has the results of earlier Ceph queries.
     """
     try:
-        # `intents` has the JSON documents that we keep in the config-key store.
-        stored = mirror_records.mirroring_entries(intents.parse(answers["intents"]))
+        # The answer "intents" has the JSON documents that we keep in the config-key store.
+        stored = mirror_records.mirroring_entries(stored_requests.parse(answers["intents"]))
         ids = (
             mirror_records.pool_and_filesystem_ids(answers["osd dump"], answers["fs dump"])
             if stored

@@ -19,7 +19,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from ...ceph.ceph_client import CephError
-from .. import intents
+from .. import stored_requests
 from . import spare_osds, stoppable
 
 if TYPE_CHECKING:
@@ -209,7 +209,7 @@ def request_states(client: CephClient, stored: Any, dump: Any, mgrs: Any) -> dic
     Ceph is queried only if there are requests. Return {} if the data cannot be parsed.
     """
     try:
-        checks = Checks(client, intents.parse(stored), dump)
+        checks = Checks(client, stored_requests.parse(stored), dump)
         return dict(_states(checks, has_mgr=bool(mgrs and mgrs.get("available"))))
     except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError):
         return {}  # this is safe: the planner does not act on a request whose state is unknown

@@ -22,7 +22,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from .. import commands, hand_over, intents
+from .. import commands, hand_over, stored_requests
 from . import decommission_checks
 
 if TYPE_CHECKING:
@@ -45,7 +45,7 @@ class DecommissionCommand:
         self._client, self._order, self._check = client, order, check
         self._key = order["key"]
         self._users: list[str] = order.get("users") or []
-        requests = intents.read_all(client)  # all stored requests, by key
+        requests = stored_requests.read_all(client)  # all stored requests, by key
         self._checks = decommission_checks.Checks(client, requests, client.command("osd dump"))
         self._request = requests.get(self._key, {})
         self._old_osd = self._checks.old_osd(self._request)
@@ -92,7 +92,7 @@ class DecommissionCommand:
     def forget(self) -> None:
         """Delete the stored request."""
         if self._request:
-            self._send("config-key rm", key=f"{intents.PREFIX}{self._key}")
+            self._send("config-key rm", key=f"{stored_requests.PREFIX}{self._key}")
 
     def mark_out(self) -> None:
         if self._old_osd and self._request["goal"] != "keep":
@@ -198,9 +198,9 @@ class DecommissionCommand:
 
     def _put(self, request: Mapping[str, Any]) -> None:
         if request != self._request:
-            self.change_log.append(f"config-key set {intents.PREFIX}{self._key}")
+            self.change_log.append(f"config-key set {stored_requests.PREFIX}{self._key}")
             if not self._check:
-                intents.put(self._client, self._key, request)
+                stored_requests.put(self._client, self._key, request)
             self._request = dict(request)
 
     def _send(self, prefix: str, **arguments: Any) -> None:  # noqa: ANN401 - JSON

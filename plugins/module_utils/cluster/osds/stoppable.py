@@ -16,7 +16,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
 from ...ceph.ceph_client import CephError, decode_output
-from .. import intents
+from .. import stored_requests
 from . import failure_domains
 from .pg_copies import PgCopies, StopRisk
 
@@ -215,8 +215,7 @@ def _reports(listing: Mapping[str, Any]) -> list[dict[str, Any]]:
 
 
 def _osds_in_maintenance(client: CephClient) -> list[int]:
-    # The intents are the requests that users have stored in the mons, such as `host maintenance`.
-    requests = intents.read_all(client).values()
+    requests = stored_requests.read_all(client).values()
     hosts = (request for request in requests if request.get("goal") == "maintenance")
     return sorted({osd for host in hosts for osd in host.get("osds", ())})
 

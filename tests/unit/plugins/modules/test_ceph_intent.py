@@ -4,7 +4,7 @@ An intent is a stored note about work that takes several runs.
 """
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import stored_requests
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_intent
 
 DRAIN = {"osd/3": {"verb": "drain"}}
@@ -29,13 +29,13 @@ def test_an_intent_must_be_a_dictionary(run_module):
 
 
 def test_other_keys_are_no_intents():
-    assert intents.parse({KEY: '{"verb": "drain"}', "mgr/other": "1"}) == DRAIN
+    assert stored_requests.parse({KEY: '{"verb": "drain"}', "mgr/other": "1"}) == DRAIN
 
 
 @pytest.mark.parametrize("text", ["drain", "[]", "3"])
 def test_a_damaged_intent_is_named_with_its_remedy(text):
     with pytest.raises(ValueError, match="`orchestrator dismiss osd/3`"):
-        intents.parse({KEY: text})
+        stored_requests.parse({KEY: text})
 
 
 def test_a_record_for_some_days_ends_and_is_cleared_away_with_the_next(run_module, ceph):
@@ -47,5 +47,5 @@ def test_a_record_for_some_days_ends_and_is_cleared_away_with_the_next(run_modul
         "ceph config-key rm ceph-orchestrator/intents/old",
     ]
     written = next(sent[1]["inbuf"] for sent in ceph.sent if sent[0] == "config-key set")
-    (record,) = intents.parse({**expired, KEY: written}).values()
+    (record,) = stored_requests.parse({**expired, KEY: written}).values()
     assert set(record) == {"verb", "written", "expires"}

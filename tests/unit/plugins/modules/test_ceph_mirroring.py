@@ -16,7 +16,7 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephError,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import stored_requests
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
     mirror_tokens,
     mirror_view,
@@ -75,9 +75,11 @@ def rbd(ceph, monkeypatch):
 def stored_records(monkeypatch):
     """Replace the stored records with a dict, and return it."""
     stored = {}
-    monkeypatch.setattr(intents, "read_all", lambda _client: dict(stored))
-    monkeypatch.setattr(intents, "put", lambda _client, key, one: stored.update({key: dict(one)}))
-    monkeypatch.setattr(intents, "remove", lambda _client, key: stored.pop(key))
+    monkeypatch.setattr(stored_requests, "read_all", lambda _client: dict(stored))
+    monkeypatch.setattr(
+        stored_requests, "put", lambda _client, key, one: stored.update({key: dict(one)})
+    )
+    monkeypatch.setattr(stored_requests, "remove", lambda _client, key: stored.pop(key))
     return stored
 
 

@@ -1,7 +1,7 @@
 """A stored request of any size is read back whole, although the mons limit each value.
 
-`intents` keeps the requests for long operations in the config-key store, and splits a large one
-over several keys.
+`stored_requests` keeps the requests for long operations in the config-key store, and splits a large
+one over several keys.
 """
 
 import errno
@@ -12,7 +12,7 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephError,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import stored_requests
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement import move_state
 
 LIMIT = 64 * 1024
@@ -61,40 +61,40 @@ class Mons:
 @pytest.mark.parametrize("second", ["small", "a rotation"])
 def test_a_request_is_read_back_and_leaves_nothing_behind(first, second):
     mons, fresh = Mons(), Mons()
-    intents.put(mons, "move/current", DOCUMENTS[first])
-    assert intents.read_all(mons) == {"move/current": DOCUMENTS[first]}
-    assert intents.get(mons, "move/current") == DOCUMENTS[first]
+    stored_requests.put(mons, "move/current", DOCUMENTS[first])
+    assert stored_requests.read_all(mons) == {"move/current": DOCUMENTS[first]}
+    assert stored_requests.get(mons, "move/current") == DOCUMENTS[first]
 
-    intents.put(mons, "move/current", DOCUMENTS[second])
-    intents.put(fresh, "move/current", DOCUMENTS[second])
+    stored_requests.put(mons, "move/current", DOCUMENTS[second])
+    stored_requests.put(fresh, "move/current", DOCUMENTS[second])
     assert mons.keys == fresh.keys
 
-    intents.remove(mons, "move/current")
+    stored_requests.remove(mons, "move/current")
     assert mons.keys == {}
 
 
 def test_a_request_that_fits_is_stored_as_earlier_releases_stored_it():
     mons = Mons()
-    intents.put(mons, "a", DOCUMENTS["just fits"])
-    assert mons.keys == {f"{intents.PREFIX}a": json.dumps(DOCUMENTS["just fits"])}
+    stored_requests.put(mons, "a", DOCUMENTS["just fits"])
+    assert mons.keys == {f"{stored_requests.PREFIX}a": json.dumps(DOCUMENTS["just fits"])}
 
 
 @pytest.mark.parametrize("writes", range(7))
 def test_an_interrupted_write_leaves_the_old_request_or_the_new(writes):
     mons, old, new = Mons(), DOCUMENTS["a rotation"], DOCUMENTS["an adoption"]
-    intents.put(mons, "a", old)
+    stored_requests.put(mons, "a", old)
     mons.writes_left = writes
     with pytest.raises(CephError):
-        intents.put(mons, "a", new)
-    assert intents.read_all(mons)["a"] in (old, new)
+        stored_requests.put(mons, "a", new)
+    assert stored_requests.read_all(mons)["a"] in (old, new)
 
 
 def test_a_lost_part_is_an_error_and_not_an_empty_request():
     mons = Mons()
-    intents.put(mons, "a", DOCUMENTS["a rotation"])
+    stored_requests.put(mons, "a", DOCUMENTS["a rotation"])
     mons.keys.pop(max(mons.keys))
     with pytest.raises(ValueError, match="remove it with `orchestrator dismiss a`"):
-        intents.read_all(mons)
-    assert intents.get(mons, "a") is not None
-    intents.remove(mons, "a")
+        stored_requests.read_all(mons)
+    assert stored_requests.get(mons, "a") is not None
+    stored_requests.remove(mons, "a")
     assert mons.keys == {}

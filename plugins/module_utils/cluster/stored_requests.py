@@ -1,8 +1,8 @@
-"""Stores requests ("intents") for work that takes several runs, such as an OSD removal.
+"""Stores requests for work that takes several runs, such as an OSD removal.
 
-Each intent is a JSON object in the mons' config-key store, with a name of the form
+Each request is a JSON object in the mons' config-key store, with a name of the form
 "topic/name". Every workstation and the operator read the same store, so any of them can
-continue the work.
+continue the work. Stored keys, the facts and the module `ceph_intent` call them "intents".
 """
 
 from __future__ import annotations
@@ -22,8 +22,8 @@ if TYPE_CHECKING:
 PREFIX = "ceph-orchestrator/intents/"
 
 
-def put(client: CephClient, name: str, intent: Mapping[str, Any]) -> None:
-    large_entries.put(client, f"{PREFIX}{name}", intent)
+def put(client: CephClient, name: str, request: Mapping[str, Any]) -> None:
+    large_entries.put(client, f"{PREFIX}{name}", request)
 
 
 def remove(client: CephClient, name: str) -> None:
@@ -44,11 +44,11 @@ def expiry_fields(days: int) -> dict[str, Any]:
 
 
 def expired_names(client: CephClient) -> list[str]:
-    return [name for name, intent in _parse_all(dump(client)).items() if _has_expired(intent)]
+    return [name for name, request in _parse_all(dump(client)).items() if _has_expired(request)]
 
 
-def _has_expired(intent: Mapping[str, Any]) -> bool:
-    return isinstance(intent.get("expires"), int) and intent["expires"] < time.time()
+def _has_expired(request: Mapping[str, Any]) -> bool:
+    return isinstance(request.get("expires"), int) and request["expires"] < time.time()
 
 
 def read_all(client: CephClient) -> dict[str, dict[str, Any]]:
@@ -64,7 +64,9 @@ def parse(dumped: Mapping[str, str]) -> dict[str, dict[str, Any]]:
 
     Expired requests are left out. Raise ValueError if a value is not a JSON object.
     """
-    return {name: intent for name, intent in _parse_all(dumped).items() if not _has_expired(intent)}
+    return {
+        name: request for name, request in _parse_all(dumped).items() if not _has_expired(request)
+    }
 
 
 def _parse_all(dumped: Mapping[str, str]) -> dict[str, dict[str, Any]]:
