@@ -62,7 +62,9 @@ def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
         hosts = (
             host for host in _monitored_hosts(cluster, facts) if not _has_foreign_exporter(host)
         )
-        expiry_dates = certificates.expiries(facts, certificates.of_dashboard(cluster.spec))
+        expiry_dates = certificates.expiries(
+            facts, certificates.dashboard_secret_name(cluster.spec)
+        )
         yield Group(names=(EXPORTER,), addons=[_exporter(host, expiry_dates) for host in hosts])
     if errors := tuple(_validation_errors(cluster, facts)):
         yield Group(names=(PROMETHEUS, ALERTMANAGER, PROBE), validation_errors=errors)

@@ -153,7 +153,8 @@ def snapshot(
                     "service": re.sub("^(haproxy|keepalived)", "ingress", row.service),
                 }
                 for row in rows_by_host.get(host.name, ())
-                if row.name not in host.containers.unmanaged  # Ceph would need their full specs
+                if row.name
+                not in host.containers.unmanaged_names  # Ceph would need their full specs
                 if row.type != monitoring.PROBE  # Ceph refuses a type that it does not know
             ],
             "devices": [

@@ -109,7 +109,7 @@ def _with_later_work(
         () if view.cluster else orch_backend.enable_or_disable_changes(objects.cluster, view)
     )
     planned_changes = (change for step in proposal.steps for change in step.changes)
-    listed = {(change.subject, change.host) for change in (*planned_changes, *proposal.later)}
+    listed = {(change.subject, change.host) for change in (*planned_changes, *proposal.postponed)}
     later = (
         change
         for change in (*addon_changes, *module_changes)
@@ -119,7 +119,7 @@ def _with_later_work(
     notices = (notice for group in groups for notice in _notices(group))
     return replace(
         proposal,
-        later=(*proposal.later, *later),
+        postponed=(*proposal.postponed, *later),
         blocked=(*proposal.blocked, *blocked),
         notices=(
             *proposal.notices,
@@ -137,7 +137,7 @@ def _proposal_for_current_daemons(
     steps = [_step(now, layout, view) for now, _ in parts if now]
     return Proposal(
         steps=(*steps, *orch_backend.steps(objects.cluster, layout, view)),
-        later=tuple(change for _, later in parts for change, _ in later),
+        postponed=tuple(change for _, later in parts for change, _ in later),
         package_queries=dict(_queries(groups, view)),
         blocked=tuple(
             why for group in groups for why in group.validation_errors or _outages(view, group)
@@ -164,7 +164,9 @@ def _installed(addon: Addon) -> FoundAddon | None:
 
 def _is_usable(view: View, host: Host) -> bool:
     """Return whether the host is reachable and none of its daemons is suspended."""
-    return host.reachable and not any(view.directive(host, daemon).rest for daemon in host.daemons)
+    return host.reachable and not any(
+        view.directive(host, daemon).suspension for daemon in host.daemons
+    )
 
 
 def _with_port_conflicts(group: Group, reserved: Mapping[HostName, Sequence[HeldPort]]) -> Group:

@@ -328,7 +328,7 @@ class _Address:
         name, ports, spec = f"haproxy.{self.service}", self._ports, self.child.spec
         conf, pem = (f"{wanted.folder(name)}/{file}" for file in ("haproxy.cfg", "certificate.pem"))
         secret_keys = dict.fromkeys(
-            certificates.parts(spec.gateway.ssl_certificate_ref, self.facts)
+            certificates.secret_keys(spec.gateway.ssl_certificate_ref, self.facts)
         )
         tls = dict(word.partition("=")[::2] for word in options.tls_settings(spec).split())
         text = wanted.render(

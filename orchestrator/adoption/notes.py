@@ -52,7 +52,7 @@ def _unmanaged(facts: Facts, documents: Sequence[Document]) -> Iterator[str]:
         if names := [
             *(name for name in others if name not in described),
             *host.adoption.other_units,
-            *host.containers.unmanaged,
+            *host.containers.unmanaged_names,
         ]:
             yield f"{host.name}: {', '.join(names)}"
         if host.conf.present and not host.daemons:

@@ -73,10 +73,11 @@ def plan(  # noqa: PLR0913 - one for each option
         forecast = computed_plan.forecast
         facts = daemons.gather_facts(workstation)
         if not (forecast and forecast.osds):
-            # The page shows the fill of each OSD, so ask the cluster for a forecast now. `edits`
-            # are the plan's changes that move data, and `pace` is the recent recovery rate.
+            # The page shows the fill of each OSD, so ask the cluster for a forecast now.
+            # `map_edits` are the plan's changes that move data, and `pace` is the recent recovery
+            # rate.
             forecast = what_if.forecast(
-                sources.forecaster(workstation), list(computed_plan.edits), facts.pace
+                sources.forecaster(workstation), list(computed_plan.map_edits), facts.pace
             )
         rows = (
             *forecasts.summary(forecast),

@@ -164,9 +164,9 @@ class Checklist:
         yield f"{self._position} {name}: {', '.join(words)}"
 
     def _changes(self, plan: Plan) -> list[Change]:
-        """Return the changes to show, with those that wait for another daemon (`plan.later`)."""
+        """Return the changes to show, with those that wait for another daemon."""
         by_step = (phrases.shown_changes(step, verbose=self._verbose) for step in plan.steps)
-        return [*(change for changes in by_step for change in changes), *plan.later]
+        return [*(change for changes in by_step for change in changes), *plan.postponed]
 
     def _count(self, plan: Plan) -> None:
         """Update `total`: the changes that are done, begun or planned, and the queued restarts."""

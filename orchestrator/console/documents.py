@@ -36,7 +36,11 @@ def plan_document(plan: Plan) -> dict[str, Any]:
         "blocked": [_reason_document(reason) for reason in plan.blocked],
         "notices": [_reason_document(notice) for notice in plan.notices],
         **({"done_except_on": list(plan.done_except_on)} if plan.done_except_on else {}),
-        **({"later": [_change_document(change) for change in plan.later]} if plan.later else {}),
+        **(
+            {"later": [_change_document(change) for change in plan.postponed]}
+            if plan.postponed
+            else {}
+        ),
         **(
             {"data": forecasts.document(plan.forecast)}
             if plan.forecast and plan.forecast.pools

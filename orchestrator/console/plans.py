@@ -38,7 +38,11 @@ def _headline(key: ClusterKey, plan: Plan) -> str:
     if plan.steps:
         changes = wording.pluralize(len(plan.changes), "change")
         steps = wording.pluralize(len(plan.steps), "step")
-        later = f", then {wording.pluralize(len(plan.later), 'more change')}" if plan.later else ""
+        later = (
+            f", then {wording.pluralize(len(plan.postponed), 'more change')}"
+            if plan.postponed
+            else ""
+        )
         return f"{key}: {changes} in {steps}{later}"
     if plan.blocked:
         return f"{key}: nothing can be done now"
@@ -57,16 +61,16 @@ def _step_lines(plan: Plan, *, verbose: bool) -> Iterator[str]:
     for number, step in enumerate(plan.steps, start=1):
         changes = _summarize_takeovers(phrases.shown_changes(step, verbose=verbose), plan)
         sections[f"step {number}: {phrases.title(step)}"] = lines_of(changes)
-    if plan.later:  # changes that are postponed until the previous daemon serves again
-        sections["then, each when the daemon before it serves:"] = lines_of(plan.later)
+    if plan.postponed:  # changes that are postponed until the previous daemon serves again
+        sections["then, each when the daemon before it serves:"] = lines_of(plan.postponed)
     listed = [change for lines in sections.values() for _, change in lines]
     widths = _column_widths(listed)
     for heading, lines in sections.items():
         yield from ("", heading)
         yield from (_change_line(action, change, widths) for action, change in lines)
     is_large = any(len(step.changes) > folding.MOST_LINES for step in plan.steps)
-    is_large = is_large or len(plan.later) > folding.MOST_LINES
-    if is_large and not verbose and len(listed) < len(plan.changes) + len(plan.later):
+    is_large = is_large or len(plan.postponed) > folding.MOST_LINES
+    if is_large and not verbose and len(listed) < len(plan.changes) + len(plan.postponed):
         yield from ("", "`orchestrator plan -v` lists each change")
 
 

@@ -59,7 +59,7 @@ def propose(inputs: Inputs) -> Proposal:
     kind_plans = [default_rule_plan, *plan_each_kind(wanted, view)]
     if waits_for_stretch_mode:
         kind_plans = [
-            replace(kind_plan, changes=(), later=(*kind_plan.changes, *kind_plan.later))
+            replace(kind_plan, changes=(), postponed=(*kind_plan.changes, *kind_plan.postponed))
             for kind_plan in kind_plans
         ]
     elif view.cluster is None and not view.platform.examines_disks_late:
@@ -111,7 +111,7 @@ def _proposal(
     blocked = tuple(dict.fromkeys(why for part in parts for why in part.blocked))
     return Proposal(
         steps=(step,) if step else (),
-        later=tuple(change for part in parts for change in part.later),
+        postponed=tuple(change for part in parts for change in part.postponed),
         blocked=blocked,
         notices=(
             *_loss_notices(step, wanted, facts),
@@ -190,13 +190,13 @@ def by_object(kind_plans: Sequence[ObjectPlan], wanted: Objects) -> dict[ObjectK
             kind_plan.changes,
             lambda change: change.object and names[change.object],  # noqa: B023 - used at once
         )
-        later = grouped(kind_plan.later, lambda change: change.object)
+        later = grouped(kind_plan.postponed, lambda change: change.object)
         blocked = grouped(kind_plan.blocked, lambda reason: reason.object)
         notices = grouped(kind_plan.notices, lambda reason: reason.object)
         for key, name in names.items():
             plans[key] = ObjectPlan(
                 changes=(*changes.get(None, ()), *changes.get(name, ())),
-                later=(*later.get(None, ()), *later.get(key, ())),
+                postponed=(*later.get(None, ()), *later.get(key, ())),
                 blocked=(*blocked.get(None, ()), *blocked.get(key, ())),
                 notices=(*notices.get(None, ()), *notices.get(key, ())),
             )

@@ -12,7 +12,7 @@ def merge_plans(plans: Sequence[ObjectPlan]) -> ObjectPlan:
     """Merge several plans into one. Roles run in the order in which they are first named."""
     return ObjectPlan(
         changes=tuple(change for plan in plans for change in plan.changes),
-        later=tuple(change for plan in plans for change in plan.later),
+        postponed=tuple(change for plan in plans for change in plan.postponed),
         blocked=tuple(reason for plan in plans for reason in plan.blocked),
         notices=tuple(reason for plan in plans for reason in plan.notices),
         checked=tuple(subject for plan in plans for subject in plan.checked),

@@ -19,7 +19,7 @@ from orchestrator.model.subjects import Subject
 from orchestrator.model.view import View
 from orchestrator.planning.daemons.daemon_repair import needed_repair
 from orchestrator.planning.mons import mon_members
-from orchestrator.planning.options.config_hashes import describe
+from orchestrator.planning.options.config_hashes import hash_with_settings
 from orchestrator.planning.upgrades import directives
 from orchestrator.planning.users import caps
 
@@ -72,7 +72,7 @@ def describe_daemon(kind: DaemonType, daemon_id: str, **settings: Any) -> dict[s
     """
     return {
         "id": daemon_id,
-        "record": describe(type=str(kind), id=daemon_id, **settings),
+        "record": hash_with_settings(type=str(kind), id=daemon_id, **settings),
         **settings,
     }
 

@@ -91,8 +91,8 @@ def compute_after_run(
             Phase.FAILURE,
             _explain(_own_causes(remaining, failures), failures, remaining.changes),
         )
-    elif remaining.later:
-        phase, text = Phase.PROGRESSING, _explain((), (), remaining.later)
+    elif remaining.postponed:
+        phase, text = Phase.PROGRESSING, _explain((), (), remaining.postponed)
     else:
         return replace(ready, message=_join_messages(remaining.notices))
     return replace(ready, phase=phase, message=text, risks=None)

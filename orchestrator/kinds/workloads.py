@@ -76,7 +76,7 @@ def describe(child: Child[Any], name: str, settings: Entry, depends_on: object =
     # The 0 says that none of the pods must keep running while nodes are drained.
     owner = pod_daemons.describe_owner(child, child.spec, 0)
     entry = {"name": name, "object": owner, "settings": dict(settings)}
-    return {**entry, "record": config_hashes.describe(**entry, cluster=depends_on)}
+    return {**entry, "record": config_hashes.hash_with_settings(**entry, cluster=depends_on)}
 
 
 def existing(child: Child[Any], facts: Facts) -> dict[str, Workload]:

@@ -32,7 +32,7 @@ def by_secret(facts: Facts) -> Mapping[str, Certificate]:
     return dict(pairs)
 
 
-def of_dashboard(spec: CephClusterSpec) -> str:
+def dashboard_secret_name(spec: CephClusterSpec) -> str:
     return spec.dashboard.ssl_certificate_ref or DASHBOARD
 
 
@@ -82,7 +82,7 @@ def _served_by_dashboard(facts: Facts) -> str:
     return facts.cluster.dashboard.served if facts.cluster and facts.cluster.dashboard else ""
 
 
-def parts(name: str, facts: Facts) -> tuple[SecretKey, SecretKey]:
+def secret_keys(name: str, facts: Facts) -> tuple[SecretKey, SecretKey]:
     """Return the references to the certificate and to its private key in the Secret `name`.
 
     A Secret either has both in the one key `cert`, or has them in `tls.crt` and `tls.key`.

@@ -198,7 +198,7 @@ class PlacedDaemon:
 
     id: str
     host: HostName
-    record: str
+    config_hash: str
     resources: DaemonResources = UNLIMITED
     closed_ports: tuple[str, ...] = ()
 
@@ -309,7 +309,7 @@ class DashboardSetup:
 class OsdClass:
     """The CPU and memory for OSDs of one device class, and the hash of their settings."""
 
-    record: str
+    config_hash: str
     resources: DaemonResources
     environment: Mapping[str, str]
 
@@ -336,7 +336,7 @@ class OsdHost:
 
     host: HostName
     crush_location: str
-    record: str
+    config_hash: str
     initial_crush_location: str = ""
     devices: tuple[WantedDevice, ...] = ()
     osds: tuple[OsdId, ...] = ()
@@ -361,7 +361,7 @@ class WantedService:
 
     name: str
     present: bool
-    record: str = ""
+    config_hash: str = ""
     settings: Mapping[str, object] = field(default_factory=dict)
     reason: str = ""
 
@@ -713,7 +713,7 @@ class ObjectPlan:
     """The plan for all resources of one kind, such as all CephBlockPools.
 
     `roles` has the Ansible variables for each role, and `hosts` has the variables for each host.
-    `later` has the changes to daemons that are postponed until the previous daemon serves again.
+    The `postponed` changes wait until the previous daemon serves again.
     """
 
     changes: tuple[Change, ...] = ()
@@ -721,7 +721,7 @@ class ObjectPlan:
     hosts: Mapping[HostName, Mapping[str, Any]] = field(default_factory=dict)
     blocked: tuple[Reason, ...] = ()
     notices: tuple[Reason, ...] = ()
-    later: tuple[Change, ...] = ()
+    postponed: tuple[Change, ...] = ()
     placement_groups: int = 0
     """The number of placement group copies that the planned changes add to the cluster."""
     checks: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
@@ -737,7 +737,7 @@ class ObjectPlan:
         return replace(
             self,
             changes=about(key, self.changes),
-            later=about(key, self.later),
+            postponed=about(key, self.postponed),
             blocked=about(key, self.blocked),
             notices=about(key, self.notices),
         )
@@ -749,7 +749,7 @@ class Plan:
 
     - `devices`: the decision about each device of the reachable hosts; empty if not decided yet
     - `restarts`: OSDs that must restart; None if the plan does not cover the OSDs yet
-    - `later`: changes to daemons that are postponed until the previous daemon serves again
+    - `postponed`: changes to daemons that wait until the previous daemon serves again
     - `upgrade`: all stages of an unfinished upgrade; `steps` covers only the current stage
     - `needs_ok_to_stop`: whether we must run `ceph osd ok-to-stop` to learn which OSDs may be
       stopped
@@ -769,11 +769,11 @@ class Plan:
     fsid: Fsid | None = None
     devices: tuple[Decision, ...] = ()
     restarts: Restarts | None = None
-    later: tuple[Change, ...] = ()
+    postponed: tuple[Change, ...] = ()
     upgrade: Upgrade | None = None
     needs_ok_to_stop: bool = False
     package_queries: Mapping[HostName, PackageRequest] = field(default_factory=dict)
-    edits: tuple[Edit, ...] = ()
+    map_edits: tuple[Edit, ...] = ()
     forecast: Forecast | None = None
     resources: Mapping[ObjectKey, ObjectPlan] = field(default_factory=dict)
     replan_seconds: float | None = None
@@ -795,7 +795,7 @@ class Plan:
     @property
     def done_except_on(self) -> tuple[HostName, ...]:
         """The broken hosts, if all work is done but theirs. Empty if more is pending or blocked."""
-        is_rest_done = not self.steps and not self.later and self.admin_host is not None
+        is_rest_done = not self.steps and not self.postponed and self.admin_host is not None
         if not is_rest_done or not all(reason.spares_others for reason in self.blocked):
             return ()
         return tuple(sorted({reason.host for reason in self.blocked if reason.host}))

@@ -47,12 +47,12 @@ class View(Facts):
     def directive(self, host: Host, daemon: Daemon) -> Directive:
         """Return what is asked of this daemon.
 
-        A daemon with Rook's do-not-reconcile label is suspended, and `rest` gives the label as the
-        reason. Of its directive only `is_pinned` remains, which pins its Ceph version.
+        A daemon with Rook's do-not-reconcile label is suspended. Of the rest of its directive, only
+        the pin to its Ceph version remains.
         """
         directive = self.directives.get((host.name, daemon.name), NO_DIRECTIVE)
         return (
-            Directive(is_pinned=directive.is_pinned, rest=Suspension.LABEL)
+            Directive(is_pinned=directive.is_pinned, suspension=Suspension.LABEL)
             if daemon.has_do_not_reconcile_label
             else directive
         )

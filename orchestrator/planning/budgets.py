@@ -110,14 +110,14 @@ def _reported_budgets(facts: Facts) -> Iterator[tuple[Host, Service]]:
 def _service(rules: drains.EvictionRules) -> WantedService:
     """Return the desired state of the budgets.
 
-    `record` is a hash of the settings, by which a later run detects changes. It omits `released`,
-    the failure domains on which `noout` is to be unset, because that is a one-time action.
+    By the hash of the settings, a later run detects changes. It omits `released`, the failure
+    domains on which `noout` is to be unset, because that is a one-time action.
     """
     hashed_settings = {name: value for name, value in rules.settings.items() if name != "released"}
     return WantedService(
         name=BUDGETS,
         present=True,
-        record=config_hash(service=BUDGETS, **hashed_settings),
+        config_hash=config_hash(service=BUDGETS, **hashed_settings),
         settings=rules.settings,
         reason=rules.reason,
     )

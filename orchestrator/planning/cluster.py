@@ -193,7 +193,7 @@ def propose_osds(_inputs: Inputs, context: Context) -> Proposal:
             *osd_removal.steps(context),
             *bootstrap_users.steps(context, osd_plan.steps),
         ),
-        later=osd_plan.later,
+        postponed=osd_plan.postponed,
         blocked=osd_plan.blocked,
         notices=(*osd_plan.notices, *osd_memory.notices(context.spec, context.view, devices)),
         devices=devices,

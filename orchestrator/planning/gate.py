@@ -418,8 +418,7 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
     return replace(
         plan,
         steps=preparations.expand(admitted),
-        # `later` lists the postponed changes.
-        later=(*(change for step in delayed for change in step.changes), *plan.later),
+        postponed=(*(change for step in delayed for change in step.changes), *plan.postponed),
         blocked=(*plan.blocked, *reasons),
     )
 

@@ -97,12 +97,8 @@ class Inputs:
         return context.layout if context and is_repair else self.layout
 
     def after(self, proposal: Proposal) -> "Inputs":
-        """Return the inputs for the next planner, with the effects of this proposal.
-
-        Besides its steps, a proposal has postponed changes (`later`) and decisions about disks
-        (`devices`).
-        """
-        if not (proposal.steps or proposal.later or proposal.devices):
+        """Return the inputs for the next planner, with the effects of this proposal."""
+        if not (proposal.steps or proposal.postponed or proposal.devices):
             return self
         expected = None
         if self.predicted_context:

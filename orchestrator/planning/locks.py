@@ -21,7 +21,7 @@ def block_if_locked(plan: Plan, facts: Facts) -> Plan:
     If the cluster already matches the manifest, the plan is returned unchanged.
     """
     reasons = foreign_lock_reasons(facts)
-    blocked_plan = replace(plan, steps=(), later=(), blocked=reasons)
+    blocked_plan = replace(plan, steps=(), postponed=(), blocked=reasons)
     return plan if plan.converged or not reasons else blocked_plan
 
 

@@ -231,7 +231,7 @@ def _key_rotation(state: _State) -> Iterator[Operation]:
     keys = members.in_rotation_order(facts, state.cluster)
     rotated_count = sum(
         is_rotated(
-            key_generations.record(facts, key.record_name)
+            key_generations.stored_rotation(facts, key.record_name)
             or key_generations.group_status(facts, key.group)
         )
         for key in keys

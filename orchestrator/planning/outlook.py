@@ -50,7 +50,7 @@ class Outlook:
             setups=(*self.setups, *_setups(steps)),
             new_daemons=(
                 *self.new_daemons,
-                *new_daemons.daemon_creations((*changes, *proposal.later)),
+                *new_daemons.daemon_creations((*changes, *proposal.postponed)),
             ),
             taken_over=self.taken_over
             | {change.subject for change in changes if change.takes_over},

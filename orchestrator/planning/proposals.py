@@ -18,7 +18,7 @@ ANY_CODE = ""
 class Proposal:
     """One planner's part of the plan. `Plan` has the full description of the fields that both have.
 
-    - `later`: changes to daemons that are postponed until the previous daemon serves again
+    - `postponed`: changes to daemons that wait until the previous daemon serves again
     - `report_first`: list our `blocked` reasons first, because they cause other planners' reasons
     - `hidden_reasons`: (code, host) of other planners' reasons that would mislead, and are hidden
     - `blocks_all_steps`: no step of any planner may run
@@ -28,7 +28,7 @@ class Proposal:
     """
 
     steps: tuple[Step, ...] = ()
-    later: tuple[Change, ...] = ()
+    postponed: tuple[Change, ...] = ()
     blocked: tuple[Reason, ...] = ()
     notices: tuple[Reason, ...] = ()
     report_first: bool = False
@@ -62,7 +62,7 @@ def combine(proposals: Sequence[Proposal], layout: Layout) -> Plan:
         mons=layout.mons,
         admin_host=layout.admin_host,
         steps=in_order(steps),
-        later=tuple(change for part in proposals for change in part.later),
+        postponed=tuple(change for part in proposals for change in part.postponed),
         notices=tuple(notice for part in proposals for notice in part.notices),
         replan_seconds=min(
             (part.replan_seconds for part in proposals if part.replan_seconds), default=None

@@ -78,7 +78,7 @@ def propose(inputs: Inputs) -> Proposal:
     if why := next(_blockers(host, daemon, facts), ""):
         text = f"{daemon.name} does not restart while {why}. {CANCEL_RESTART}"
         waits = Reason(code=CODE, message=text, transient=True)
-        return Proposal(blocked=(waits,), later=tuple(changes))
+        return Proposal(blocked=(waits,), postponed=tuple(changes))
     policy = ok_to_stop.restart_policy(spec, len(facts.cluster.osds))
     variables: RestartVariables = {
         "restart_daemon": str(daemon.name),
@@ -92,7 +92,7 @@ def propose(inputs: Inputs) -> Proposal:
         roles={"restart": variables},
         hosts={host.name: {}},
     )
-    return Proposal(steps=(step,), later=tuple(changes[1:]))
+    return Proposal(steps=(step,), postponed=tuple(changes[1:]))
 
 
 def why_blocked(gate: Gate, queue: Sequence[tuple[Host, Daemon]]) -> str:
@@ -119,7 +119,7 @@ def _blockers(host: Host, daemon: Daemon, view: View) -> Iterator[str]:
     if is_failed_osd and not retired_disks.data_devices(host, daemon.osd_uuid):
         yield "its disk is missing"
     directive = view.directive(host, daemon)  # what an upgrade or a maintenance requires of it
-    if suspension := directive.rest:  # why it is suspended, for example for maintenance
+    if suspension := directive.suspension:  # why it is suspended, for example for maintenance
         yield suspension
     elif not daemon.config_hash:  # we have never set it up
         yield "it is not taken over"

@@ -216,7 +216,7 @@ def compute_plan(
 
     Planning does no I/O, so a plan may name what it still needs to know: the available packages
     (`package_queries`), an answer of ok-to-stop (`needs_ok_to_stop`), or a forecast of the data
-    movement that its changes (`edits`) cause. We fetch each of these, and plan again. Last,
+    movement that its changes (`map_edits`) cause. We fetch each of these, and plan again. Last,
     `start_checks` asks Kubernetes whether the next pods of daemons will start.
     """
     plan = _plan(cluster, world, facts)
@@ -229,7 +229,7 @@ def compute_plan(
     if consequences.needs_forecast(plan, facts, all_steps=all_steps):
         cluster_with_forecast = ask(world, consequences.forecast_request(plan))
         facts = world.cache.facts[cluster.key] = with_forecast(
-            facts, plan.edits, cluster_with_forecast
+            facts, plan.map_edits, cluster_with_forecast
         )
         plan = _plan(cluster, world, facts)
         if (
@@ -285,7 +285,9 @@ def plan_for_predicted_facts(cluster: CephCluster, world: World, facts: Facts) -
     """Compute the plan for facts that are expected after a change, as a preview."""
     plan = planner.plan(_objects(cluster, world), facts, world.memory)
     if consequences.needs_forecast(plan, facts, all_steps=True):
-        facts = with_forecast(facts, plan.edits, ask(world, consequences.forecast_request(plan)))
+        facts = with_forecast(
+            facts, plan.map_edits, ask(world, consequences.forecast_request(plan))
+        )
         plan = planner.plan(_objects(cluster, world), facts, world.memory)
     return world.review(plan)
 
@@ -568,7 +570,7 @@ def _end_round_locked_out(
         world.ansible.release(locking.unlock_variables(run_variables))
     world.cache.facts.pop(cluster.key, None)
     blocked = (planning.locks.locked_reason(holder), *plan.blocked)
-    blocked_plan = replace(plan, steps=(), later=(), blocked=blocked)
+    blocked_plan = replace(plan, steps=(), postponed=(), blocked=blocked)
     return _finish_round(cluster, world, Result(plan=blocked_plan))
 
 
@@ -624,7 +626,7 @@ def _write_status(
             new_status = replicated.into_status(new_status, replicated.collect(wanted, facts), now)
             counts |= overview.wanted_by_resources(wanted)
         if facts:
-            dashboard = certificates.of_dashboard(cluster.spec)
+            dashboard = certificates.dashboard_secret_name(cluster.spec)
             new_status = overview.after_gathering_facts(
                 new_status, facts, counts, timestamp(now), dashboard
             )

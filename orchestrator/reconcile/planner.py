@@ -209,11 +209,11 @@ def _release(inputs: Inputs) -> Proposal:
 
 
 def _list_moves(plan: Plan, _inputs: Inputs) -> Plan:
-    """Return the plan with `edits` set to the edits of the OSD map that its steps make.
+    """Return the plan with `map_edits` set to the edits of the OSD map that its steps make.
 
     The planner of pools evaluates the forecast for these edits itself.
     """
-    return replace(plan, edits=tuple(edit for step in plan.steps for edit in step.moves))
+    return replace(plan, map_edits=tuple(edit for step in plan.steps for edit in step.moves))
 
 
 def _explain_delayed_resources(plan: Plan, _inputs: Inputs) -> Plan:

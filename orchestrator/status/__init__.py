@@ -197,8 +197,8 @@ def end_of_pass_condition(
         return condition
     up_to_date_messages = outages
     if condition.cause is not Cause.AS_DESCRIBED:
-        up_to_date_messages = [*outages, condition.lacking or condition.message]
-    return replace(condition, lacking="; ".join(up_to_date_messages)[:LONGEST_TEXT])
+        up_to_date_messages = [*outages, condition.remaining_problem or condition.message]
+    return replace(condition, remaining_problem="; ".join(up_to_date_messages)[:LONGEST_TEXT])
 
 
 def _with_alarm(condition: Condition, plan: Plan, code: str, cause: Cause) -> Condition:
@@ -207,9 +207,9 @@ def _with_alarm(condition: Condition, plan: Plan, code: str, cause: Cause) -> Co
     if not alarms:
         return condition
     if condition.cause is Cause.AS_DESCRIBED:
-        return replace(condition, cause=cause, lacking="; ".join(alarms)[:LONGEST_TEXT])
-    text = "; ".join((*alarms, condition.lacking or condition.message))
-    return replace(condition, lacking=text[:LONGEST_TEXT])
+        return replace(condition, cause=cause, remaining_problem="; ".join(alarms)[:LONGEST_TEXT])
+    text = "; ".join((*alarms, condition.remaining_problem or condition.message))
+    return replace(condition, remaining_problem=text[:LONGEST_TEXT])
 
 
 def _pass_condition(plan: Plan, outcome: Outcome | None, *, deleting: bool) -> Condition:
@@ -242,7 +242,7 @@ def _pass_condition(plan: Plan, outcome: Outcome | None, *, deleting: bool) -> C
         phase="Ready",
         state="Created",
         cause=Cause.DISKS_REFUSED if refused else Cause.AS_DESCRIBED,
-        lacking=refused,
+        remaining_problem=refused,
     )
 
 
@@ -346,7 +346,7 @@ def mark_no_active_run(previous: Mapping[str, Any], now: datetime) -> dict[str, 
     lacking = str(up_to_date.get("message", message))
     idle = _error_condition(text, Cause.CHANGES_PENDING)
     if lacking != message:  # it has more detail, such as a daemon that does not serve
-        idle = replace(idle, lacking=lacking)
+        idle = replace(idle, remaining_problem=lacking)
     return {**previous, **condition_times.status_fields(idle, previous, now)}
 
 

@@ -66,10 +66,10 @@ class Cause(StrEnum):
 class Condition:
     """A Rook condition, with the matching values for `phase` and `state` in the status.
 
-    A reconcile pass can succeed and still leave a problem, for example a refused disk. The field
-    `lacking` describes that problem. Its text becomes the message of the condition UpToDate. `lost`
-    lists the objects, such as pools, that vanished from Ceph and that the plan recreates.
-    `cause` becomes the reason of the condition UpToDate.
+    A reconcile pass can succeed and still leave a problem, for example a refused disk. The text of
+    `remaining_problem` becomes the message of the condition UpToDate. `lost` lists the objects,
+    such as pools, that vanished from Ceph and that the plan recreates. `cause` becomes the reason
+    of the condition UpToDate.
     """
 
     type: str
@@ -79,7 +79,7 @@ class Condition:
     phase: str
     state: str
     cause: Cause
-    lacking: str = ""
+    remaining_problem: str = ""
     lost: tuple[Loss, ...] = ()
 
 
@@ -115,7 +115,9 @@ def _new_entries(
     new: Condition, old_conditions: Sequence[Mapping[str, Any]], now: datetime
 ) -> list[dict[str, Any]]:
     is_up_to_date = new.cause is Cause.AS_DESCRIBED
-    text = new.lacking or ("the hosts are as the manifest says" if is_up_to_date else new.message)
+    text = new.remaining_problem or (
+        "the hosts are as the manifest says" if is_up_to_date else new.message
+    )
     up_to_date = condition_entry("UpToDate", str(is_up_to_date), new.cause, text)
     rook_entry = condition_entry(new.type, str(new.status), new.reason, new.message)
     return [_with_timestamps(entry, old_conditions, now) for entry in (up_to_date, rook_entry)]

@@ -26,7 +26,7 @@ def check(objects: Objects, facts: Facts) -> Iterator[ObjectPlan]:
     # Hosts that are selected for OSDs, but whose CRUSH bucket name another host has too.
     bucket_clashes = tuple(
         osd_reasons.bucket_taken(host, clash)
-        for host, clash in disk_inventory.buckets.shared.items()
+        for host, clash in disk_inventory.buckets.hosts_sharing_a_bucket.items()
         if host in disk_inventory.assignment.selectors
     )
     yield ObjectPlan(blocked=bucket_clashes)

@@ -106,7 +106,7 @@ def _osds(host: OsdHost) -> dict[str, Any]:
     required = {
         "osd_devices": [_device(device) for device in host.devices],
         "osd_crush_location": host.crush_location,
-        "osd_record": host.record,  # the config hash to store on the host, to detect later changes
+        "osd_record": host.config_hash,  # the host stores it, to detect later changes
     }
     optional = {
         "osd_first_place": host.initial_crush_location,
@@ -182,9 +182,9 @@ def _must_remove_keys(name: HostName, removed: Sequence[RemovedDaemon], facts: F
 
 
 def _daemon(target: PlacedDaemon) -> dict[str, Any]:
-    """Return a daemon's id, the config hash to store on its host (`record`), and its limits."""
+    """Return a daemon's id, the config hash to store on its host, and its limits."""
     limits = target.resources.limits
-    entry = {"id": target.id, "record": target.record}
+    entry = {"id": target.id, "record": target.config_hash}
     return {**entry, "resources": limits} if limits else entry
 
 
@@ -193,7 +193,7 @@ def _device_class_variables(host: OsdHost) -> dict[str, Any]:
     return {
         "osd_resources": {
             name: {
-                "record": device_class.record,
+                "record": device_class.config_hash,
                 "resources": device_class.resources.limits,
                 "environment": dict(device_class.environment),
             }

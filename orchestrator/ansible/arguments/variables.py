@@ -148,7 +148,7 @@ def _service_variables(services: Sequence[WantedService]) -> dict[str, Any]:
     for service in services:
         variables[f"{service.name}_state"] = "present" if service.present else "absent"
         if service.present:
-            variables[f"{service.name}_record"] = service.record
+            variables[f"{service.name}_record"] = service.config_hash
         variables |= {f"{service.name}_{key}": value for key, value in service.settings.items()}
     return variables
 

@@ -52,7 +52,7 @@ class Reporter:
             overview.wanted_by_resources(wanted),
             timestamp(self.managed.world.now()),
         )
-        dashboard_certificate = certificates.of_dashboard(wanted.cluster.spec)
+        dashboard_certificate = certificates.dashboard_secret_name(wanted.cluster.spec)
 
         def with_new_counts(old: dict[str, Any]) -> dict[str, Any]:
             new = overview.with_counts(old, facts, wanted_counts, stamp, dashboard_certificate)

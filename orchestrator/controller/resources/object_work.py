@@ -182,11 +182,11 @@ def make_plan(
     """Return the plan for the resources. If it moves data, it includes a forecast from Ceph."""
     memory = Memory(mode=planner.Resources(_children(deleted)))
     plan = planner.plan(wanted, facts, memory)
-    if plan.edits:  # edits of Ceph's maps, which may move data
+    if plan.map_edits:  # edits of Ceph's maps, which may move data
         answer = managed.child_runner.facts(
             replace(query, placement_question=consequences.forecast_request(plan))
         )
-        facts = with_forecast(facts, plan.edits, answer.cluster)
+        facts = with_forecast(facts, plan.map_edits, answer.cluster)
         plan = planner.plan(wanted, facts, memory)
     # Ask Kubernetes whether the daemons that the plan stops could start again. If one could not,
     # plan again with that answer. The result is a pair of facts and plan.

@@ -51,7 +51,7 @@ def plan(client: Child[ClientSpec], facts: Facts, *, managed: bool) -> Rotation:
 
 def stored_key_state(client: Child[ClientSpec], facts: Facts) -> KeyRecord:
     """Return what the mons store about the client's key, such as its generation."""
-    return key_generations.record(facts, f"client/{access.ceph_user_name(client)}")
+    return key_generations.stored_rotation(facts, f"client/{access.ceph_user_name(client)}")
 
 
 def _blocker(client: Child[ClientSpec], facts: Facts) -> str:

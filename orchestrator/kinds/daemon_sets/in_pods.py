@@ -40,14 +40,14 @@ def plan(wanted: DaemonSet, view: View, starting: Reason | None = None) -> SetPl
             role_input={"id": daemon.id},
         )
         for host, daemon in wanted.existing
-        if daemon.id not in wanted.ids and not view.directive(host, daemon).rest
+        if daemon.id not in wanted.ids and not view.directive(host, daemon).suspension
     ]
     creations = [work for work in change_by_id.values() if work.change.action is Action.CREATE]
     ordered = rollout.plan(wanted, members, creations, removals)
     postponed_removals = (
         postponed_edits.reason(f"{daemon.name} (its removal)", suspension)
         for host, daemon in wanted.existing
-        if daemon.id not in wanted.ids and (suspension := view.directive(host, daemon).rest)
+        if daemon.id not in wanted.ids and (suspension := view.directive(host, daemon).suspension)
     )
     return replace(ordered, blocked=(*ordered.blocked, *postponed_removals))
 
@@ -85,5 +85,5 @@ def _member(
         restarts=bool(daemon.config_hash),
         stop_blocker=gate.start_blocker(view, daemon.name),
         postponed=tuple(postponed_edits.reasons(daemon, directive, wanted_hash)),
-        suspension=directive.rest,
+        suspension=directive.suspension,
     )

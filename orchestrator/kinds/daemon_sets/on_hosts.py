@@ -315,9 +315,9 @@ class HostSet:
         )
         directive = self.view.directive(host, daemon)
         member = rollout.Member(
-            daemon=daemon, is_down=_is_down(daemon), outage=outage, suspension=directive.rest
+            daemon=daemon, is_down=_is_down(daemon), outage=outage, suspension=directive.suspension
         )
-        if directive.is_pinned or directive.rest:
+        if directive.is_pinned or directive.suspension:
             record = self.wanted.role_input(daemon.id)["record"]
             postponed = postponed_edits.reasons(daemon, directive, record)
             return replace(member, postponed=tuple(postponed))

@@ -23,7 +23,7 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
 from orchestrator.planning.daemons.daemon_repair import did_not_come_back
 from orchestrator.planning.options import option_values, resources
-from orchestrator.planning.options.config_hashes import describe
+from orchestrator.planning.options.config_hashes import hash_with_settings
 from orchestrator.planning.placement import pods
 
 WORKING_STATES = frozenset({"up:active", "up:standby", "up:standby-replay"})
@@ -138,7 +138,7 @@ class Daemons:
 
     def _entry(self, daemon_id: str) -> dict[str, Any]:
         """Return the input of the Ansible role for one MDS: its id, config hash and limits."""
-        config_hash = describe(
+        config_hash = hash_with_settings(
             type="mds", id=daemon_id, **resources.config_hash_fields(self.limits)
         )
         limits = {"resources": self.limits.limits} if self.limits.limits else {}

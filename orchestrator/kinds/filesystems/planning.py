@@ -75,7 +75,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
             mds_daemons=(mds for filesystem in plannable for mds in filesystem.mds_to_set_up),
             mds_removed=(mds for filesystem in plannable for mds in filesystem.mds_to_remove),
         ),
-        later=tuple(
+        postponed=tuple(
             change
             for filesystem in plannable
             for change in about(filesystem.key, filesystem.mds.plan.later_changes)

@@ -3,8 +3,8 @@
 To move a daemon, we first start a second daemon with the same id on the new host. This
 works because two mirror daemons may use the same key at the same time.
 
-It is empty for a foreign daemon, which somebody else has set up. `describe(...)` computes such a
-hash.
+It is empty for a foreign daemon, which somebody else has set up. `hash_with_settings(...)` computes
+such a hash.
 
 `kind.about` has the fixed properties of a daemon type, such as the names of its program and of its
 entry in Ceph's service map.
@@ -28,7 +28,7 @@ from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
 from orchestrator.planning.options import resources
-from orchestrator.planning.options.config_hashes import describe
+from orchestrator.planning.options.config_hashes import hash_with_settings
 from orchestrator.shared.wording import pluralize
 
 
@@ -77,7 +77,9 @@ def plan_hosts(
 
 def _host_entry(kind: DaemonType, spec: MirrorSpec, daemon_id: str) -> dict[str, Any]:
     amounts = resources.read(spec.resources.limits, spec.resources.requests)
-    config_hash = describe(type=str(kind), id=daemon_id, **resources.config_hash_fields(amounts))
+    config_hash = hash_with_settings(
+        type=str(kind), id=daemon_id, **resources.config_hash_fields(amounts)
+    )
     limits = {"resources": amounts.limits} if amounts.limits else {}
     return {"id": daemon_id, "record": config_hash, **limits}
 

@@ -84,7 +84,7 @@ def _object_plan(kind: DaemonType, set_plan: SetPlan, wanted_ids: Sequence[str] 
             mirror_daemons_present=with_type(set_plan.to_set_up),
             mirror_daemons_removed=with_type(set_plan.to_remove),
         ),
-        later=set_plan.later_changes,
+        postponed=set_plan.later_changes,
         blocked=set_plan.blocked,
     )
 

@@ -89,7 +89,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
             *(reason for nfs in compared for reason in about(nfs.key, nfs.blocked())),
         ),
         notices=tuple(notice for nfs in compared for notice in about(nfs.key, nfs.notices())),
-        later=tuple(
+        postponed=tuple(
             change for nfs in with_servers for change in about(nfs.key, nfs.servers.later_changes)
         ),
     )

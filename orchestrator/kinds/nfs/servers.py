@@ -23,7 +23,7 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Subject
 from orchestrator.model.view import View
 from orchestrator.planning.options import resources
-from orchestrator.planning.options.config_hashes import describe
+from orchestrator.planning.options.config_hashes import hash_with_settings
 
 KIND = "CephNFS"
 NFS = DaemonType.NFS
@@ -144,7 +144,7 @@ def _host_entry(child: Child[NfsSpec], facts: Facts, server_id: str) -> dict[str
     if _has_failover(child, facts):
         start_settings["mode"] = "failover"
     amounts = resources.read(resource_spec.limits, resource_spec.requests)
-    record = describe(
+    record = hash_with_settings(
         type=str(NFS), id=server_id, **start_settings, **resources.config_hash_fields(amounts)
     )
     limits = {"resources": amounts.limits} if amounts.limits else {}

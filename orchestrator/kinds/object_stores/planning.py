@@ -42,7 +42,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
             rgw_daemons=(rgw for store in changed for rgw in store.gateways.plan.to_set_up),
             rgw_removed=(rgw for store in changed for rgw in store.gateways.plan.to_remove),
         ),
-        later=tuple(
+        postponed=tuple(
             change
             for store in compared
             if not store.blocked

@@ -33,7 +33,7 @@ def mark_if_lost(creation: Change, name: str, cluster: Cluster) -> Change:
 
     A stored id shows that it existed. If another pool has this id now, the pool was renamed.
     """
-    pool_id = earlier_values.record(f"{_SCOPE}{name}", cluster).pool_id
+    pool_id = earlier_values.stored_values(f"{_SCOPE}{name}", cluster).pool_id
     if pool_id is None and name not in _lost_unlisted_pools(cluster):
         return creation
     if renamed := next((pool.name for pool in cluster.pools or () if pool.id == pool_id), ""):
@@ -64,7 +64,7 @@ def _lost_unlisted_pools(cluster: Cluster) -> frozenset[str]:
 
 def dropped_settings(spec: PoolSpec, pool: Pool, cluster: Cluster) -> Dropped:
     """Return the quotas and parameters that we have set, and that the spec no longer has."""
-    record = earlier_values.record(f"{_SCOPE}{pool.name}", cluster)
+    record = earlier_values.stored_values(f"{_SCOPE}{pool.name}", cluster)
     # Values with another pool id belong to a deleted pool of the same name.
     if not record.values or record.pool_id not in {None, pool.id}:
         return earlier_values.NOTHING

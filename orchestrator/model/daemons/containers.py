@@ -90,7 +90,7 @@ class Containers:
         return self.others
 
     @property
-    def unmanaged(self) -> list[str]:
+    def unmanaged_names(self) -> list[str]:
         return [container.name for container in self.others]
 
 

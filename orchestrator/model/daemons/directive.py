@@ -23,13 +23,12 @@ class Directive:
     - `is_pinned`: the daemon keeps its version, because a restart would upgrade it too early
     - `redeploy_reason`: why the daemon must be redeployed, after its host has changed between
       packages and containers or got another image; empty if it need not be
-    - `rest`: why the daemon is suspended; None if it is not
     """
 
     upgrade_to: str = ""
     is_pinned: bool = False
     redeploy_reason: str = ""
-    rest: Suspension | None = None
+    suspension: Suspension | None = None
 
 
 NO_DIRECTIVE = Directive()

@@ -40,7 +40,7 @@ def wanted_generation(policy: KeyPolicy) -> int:
     return max(FIRST, asked)
 
 
-def record(facts: Facts, name: str) -> KeyRecord:
+def stored_rotation(facts: Facts, name: str) -> KeyRecord:
     """Return the key rotation state that the mons store under `name`, or an empty one.
 
     For example, the name `osd` stands for the keys of all OSDs. The name `osd/osd.3` stands
@@ -51,7 +51,7 @@ def record(facts: Facts, name: str) -> KeyRecord:
 
 def is_unfinished(facts: Facts, name: str) -> bool:
     """Return whether the rotation of one key, such as `osd/osd.3`, has begun and not ended."""
-    return record(facts, name).is_unfinished
+    return stored_rotation(facts, name).is_unfinished
 
 
 def is_rotating(facts: Facts, *groups: str) -> bool:
@@ -70,12 +70,14 @@ def group_status(facts: Facts, group: str) -> KeyRecord:
     The groups `mds` and `rgw` have no entry in that status, so the `mgr` entry is copied for them.
     In Rook, these three groups have the same generation number.
     """
-    stored = record(facts, group)
+    stored = stored_rotation(facts, group)
     if stored:
         return stored
     status_group = group if group in STATUS_FIELDS else "mgr"
     inherited = None
-    if not record(facts, status_group):  # otherwise the entry shows our rotation, and not Rook's
+    if not stored_rotation(
+        facts, status_group
+    ):  # otherwise the entry shows our rotation, and not Rook's
         inherited = facts.cephx_status.get(STATUS_FIELDS[status_group])
     return KeyRecord.parse(inherited or {"keyGeneration": FIRST})
 
@@ -86,7 +88,7 @@ def peer_status(facts: Facts) -> KeyRecord:
     If we never rotated this key, the previous entry is kept, because Rook may have rotated the key.
     """
     inherited = facts.cephx_status.get("rbdMirrorPeer")
-    stored = record(facts, f"client/{RBD_PEER_USER}")
+    stored = stored_rotation(facts, f"client/{RBD_PEER_USER}")
     return stored or KeyRecord.parse(inherited or {"keyGeneration": FIRST})
 
 
@@ -132,5 +134,5 @@ def daemon_status(facts: Facts, group: str) -> dict[str, Any]:
 
     The result is empty before the first key rotation.
     """
-    stored = record(facts, group)
+    stored = stored_rotation(facts, group)
     return {"cephx": {"daemon": dict(stored.document)}} if stored else {}

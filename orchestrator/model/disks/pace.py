@@ -81,14 +81,14 @@ def mistakes(annotations: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
                 yield name, "is not known", f"write {suggestion}"
 
 
-def record(cluster: Cluster) -> StoredMove:
+def stored_move(cluster: Cluster) -> StoredMove:
     """Return what the mons store about the backfill that is under way, or else the defaults."""
     return cluster.requests.move or StoredMove()
 
 
 def stored_pace(cluster: Cluster) -> Pace:
     """Return the pace of the backfill that is under way, as the mons store it."""
-    return Pace(record(cluster).share, record(cluster).hours)
+    return Pace(stored_move(cluster).share, stored_move(cluster).hours)
 
 
 def requested_state(cluster: Cluster) -> str:

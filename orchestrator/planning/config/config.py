@@ -342,7 +342,7 @@ def _current_values(cluster: Cluster | None) -> Current:
     if cluster is None:
         return {}
     # The options that the throttle has overridden: `SECTION/NAME` and the value to restore.
-    throttle_options = pace.record(cluster).options
+    throttle_options = pace.stored_move(cluster).options
     values = {(entry.who, entry.name): entry.value for entry in cluster.config}
     for who, options in cluster.owned.settings.items():
         for name, value in options.items():

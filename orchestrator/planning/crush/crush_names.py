@@ -244,7 +244,7 @@ class Buckets:
         )
 
     @cached_property
-    def shared(self) -> Mapping[HostName, str]:
+    def hosts_sharing_a_bucket(self) -> Mapping[HostName, str]:
         """Hosts whose next OSD would be put into another host's bucket.
 
         Each value is a message that explains the conflict and how to fix it.

@@ -4,9 +4,7 @@
 set the daemon up. `daemon.drifted` lists our configuration files that are missing or were changed.
 `daemon.data` says whether the daemon has its data, and `daemon.store` why that is unusable, if so.
 
-A `Directive` says what an upgrade or a maintenance requires of the daemon: `is_pinned` pins its
-version, `rest` says why it is suspended, and `redeploy_reason` says why it must be deployed again
-to follow its host's runtime or image.
+A `Directive` says what an upgrade or a maintenance requires of the daemon.
 
 A fault is a pair of the action that repairs it and the reason for the plan.
 
@@ -73,7 +71,7 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
         return None  # its store is unusable, so every repair would fail to start it
     if directive.is_pinned:
         return None  # the repair might start the new version before the upgrade reaches it
-    if directive.rest:
+    if directive.suspension:
         return None  # it is suspended, and even a repair of ceph.conf would (re)start it
     daemon_fault = _unit_fault(daemon) or _file_fault(daemon, record, directive)
     if directive.upgrade_to:
@@ -160,7 +158,7 @@ def did_not_come_back(daemon: Daemon, record: str, directive: Directive) -> bool
     - The host has an old hash, but the daemon's files have changed: the start failed.
     """
     tried = (daemon.config_hash == record and not directive.redeploy_reason) or bool(daemon.drifted)
-    return tried and bool(daemon.config_hash) and not daemon.running and not directive.rest
+    return tried and bool(daemon.config_hash) and not daemon.running and not directive.suspension
 
 
 def _unit_fault(daemon: Daemon) -> tuple[Action, str] | None:

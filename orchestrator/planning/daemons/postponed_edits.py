@@ -3,9 +3,7 @@
 An upgrade, a maintenance or the label `do-not-reconcile` makes the planners skip a daemon. Without
 a reason in the plan, its resource would count as up to date.
 
-A daemon's `Directive` says why it is skipped: `rest` is the reason why it is suspended, and
-`is_pinned` means that it must keep its version for now. `daemon.record` is the config hash that we
-applied last, and `daemon.described` has the settings from which that hash was computed.
+A daemon is skipped while it is suspended, or pinned to its version.
 """
 
 from collections.abc import Callable, Iterable, Iterator
@@ -30,7 +28,7 @@ def reasons(daemon: Daemon, directive: Directive, record: str) -> Iterator[Reaso
         yield reason(f"{daemon.name} ({change})", cause)
 
 
-def of_suspended(
+def suspended_daemon_reasons(
     view: View, kind: DaemonType, record_of: Callable[[Host, Daemon], str]
 ) -> Iterator[Reason]:
     """Yield the reasons for the suspended daemons of one type, such as mons.
@@ -41,13 +39,13 @@ def of_suspended(
     """
     for host, daemon in view.daemons(kind):
         directive = view.directive(host, daemon)
-        if directive.rest and daemon.record:
+        if directive.suspension and daemon.config_hash:
             yield from reasons(daemon, directive, record_of(host, daemon))
 
 
 def cause_of(directive: Directive) -> str:
     """Return why a daemon with this directive must not be changed now, or ""."""
-    return directive.rest or (UPGRADE_ORDER if directive.is_pinned else "")
+    return directive.suspension or (UPGRADE_ORDER if directive.is_pinned else "")
 
 
 def reason(subject: str, cause: str) -> Reason:
@@ -74,11 +72,13 @@ def _needed_change(daemon: Daemon, record: str, directive: Directive) -> str:
     set if settings of the CephCluster are the cause. `drifted` lists our configuration files that
     are missing or were changed.
     """
-    if daemon.record and daemon.record.removesuffix(_STALE) not in _hashes(record, daemon):
-        return config_hashes.compare(record, daemon.described)[0]
+    if daemon.config_hash and daemon.config_hash.removesuffix(_STALE) not in _hashes(
+        record, daemon
+    ):
+        return config_hashes.compare(record, daemon.hashed_settings)[0]
     if daemon.pod_settings:
         return daemon.stale
-    if directive.rest:
+    if directive.suspension:
         return ""  # an admin may edit the files of a suspended daemon by hand
     return "; ".join(daemon.drifted) or daemon.stale
 

@@ -44,8 +44,7 @@ def _messages(view: View, state: str, daemons: Iterator[tuple[Host, Daemon]]) ->
     """Yield one message for each cause, with the daemons that have not reached `state` for it."""
 
     def cause(host: Host, daemon: Daemon) -> str:
-        # `rest` says why the daemon is suspended, as during the maintenance of its host.
-        if suspension := view.directive(host, daemon).rest:
+        if suspension := view.directive(host, daemon).suspension:
             return f"left alone, because {suspension}"
         if supervisor.awaits_process(host, daemon):
             if daemon.not_serving:

@@ -49,7 +49,7 @@ def _is_otherwise_intact(step: Part, change: Change, view: View) -> bool:
 def _wanted_config_hashes(step: Part) -> Iterator[tuple[str, str]]:
     """Yield the id of each daemon, and the hash of the configuration that it should have."""
     if not isinstance(step, OsdStep):
-        yield from ((target.id, target.record) for target in step.targets)
+        yield from ((target.id, target.config_hash) for target in step.targets)
         return
     for host in step.hosts:
         for osd in host.restarts:
@@ -57,4 +57,4 @@ def _wanted_config_hashes(step: Part) -> Iterator[tuple[str, str]]:
             # `host.classes` has the settings of each device class with its own resources, and so
             # with its own hash. The key "" stands for all other classes.
             class_settings = host.classes.get(device_class) or host.classes.get("")
-            yield str(osd), class_settings.record if class_settings else host.record
+            yield str(osd), class_settings.config_hash if class_settings else host.config_hash

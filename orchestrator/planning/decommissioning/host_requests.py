@@ -99,7 +99,7 @@ def _drain_lines(host: Host, request: HostRequest, cluster: Cluster) -> Iterator
 
 def _unmanaged_lines(host: Host) -> Iterator[str]:
     """Warn about cephadm's containers on the host that we do not manage."""
-    if names := ", ".join(host.containers.unmanaged):
+    if names := ", ".join(host.containers.unmanaged_names):
         yield f"  WARNING: nobody moves {names} of cephadm, which will stop with the host"
 
 

@@ -15,13 +15,12 @@ from orchestrator.planning.decommissioning import host_steps, leaving_osd
 def directives(view: View) -> Directives:
     """Return the directives that suspend the daemons of a host until its maintenance ends.
 
-    A `Directive` tells the planners how to treat one daemon. Its field `rest` says why the daemon
-    is suspended. Its field `is_pinned` says that an upgrade pins the daemon's version, and is
-    preserved.
+    A `Directive` tells the planners how to treat one daemon. If an upgrade has pinned the daemon's
+    version, the pin is preserved.
     """
     return {
         (host.name, daemon.name): Directive(
-            is_pinned=view.directive(host, daemon).is_pinned, rest=why
+            is_pinned=view.directive(host, daemon).is_pinned, suspension=why
         )
         for host, daemon, why in _suspended_daemons(view)
     }

@@ -208,7 +208,7 @@ def plan_lines(facts: Facts, order: Sequence[Group]) -> Iterator[str]:
         for service in sorted({row.set_name for row in rows} - served_elsewhere):
             yield f"   warning: {service} runs nowhere else, and has no service meanwhile"
         for host in group:
-            for name in facts.hosts[host].containers.unmanaged:
+            for name in facts.hosts[host].containers.unmanaged_names:
                 yield f"   warning: {name} of cephadm stops with the host"
     last_reboot = require_cluster(facts).requests.last_reboot
     seconds = last_reboot.seconds if last_reboot else 0

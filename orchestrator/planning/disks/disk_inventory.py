@@ -131,7 +131,9 @@ class DiskInventory:
             or decommissioning.out_of_service_reason(self.facts, host.name)
             or host_rules.osd_exclusion_reason(self.spec, host)
             or self.topology_conflicts.get(host.name, "")  # its topology labels contradict others
-            or self.buckets.shared.get(host.name, "")  # another host has its CRUSH bucket's name
+            or self.buckets.hosts_sharing_a_bucket.get(
+                host.name, ""
+            )  # another host has its CRUSH bucket's name
             or osd_networks.missing_address(self.spec, self.facts, host)
         )
 
@@ -161,7 +163,7 @@ class DiskInventory:
 
         Another host already uses the same bucket name. Each value is a message about the conflict.
         """
-        shared = self.buckets.shared
+        shared = self.buckets.hosts_sharing_a_bucket
         return {name: why for name, why in shared.items() if self._would_get_osd(name, why)}
 
     @cached_property

@@ -147,7 +147,7 @@ def _unmanaged_service_notices(hosts: Collection[Host]) -> Iterator[Reason]:
     names = {
         host.containers.services[name] or name
         for host in hosts
-        for name in host.containers.unmanaged
+        for name in host.containers.unmanaged_names
     }
     if names:
         text = (

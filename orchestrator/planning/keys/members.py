@@ -41,7 +41,7 @@ class Member:
     - `group`: the kind of user, one of `GROUPS`; it is not an inventory group
     - `hosts`: the hosts with a copy of the key
     - `has_key`: False for a mon, because all mons share the key of the user `mon.`
-    - `shared`: the key belongs to no single daemon, so any host may have a copy
+    - `is_key_shared`: the key belongs to no single daemon, so any host may have a copy
     - `is_return_visible`: Ceph shows when the daemon is back after a restart, so we can wait for
       that
     - `daemon`: the name of the daemon that uses this key, unless the key is shared
@@ -52,7 +52,7 @@ class Member:
     name: str
     hosts: tuple[HostName, ...] = ()
     has_key: bool = True
-    shared: bool = False
+    is_key_shared: bool = False
     takes_key_while_running: bool = False
     restarts: bool = False
     is_return_visible: bool = True
@@ -86,8 +86,8 @@ def _shared_keys(facts: Facts, cluster: Cluster) -> Iterator[Member]:
     admin_key_hosts = tuple(
         host.name for host in cluster_hosts if host.admin_keyring or host.name in mon_hosts
     )
-    yield Member(group="admin", name="client.admin", hosts=admin_key_hosts, shared=True)
-    yield Member(group="mon", name="mon.", hosts=mon_hosts, shared=True)
+    yield Member(group="admin", name="client.admin", hosts=admin_key_hosts, is_key_shared=True)
+    yield Member(group="mon", name="mon.", hosts=mon_hosts, is_key_shared=True)
     for name, user in SERVICE_USERS.items():
         services = {
             host.name: service
@@ -99,7 +99,9 @@ def _shared_keys(facts: Facts, cluster: Cluster) -> Iterator[Member]:
         if any(service.config_hash for service in services.values()):
             hosts = tuple(host for host, service in services.items() if service.keyring)
             # The crash collector reads its keyring again for each report.
-            yield Member(group=name, name=user, hosts=hosts, shared=True, restarts=name != "crash")
+            yield Member(
+                group=name, name=user, hosts=hosts, is_key_shared=True, restarts=name != "crash"
+            )
 
 
 def _daemons(view: View, cluster: Cluster) -> Iterator[Member]:
@@ -118,8 +120,7 @@ def _daemons(view: View, cluster: Cluster) -> Iterator[Member]:
                 obstacle = "it is down"
             elif daemon.claim and deleted_pvcs.has_terminating_pvc(view, daemon):
                 obstacle = "its PVC was deleted"
-            # `rest` says why the daemon is suspended, for example for host maintenance, or is None.
-            yield _daemon(host, daemon, view.directive(host, daemon).rest, obstacle)
+            yield _daemon(host, daemon, view.directive(host, daemon).suspension, obstacle)
 
 
 def _daemon(host: Host, daemon: Daemon, suspension: Suspension | None, obstacle: str) -> Member:

@@ -14,7 +14,7 @@ Members are in groups by their kind, such as `mgr` or `osd`. A member has these 
 - `hosts`: the hosts with a copy of its key
 - `blocker`: why it cannot get a new key now. It is a `Suspension` if the daemon is suspended.
 - `has_key`: False for a mon, which only restarts to read the common key `mon.`
-- `shared`: the key belongs to no single daemon, so any host may have a copy
+- `is_key_shared`: the key belongs to no single daemon, so any host may have a copy
 - `is_return_visible`: Ceph shows when the daemon is back after a restart, so we can wait for it
 - `record_name`: the name under which the mons store its rotation state, such as `osd/osd.3`
 """
@@ -78,7 +78,7 @@ class Rotation:
         for member in self._unfinished:
             is_reachable = member.hosts and not isinstance(member.blocker, Suspension)
             if is_reachable and not self._awaits_only_unreachable_hosts(member):
-                stored = key_generations.record(self.context.view, member.record_name)
+                stored = key_generations.stored_rotation(self.context.view, member.record_name)
                 yield self._step([member], stored.generation)
         yield from self._restarts_of_excluded_mons()
 
@@ -88,13 +88,13 @@ class Rotation:
         Such a mon has missed the change, and must read the new key from its keyring.
         """
         facts = self.context.view
-        key = key_generations.record(facts, "mon/mon.")
+        key = key_generations.stored_rotation(facts, "mon/mon.")
         if not key or key.is_unfinished:
             return
         quorum = {f"mon.{name}" for name in self.cluster.quorum_names}
         for member in self._members:
             excluded = not member.has_key and not member.blocker and member.name not in quorum
-            if excluded and key_generations.record(facts, member.record_name) != key:
+            if excluded and key_generations.stored_rotation(facts, member.record_name) != key:
                 yield self._step([member], key.generation)
 
     def new_steps(self) -> Iterator[KeyStep]:
@@ -196,7 +196,7 @@ class Rotation:
         return member.group != "osd" or member not in self._pending
 
     def _may_be_on_unreachable_host(self, member: Member) -> bool:
-        if member.shared or member.hosts or not self._unreachable_hosts:
+        if member.is_key_shared or member.hosts or not self._unreachable_hosts:
             return False
         return member.group != "osd" or member.name in self._osds_of_unreachable_hosts
 
@@ -214,7 +214,7 @@ class Rotation:
         In Kubernetes none has, because pods get their keys from Secrets.
         """
         if (
-            not (member.shared and self._unreachable_hosts)
+            not (member.is_key_shared and self._unreachable_hosts)
             or self.context.view.platform.has_secrets
         ):
             return False
@@ -222,7 +222,7 @@ class Rotation:
 
     def _awaits_only_unreachable_hosts(self, member: Member) -> bool:
         """Return whether all reachable hosts have the new shared key, and others may lack it."""
-        stored = key_generations.record(self.context.view, member.record_name)
+        stored = key_generations.stored_rotation(self.context.view, member.record_name)
         return self._is_needed_on_unreachable_hosts(member) and {*member.hosts} <= {*stored.hosts}
 
     def _unmanaged_users(self) -> list[str]:
@@ -279,7 +279,7 @@ class Rotation:
         pending = []
         for member in self._members:
             if member.group in self._pending_groups and member not in interrupted:
-                stored = key_generations.record(self.context.view, member.record_name)
+                stored = key_generations.stored_rotation(self.context.view, member.record_name)
                 if stored.generation < self._generation:
                     pending.append(member)
         return pending
@@ -411,7 +411,7 @@ class Rotation:
         `keys_commit_first` invalidates the old keys before the restart, for daemons that fetch
         their key from Ceph. `keys_osds_need_consent` makes the role ask `ceph osd ok-to-stop`.
         """
-        working = [member for member in batch if not member.blocker and not member.shared]
+        working = [member for member in batch if not member.blocker and not member.is_key_shared]
         policy = ok_to_stop.restart_policy(self.context.spec, len(self.cluster.osds))
         return {
             "keys_group": batch[0].group if batch else "",
@@ -443,7 +443,7 @@ def _batch_key(member: Member) -> object:
 
 
 def _change(member: Member, generation: int) -> Change:
-    host = None if member.shared else member.hosts[0]
+    host = None if member.is_key_shared else member.hosts[0]
     stops = member.daemon if member.restarts else ""
     if not member.has_key:
         reason = "it reads the new key in its keyring only when it starts"

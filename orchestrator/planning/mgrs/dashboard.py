@@ -83,7 +83,7 @@ def _certificate_changes(context: Context, current: Seen) -> Iterator[Change]:
     subject = Subject(Noun.PART, "dashboard certificate")
     if secret_digest := _secret_certificate_digest(context):
         if secret_digest != current.certificate_digest:
-            secret_name = certificates.of_dashboard(context.spec)
+            secret_name = certificates.dashboard_secret_name(context.spec)
             description = certificates.describe(secret_name, context.view)
             details = f", a {description}" if description else ""
             reason = f"that of {secret_name}{details}; mgrs with another one restart in turns"
@@ -98,13 +98,13 @@ def _needs_certificate(context: Context) -> bool:
 
     If the certificate's Secret exists but cannot be read, do not create a self-signed one instead.
     """
-    secret_name = certificates.of_dashboard(context.spec)
+    secret_name = certificates.dashboard_secret_name(context.spec)
     return context.spec.dashboard.ssl and not unreadable_secrets.find(secret_name, context.view)
 
 
 def _certificate_parts(context: Context) -> tuple[SecretKey, SecretKey]:
     """Return where the certificate chain and the private key are in the dashboard's Secret."""
-    return certificates.parts(certificates.of_dashboard(context.spec), context.view)
+    return certificates.secret_keys(certificates.dashboard_secret_name(context.spec), context.view)
 
 
 def _secret_certificate_digest(context: Context) -> str:
@@ -128,7 +128,7 @@ def certificate_blockers(context: Context) -> Iterator[Reason]:
     dashboard, facts = context.spec.dashboard, context.view
     if not (dashboard.enabled and dashboard.ssl):
         return
-    secret = certificates.of_dashboard(context.spec)
+    secret = certificates.dashboard_secret_name(context.spec)
     if errors := list(certificates.refusals(secret, "the dashboard", facts)):
         yield from errors
     elif dashboard.ssl_certificate_ref and not secrets.digest(

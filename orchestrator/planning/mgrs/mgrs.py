@@ -35,7 +35,7 @@ from orchestrator.planning.daemons.daemon_repair import (
 )
 from orchestrator.planning.mgrs import dashboard, modules
 from orchestrator.planning.options import resources
-from orchestrator.planning.options.config_hashes import describe
+from orchestrator.planning.options.config_hashes import hash_with_settings
 from orchestrator.planning.placement import host_choice, host_rules
 from orchestrator.planning.placement.host_rules import Rules
 from orchestrator.planning.users import caps, unfinished_creation
@@ -84,8 +84,10 @@ def delayed_restarts(context: Context) -> Iterator[Reason]:
 
     A mgr waits if it is suspended, or if another mgr has not come back from its own restart.
     """
-    yield from postponed_edits.of_suspended(
-        context.view, DaemonType.MGR, lambda host, mgr: _target(context, mgr.id, host.name).record
+    yield from postponed_edits.suspended_daemon_reasons(
+        context.view,
+        DaemonType.MGR,
+        lambda host, mgr: _target(context, mgr.id, host.name).config_hash,
     )
     failed = _failed_restarts(context)
     waiting = [item.change.subject for item in _repairs(context) if item.needs_own_step]
@@ -103,7 +105,7 @@ def _failed_restarts(context: Context) -> tuple[tuple[Host, Daemon], ...]:
         (host, mgr)
         for host, mgr in _existing_mgrs(context.view)
         if did_not_come_back(
-            mgr, _target(context, mgr.id, host.name).record, context.view.directive(host, mgr)
+            mgr, _target(context, mgr.id, host.name).config_hash, context.view.directive(host, mgr)
         )
     )
 
@@ -148,7 +150,7 @@ def _step(
 
 
 def mgr_config_hash(name: str, limits: DaemonResources = UNLIMITED) -> str:
-    return describe(type="mgr", id=name, **resources.config_hash_fields(limits))
+    return hash_with_settings(type="mgr", id=name, **resources.config_hash_fields(limits))
 
 
 def _target(context: Context, name: str, host: HostName) -> PlacedDaemon:
@@ -156,7 +158,7 @@ def _target(context: Context, name: str, host: HostName) -> PlacedDaemon:
     return PlacedDaemon(
         id=name,
         host=host,
-        record=mgr_config_hash(name, limits),
+        config_hash=mgr_config_hash(name, limits),
         resources=limits,
         closed_ports=firewall.blocked_mgr_ports(context, name, host),
     )
@@ -331,7 +333,12 @@ def _repairs(context: Context) -> Iterator[MgrChange]:
         too_many = len(_existing_mgrs(context.view)) > context.spec.mgr.count
         effective = mgr if too_many else caps.with_lost_user(mgr, context.view.cluster)
         repair = needed_repair(
-            host, effective, directive, record=target.record, fsid=context.fsid, mons=context.mons
+            host,
+            effective,
+            directive,
+            record=target.config_hash,
+            fsid=context.fsid,
+            mons=context.mons,
         )
         if repair:
             yield MgrChange(change=repair.change, target=target, needs_own_step=repair.restarts)

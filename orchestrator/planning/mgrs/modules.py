@@ -75,7 +75,7 @@ def _dropped_modules(context: Context, known: MgrModules) -> Iterator[ModuleSett
     resource may need stays on, and one that cannot run stays off.
     """
     # The mons store the state that each module had before we changed it. 1 stands for on.
-    record = earlier_values.record("mgr-modules", context.view.cluster)
+    record = earlier_values.stored_values("mgr-modules", context.view.cluster)
     states = dict.fromkeys(known.enabled, 1)
     dropped = earlier_values.dropped(record, desired_states(context.spec), states)
     for name in dropped.names:

@@ -122,8 +122,8 @@ class FailoverEvaluator:
         meanwhile.
         """
         mons = self.view.daemons(DaemonType.MON)
-        # A directive's `rest` says why the daemon is suspended. It is None if it is not.
-        suspensions = (self.view.directive(host, mon).rest for host, mon in mons)
+        # It is None if it is not.
+        suspensions = (self.view.directive(host, mon).suspension for host, mon in mons)
         return any(suspensions)
 
     def _mons_sharing_a_host(

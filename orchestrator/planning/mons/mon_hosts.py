@@ -110,7 +110,9 @@ class Places:
             return ""
         if host.platform.assigns_addresses:  # as in Rook, use what Kubernetes reports for the node
             networks = self.networks
-            return addresses.mon_address(host, networks.ranges, networks.family, networks.shared)
+            return addresses.mon_address(
+                host, networks.ranges, networks.family, networks.shared_ips
+            )
         return self.networks.address(host)
 
     @cached_property
@@ -161,7 +163,7 @@ class Places:
             family=self.spec.network.ip_family,
             mons=[endpoints.parse_ip_and_ports(mon.addrs)[0] for mon in members],
             addresses_on_disk=tuple(self.addresses_on_disk.values()),
-            shared=addresses.shared_ips(self.facts.hosts.values()),
+            shared_ips=addresses.shared_ips(self.facts.hosts.values()),
         )
 
     def place(
@@ -266,7 +268,7 @@ class Places:
                 text += ", or set ceph_packages: managed in the inventory"
             return Reason(code="MissingPackage", host=host.name, message=text)
         if self.address(host) is None and not self.networks.is_ambiguous:
-            text = self.networks.lacking(host)
+            text = self.networks.missing_address_message(host)
             return Reason(code="NoAddress", host=host.name, message=text)
         return None
 

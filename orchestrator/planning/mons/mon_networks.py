@@ -31,7 +31,7 @@ class MonNetworks:
     - `ranges`, `family`: what the manifest says about addresses
     - `mons`: the addresses of existing mons
     - `addresses_on_disk`: the addresses of mons that were created but never had a quorum
-    - `shared`: addresses that several hosts have
+    - `shared_ips`: addresses that several hosts have
 
     The property `common_networks` has the chosen network, or several candidates if the user must
     choose.
@@ -43,7 +43,7 @@ class MonNetworks:
     family: str | None = None
     mons: Collection[str] = ()
     addresses_on_disk: Collection[str] = ()
-    shared: Collection[str] = ()
+    shared_ips: Collection[str] = ()
 
     def address(self, host: Host) -> str | None:
         """Return the IP address for a mon on this host.
@@ -128,7 +128,7 @@ class MonNetworks:
         hosts = [host for network in networks for host in self._networks[network]]
         return len(hosts) != len(set(hosts))
 
-    def lacking(self, host: Host) -> str:
+    def missing_address_message(self, host: Host) -> str:
         """Return a message that says why `host` has no address for a mon, and how to fix that."""
         if usable := self._usable_addresses(host):
             text = (
@@ -200,7 +200,7 @@ class MonNetworks:
         return tuple(
             address
             for address in addresses.permanent_addresses(host)
-            if str(address.ip) not in self.shared
+            if str(address.ip) not in self.shared_ips
             and addresses.is_allowed_ip(str(address.ip), self.ranges, self.family)
         )
 

@@ -30,8 +30,10 @@ def without_store(spec: CephClusterSpec, view: View) -> frozenset[str]:
 
 def _lacks_store(spec: CephClusterSpec, view: View, host: Host, mon: Daemon) -> bool:
     if mon.running:
-        # A mon that is suspended (`rest`), as during a maintenance, is left alone.
-        return not view.directive(host, mon).rest and bool(deleted_pvcs.missing_pvcs(view, mon))
+        # A mon that is suspended, as during a maintenance, is left alone.
+        return not view.directive(host, mon).suspension and bool(
+            deleted_pvcs.missing_pvcs(view, mon)
+        )
     # The mon's Deployment is gone, so only the manifest shows whether its store is on a PVC.
     claim = _pvc_of(view, mon.id)
     return claim.unbound if claim else claim_templates.for_mon(spec, host.labels) is not None

@@ -47,7 +47,7 @@ from orchestrator.planning.mons import (
 from orchestrator.planning.mons.mon_places import Mons
 from orchestrator.planning.mons.monmap_order import Remove, Transition
 from orchestrator.planning.options import full_ratios, option_values, resources
-from orchestrator.planning.options.config_hashes import describe
+from orchestrator.planning.options.config_hashes import hash_with_settings
 from orchestrator.planning.options.mutes import NO_MUTES, Mutes
 
 __all__ = ["admin_host", "reachable_hosts"]
@@ -223,7 +223,7 @@ def _repairs(view: View, fsid: Fsid | None, mons: Mons) -> Batches:
 def postponed_changes(view: View, mons: Mons) -> Iterator[Reason]:
     """Report the mons that differ from the manifest, but are suspended, as for a maintenance."""
     wanted_hashes = {mon.name: mon_config_hash(mon, mons.limits) for mon in mons.existing}
-    return postponed_edits.of_suspended(
+    return postponed_edits.suspended_daemon_reasons(
         view, DaemonType.MON, lambda _host, mon: wanted_hashes.get(mon.id, mon.config_hash)
     )
 
@@ -389,7 +389,7 @@ def _step(facts: Facts, fsid: Fsid | None, mons: Mons, mon: PlacedMon, change: C
 def _target(mons: Mons, mon: PlacedMon) -> PlacedDaemon:
     assert mon.host is not None  # noqa: S101 - only mons with a host are created or repaired
     wanted_hash = mon_config_hash(mon, mons.limits)
-    return PlacedDaemon(id=mon.name, host=mon.host, record=wanted_hash, resources=mons.limits)
+    return PlacedDaemon(id=mon.name, host=mon.host, config_hash=wanted_hash, resources=mons.limits)
 
 
 def mon_config_hash(mon: PlacedMon, limits: DaemonResources = UNLIMITED) -> str:
@@ -401,4 +401,4 @@ def mon_config_hash(mon: PlacedMon, limits: DaemonResources = UNLIMITED) -> str:
     address = {} if mon.has_service_ip else {"address": mon.address}
     location = {"location": mon.location} if mon.location else {}
     fields = {**address, **location, **resources.config_hash_fields(limits)}
-    return describe(type="mon", id=mon.name, **fields)
+    return hash_with_settings(type="mon", id=mon.name, **fields)

@@ -33,7 +33,7 @@ def forecast_moves(plan: Plan, inputs: Inputs) -> Plan:
     ]
     # New OSDs come first, because the other edits may need their capacity.
     planned.sort(key=lambda edit: edit["key"] != edits.NEW)
-    plan, forecast = replace(plan, edits=tuple(planned)), cluster.forecast
+    plan, forecast = replace(plan, map_edits=tuple(planned)), cluster.forecast
     # Without a forecast that covers all these edits, this is the first of the two plans.
     if not (forecast and forecast.asked and forecast.answers(planned)):
         return plan
@@ -57,7 +57,7 @@ def needs_forecast(plan: Plan, facts: Facts, *, all_steps: bool) -> bool:
     That is so if the plan has edits but no forecast, and its next step moves data or it has no
     step. With `all_steps`, it does not matter which step is next.
     """
-    if not plan.edits or plan.forecast:
+    if not plan.map_edits or plan.forecast:
         return False
     first = plan.first
     is_next = (
@@ -75,7 +75,7 @@ def forecast_request(plan: Plan) -> dict[str, object]:
     ratios = {
         f"{name}_ratio": step.full_ratios[name] for step in steps for name in step.full_ratios
     }
-    return {"edits": list(plan.edits), "ratios": ratios}
+    return {"edits": list(plan.map_edits), "ratios": ratios}
 
 
 def blocking_reasons(key: str, cluster: Cluster) -> Iterator[Reason]:

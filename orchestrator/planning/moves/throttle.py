@@ -119,7 +119,7 @@ def _with_hold_step(plan: Plan, cluster: Cluster, speed: Pace, replaced: list[in
     the throttle is set already, and its stored state has all of these ids.
     """
     is_set = any(option.name == "osd_crush_initial_weight" for option in cluster.config)
-    if cluster.move and is_set and {*replaced} <= {*pace.record(cluster).replaced}:
+    if cluster.move and is_set and {*replaced} <= {*pace.stored_move(cluster).replaced}:
         return plan
     hold = _hold_step(plan.layout, speed, replaced)
     if not any(map(makes_osds, plan.steps)):

@@ -37,7 +37,7 @@ def config_hash(**description: object) -> str:
     return hashlib.sha256(text.encode()).hexdigest()[:16]
 
 
-def describe(**settings: object) -> Description:
+def hash_with_settings(**settings: object) -> Description:
     """Return the hash of the settings, as a string that also carries them for later messages."""
     return Description(config_hash(**settings), as_texts(settings))
 

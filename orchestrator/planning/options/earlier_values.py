@@ -43,7 +43,7 @@ def release(subject: Subject) -> Change:
     return Change(action=Action.RELEASE, subject=subject, reason=f"{WHY}, and it stays as it is")
 
 
-def record(scope: str, cluster: Cluster | None) -> EarlierValues:
+def stored_values(scope: str, cluster: Cluster | None) -> EarlierValues:
     """Return the stored earlier values of one kind of setting, such as `full-ratios`."""
     stored = cluster.requests.earlier_values.get(scope) if cluster else None
     return stored or EarlierValues()

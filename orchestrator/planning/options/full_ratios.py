@@ -34,7 +34,7 @@ def dropped(spec: CephClusterSpec, cluster: Cluster | None) -> Dropped:
     if cluster is None or not cluster.full_ratios:
         return earlier_values.NOTHING
     # The stored values that the ratios had before we first set them.
-    record = earlier_values.record("full-ratios", cluster)
+    record = earlier_values.stored_values("full-ratios", cluster)
     return earlier_values.dropped(record, ratios_from_spec(spec), cluster.full_ratios)
 
 

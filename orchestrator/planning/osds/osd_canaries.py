@@ -118,7 +118,7 @@ def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str])
     for host, daemon in context.view.daemons(DaemonType.OSD):
         osd = osds_in_map.get(OsdId(int(daemon.id))) if is_whole(daemon.id) else None
         directive = context.view.directive(host, daemon)
-        is_suspended = bool(directive.rest)
+        is_suspended = bool(directive.suspension)
         if osd is None or osd.uuid != daemon.osd_uuid or is_suspended:
             continue
         if parts.died_before_upgrade(osd, context.view) or _was_down_before_setup(osd, daemon):

@@ -74,10 +74,10 @@ def new_osd_edits(
 def _initial_weights(cluster: Cluster) -> list[str]:
     """Return the values of `osd_crush_initial_weight` in the mon config database.
 
-    Return nothing if we have set that option ourselves, to fill new OSDs slowly. `pace.record`
+    Return nothing if we have set that option ourselves, to fill new OSDs slowly. `pace.stored_move`
     lists the options that we have set for this purpose.
     """
-    if "osd/osd_crush_initial_weight" in pace.record(cluster).options:
+    if "osd/osd_crush_initial_weight" in pace.stored_move(cluster).options:
         return []
     return [
         option.value

@@ -154,11 +154,11 @@ def _is_removable(
     """Return whether the daemon is an OSD in `unneeded` whose Deployment is old enough.
 
     Both the id and the uuid must match, because Ceph may give the id of a purged OSD to a
-    new OSD. A suspended OSD (`rest`), as on a host in maintenance, is never removable.
-    `made_seconds` is the age of the Deployment.
+    new OSD. A suspended OSD, as on a host in maintenance, is never removable. `made_seconds` is the
+    age of the Deployment.
     """
     known = next((osd for osd in unneeded.values() if str(osd.id) == daemon.id), None)
     if known is None or known.uuid != daemon.osd_uuid:
         return False
-    is_suspended = bool(context.view.directive(host, daemon).rest)
+    is_suspended = bool(context.view.directive(host, daemon).suspension)
     return daemon.made_seconds >= GRACE_SECONDS and not is_suspended

@@ -5,8 +5,7 @@ has the OSD's uuid and the cluster's fsid. An OSD keeps running even if its devi
 removed from the manifest.
 
 A `record` is the hash of an OSD's configuration. The host stores the one that we applied last. An
-OSD's `directive` says what an upgrade or a maintenance requires: `is_pinned` pins the OSD to its
-version, `rest` suspends it, and `upgrade_to` and `redeploy_reason` demand a restart.
+OSD's `directive` says what an upgrade or a maintenance requires of it.
 
 `context.known_osds` has the OSDs that Ceph lists, or is None if Ceph did not answer. In Kubernetes,
 "claim" means a PersistentVolumeClaim (PVC).
@@ -42,7 +41,7 @@ from orchestrator.planning.daemons.daemon_repair import needed_repair
 from orchestrator.planning.handover import from_cephadm
 from orchestrator.planning.network import network_options
 from orchestrator.planning.options import resources
-from orchestrator.planning.options.config_hashes import config_hash, describe
+from orchestrator.planning.options.config_hashes import config_hash, hash_with_settings
 from orchestrator.planning.osds import (
     osd_canaries,
     osd_classes,
@@ -66,13 +65,13 @@ class OsdPlan:
     """The part of the plan that concerns OSDs.
 
     - `pvc_steps`: the steps for PVCs, which run first
-    - `later`: the restarts that must wait for a later plan
+    - `postponed`: the restarts that must wait for a later plan
     - `needs_ok_to_stop`: whether the restarts still need an answer from `ceph osd ok-to-stop`
     """
 
     pvc_steps: tuple[PvcStep, ...] = ()
     steps: tuple[OsdStep, ...] = ()
-    later: tuple[Change, ...] = ()
+    postponed: tuple[Change, ...] = ()
     blocked: tuple[Reason, ...] = ()
     notices: tuple[Reason, ...] = ()
     restarts: Restarts = NO_RESTARTS
@@ -164,7 +163,7 @@ def plan_osds(context: Context) -> OsdPlan:
 
     def expected_hash(host: Host, daemon: Daemon) -> str:
         if daemon.osd_uuid in osds_on_pvcs:
-            return osds_on_pvcs[daemon.osd_uuid].record
+            return osds_on_pvcs[daemon.osd_uuid].config_hash
         return hashes.of(host, daemon)
 
     def hash_if_selected(host: Host, daemon: Daemon) -> str:
@@ -183,14 +182,16 @@ def plan_osds(context: Context) -> OsdPlan:
     return OsdPlan(
         pvc_steps=(*pvc_steps.steps(context, groups), *pvc_keys.steps(context, groups)),
         steps=tuple(_steps(context, works, needs, restart_round)),
-        later=tuple(
+        postponed=tuple(
             pending_restarts[osd] for osd in waiting if osd not in restart_round.batch.osds
         ),
         blocked=(
             *osd_reasons.blocking_reasons(context),
             *(reason for work in works for reason in work.blocked),
             *restart_round.blocked,
-            *postponed_edits.of_suspended(context.view, DaemonType.OSD, hash_if_selected),
+            *postponed_edits.suspended_daemon_reasons(
+                context.view, DaemonType.OSD, hash_if_selected
+            ),
             *pvc_reasons.blocking_reasons(context, groups),
         ),
         notices=(
@@ -305,7 +306,7 @@ def _host(context: Context, work: OsdChanges) -> OsdHost:
         host=work.host.name,
         crush_location=location,
         initial_crush_location=first_location,
-        record=osd_config_hash(context.spec, work.host),
+        config_hash=osd_config_hash(context.spec, work.host),
         devices=tuple(device for _, device in work.devices),
         osds=tuple(osd for _, osd in work.osds),
         ignored_uuids=work.ignored_uuids,
@@ -321,7 +322,7 @@ def _host(context: Context, work: OsdChanges) -> OsdHost:
 def _classes(context: Context, host: Host) -> dict[str, OsdClass]:
     return {
         name: OsdClass(
-            record=osd_config_hash(context.spec, host, limits),
+            config_hash=osd_config_hash(context.spec, host, limits),
             resources=limits,
             environment=resources.environment(limits),
         )
@@ -340,7 +341,7 @@ def osd_config_hash(spec: CephClusterSpec, host: Host, limits: DaemonResources =
     host to a new rack anyway.
     """
     location = f"root={topology.root(spec)} host={crush_name(str(host.name))}"
-    description = describe(
+    description = hash_with_settings(
         type="osd", crush_location=location, **resources.config_hash_fields(limits)
     )
     network, environment = startup_network_options(spec), resources.environment(limits)
@@ -474,7 +475,11 @@ def _needs(
             yield Need(osd=osd, blocked=elsewhere) if elsewhere else _activation(context, host, osd)
             continue
         directive = context.view.directive(host, daemon)
-        if directive.is_pinned or directive.rest or from_cephadm.is_left_stopped(host, daemon):
+        if (
+            directive.is_pinned
+            or directive.suspension
+            or from_cephadm.is_left_stopped(host, daemon)
+        ):
             continue
         expected = hashes.of(host, daemon)
         repair = needed_repair(

@@ -18,7 +18,7 @@ from orchestrator.model.subjects import Subject
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons.daemon_repair import needed_repair
 from orchestrator.planning.options import config_hashes
-from orchestrator.planning.options.config_hashes import config_hash, describe
+from orchestrator.planning.options.config_hashes import config_hash, hash_with_settings
 from orchestrator.planning.osds import osd_canaries, osd_keys, osd_removal, pvc_groups, pvc_settings
 from orchestrator.planning.osds.pvc_groups import Group
 from orchestrator.planning.placement import device_sets
@@ -42,15 +42,16 @@ class Wanted:
     key_store: Mapping[str, Any]
 
     @property
-    def record(self) -> str:
+    def config_hash(self) -> str:
         """The OSD's configuration hash. The part after the dot covers what needs a restart.
 
-        `describe` returns a `Description`: a hash that also carries the hashed `settings`.
+        `hash_with_settings` returns a `Description`: a hash that also carries the hashed
+        `settings`.
         """
         keys = {"key_store": self.key_store} if self.key_store else {}
         startup_hash = config_hash(restart_on=self.restart_on, **keys, **self.settings)
         affinity = self.annotation(claim_templates.PRIMARY_AFFINITY)
-        live_hash = describe(type="osd", primary_affinity=affinity)
+        live_hash = hash_with_settings(type="osd", primary_affinity=affinity)
         # The settings are stored with the hash, so that a later plan can say what has changed.
         # Messages never show the settings of a key store.
         shown = {"start": self.restart_on, "secret store": str(keys or ""), **self.settings}
@@ -153,13 +154,12 @@ def _activation(context: Context, wanted: Wanted) -> Iterator[Need]:
 def _repair(context: Context, wanted: Wanted, host: Host, daemon: Daemon) -> Iterator[Need]:
     """Yield the change that a deployed OSD needs: a new key, a repair or a restart.
 
-    An OSD that an upgrade pins to its version (`is_pinned`), or that is suspended (`rest`), needs
-    none.
+    An OSD that an upgrade pins to its version, or that is suspended, needs none.
     """
     directive = context.view.directive(host, daemon)
-    if directive.is_pinned or directive.rest or not _should_run(context, host, wanted.osd):
+    if directive.is_pinned or directive.suspension or not _should_run(context, host, wanted.osd):
         return
-    restarts = osd_canaries.needs_restart(daemon, directive, wanted.record)
+    restarts = osd_canaries.needs_restart(daemon, directive, wanted.config_hash)
     if restarts and not wanted.settings and not directive.upgrade_to:
         return  # Rook created the OSD, and its device set was removed: its placement is unknown
     if wanted.osd.id in osd_keys.find_outdated_keys(context, host):
@@ -168,7 +168,7 @@ def _repair(context: Context, wanted: Wanted, host: Host, daemon: Daemon) -> Ite
         yield Need(wanted=wanted, host=host, change=change, restarts=stops, restarts_for_key=True)
         return
     repair = needed_repair(
-        host, daemon, directive, record=wanted.record, fsid=context.fsid, mons=context.mons
+        host, daemon, directive, record=wanted.config_hash, fsid=context.fsid, mons=context.mons
     )
     if repair and not repair.conf_only:
         yield Need(wanted=wanted, host=host, change=repair.change, restarts=restarts)
@@ -192,7 +192,7 @@ def _host(host_needs: Sequence[Need]) -> OsdHost:
     return OsdHost(
         host=host_needs[0].host.name,
         crush_location="",
-        record="",
+        config_hash="",
         osds=tuple(need.wanted.osd.id for need in host_needs),
         restarts=tuple(need.wanted.osd.id for need in host_needs if need.restarts),
         renewed=tuple(need.wanted.osd.id for need in host_needs if need.restarts_for_key),
@@ -213,7 +213,7 @@ def _variables(need: Need) -> dict[str, Any]:
         "device_class": wanted.annotation(claim_templates.DEVICE_CLASS),
         "primary_affinity": wanted.annotation(claim_templates.PRIMARY_AFFINITY),
         "running": need.change.action is not Action.ACTIVATE,
-        "record": wanted.record,
+        "record": wanted.config_hash,
         "claim": _claim_variables(wanted, need.host),
     }
 

@@ -96,9 +96,9 @@ def propose(inputs: Inputs) -> Proposal:
         daemon.name for host, daemon, _ in foreign if daemon.subject not in adopted and host.runtime
     ]
     if not (unconverted and inputs.layout.admin_host):
-        return Proposal(later=later)
+        return Proposal(postponed=later)
     text = f"no manifest has {join_limited(unconverted)}, so ceph_runtime does not apply there"
-    return Proposal(later=later, notices=(Reason(code="RuntimeNotFollowed", message=text),))
+    return Proposal(postponed=later, notices=(Reason(code="RuntimeNotFollowed", message=text),))
 
 
 def mark_redeployments(steps: Sequence[Step], view: View) -> Sequence[Step]:

@@ -144,7 +144,7 @@ def _host_demand(fresh_install: Demand, requested_tag: Tag, view: View) -> Deman
     # The version stays. Install only if the host lacks one of the programs.
     return (
         replace(fresh_install, tag=installed)
-        if needs.lacking(host, fresh_install.programs)
+        if needs.missing_programs(host, fresh_install.programs)
         else None
     )
 

@@ -321,7 +321,7 @@ def _has_packages(host: Host, programs: Sequence[str], view: View) -> bool:
     )
     acceptable_versions += [host.containers.image.version] if host.containers.image else []
     is_same = releases.parse_version(host.ceph_version) in host_target.versions(acceptable_versions)
-    return is_same and not needs.lacking(host, programs)
+    return is_same and not needs.missing_programs(host, programs)
 
 
 def _lacks_packages(host: Host) -> Reason:

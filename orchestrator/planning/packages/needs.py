@@ -72,7 +72,7 @@ def _programs_of(daemon_types: Collection[DaemonType], *, dashboard: bool) -> It
         yield DASHBOARD
 
 
-def lacking(host: Host, needed: Collection[str]) -> tuple[str, ...]:
+def missing_programs(host: Host, needed: Collection[str]) -> tuple[str, ...]:
     """Return the programs and mgr modules in `needed` that the host does not have."""
     modules = {f"ceph-mgr-{module}" for module in host.mgr_modules}
     return tuple(
@@ -98,7 +98,7 @@ def packages(host: Host, needed: Collection[str], release: int) -> tuple[str, ..
 
 def other_packages(host: Host, needed: Collection[str]) -> tuple[str, ...]:
     """Return the non-Ceph packages that the host still needs, such as `nfs-ganesha`."""
-    if GANESHA not in lacking(host, needed):
+    if GANESHA not in missing_programs(host, needed):
         return ()
     urls = ("nfs-ganesha-rados-urls",) if host.packages.manager == "dnf" else ()
     return ("nfs-ganesha", "nfs-ganesha-ceph", "nfs-ganesha-rados-grace", *urls)
@@ -106,7 +106,7 @@ def other_packages(host: Host, needed: Collection[str]) -> tuple[str, ...]:
 
 def with_programs(host: Host, needed: Collection[str], version: str) -> Host:
     """Return the host's facts as they will be once the missing programs are installed."""
-    added = lacking(host, needed)
+    added = missing_programs(host, needed)
     dashboard = ("dashboard",) if DASHBOARD in added and host.mgr_modules else ()
     return replace(
         supervisor.with_programs(host, *added),

@@ -159,7 +159,11 @@ def _without_ganesha(host_demands: Sequence[Demand]) -> Iterator[Demand]:
     for demand in host_demands:
         rest = replace(demand, programs=tuple(p for p in demand.programs if p != needs.GANESHA))
         host = rest.host
-        if needs.lacking(host, rest.programs) or _changes_version(rest) or host.packages.unfinished:
+        if (
+            needs.missing_programs(host, rest.programs)
+            or _changes_version(rest)
+            or host.packages.unfinished
+        ):
             yield rest
 
 

@@ -2,10 +2,10 @@
 
 As in Rook, every host with a Ceph daemon gets these services.
 
-`service` is the state that was found on a host, and `desired` is what the manifest wants. A
-`record` is the hash of the settings; it is empty for a service or daemon that we have not set up.
-`service.hashed_settings` has the settings behind its hash, and `service.drifted` says which of our
-files are missing or were changed.
+`service` is the state that was found on a host, and `desired` is what the manifest wants. The
+`config_hash` is empty for a service or daemon that we have not set up. `service.hashed_settings`
+has the settings behind its hash, and `service.drifted` says which of our files are missing or were
+changed.
 """
 
 from collections.abc import Iterator, Sequence
@@ -30,7 +30,7 @@ from orchestrator.planning.context import Context
 from orchestrator.planning.daemons.daemon_repair import missing_keyring
 from orchestrator.planning.inputs import Inputs, needs_admin_host
 from orchestrator.planning.options import config_hashes, resources
-from orchestrator.planning.options.config_hashes import describe
+from orchestrator.planning.options.config_hashes import hash_with_settings
 from orchestrator.planning.outlook import Outlook
 from orchestrator.planning.proposals import NOTHING, Proposal
 from orchestrator.planning.users import caps, csi_users
@@ -179,7 +179,10 @@ def service_from_spec(spec: CephClusterSpec, name: str, *, present: bool) -> Wan
         off_settings = {"as_found": True} if name == CRASH and not present else {}
         return WantedService(name=name, present=False, settings=off_settings)
     return WantedService(
-        name=name, present=True, record=describe(service=name, **settings), settings=settings
+        name=name,
+        present=True,
+        config_hash=hash_with_settings(service=name, **settings),
+        settings=settings,
     )
 
 
@@ -252,7 +255,7 @@ def change_of(
     action, reason = decision
     subject = Subject(Noun.SERVICE, service.name)
     differs = (
-        config_hashes.compare(desired.record, service.hashed_settings)[1]
+        config_hashes.compare(desired.config_hash, service.hashed_settings)[1]
         if action is Action.UPDATE
         else ()
     )
@@ -279,10 +282,10 @@ def _difference(service: Service, desired: WantedService) -> tuple[Action, str] 
         return Action.REPAIR, "a Secret of its users is missing"
     if service.drifted:
         return Action.REPAIR, "; ".join(service.drifted)
-    if service.config_hash == desired.record and not (desired.name == CSI and desired.reason):
+    if service.config_hash == desired.config_hash and not (desired.name == CSI and desired.reason):
         return None
     return Action.UPDATE, desired.reason or config_hashes.compare(
-        desired.record, service.hashed_settings
+        desired.config_hash, service.hashed_settings
     )[0]
 
 

@@ -125,7 +125,7 @@ def _lost_osd_users(view: View, cluster: Cluster) -> Iterator[tuple[Change, User
     """Yield a repair for each OSD whose Ceph user was removed. The next plan delivers the key.
 
     An OSD that is down and out is left alone: an admin may be removing it by hand. So is an OSD
-    that is suspended (`rest`), for example during the maintenance of its host.
+    that is suspended, for example during the maintenance of its host.
     """
     needed = {(str(osd.id), osd.uuid) for osd in cluster.osds if osd.up or osd.in_}
     names = dict.fromkeys(
@@ -133,7 +133,7 @@ def _lost_osd_users(view: View, cluster: Cluster) -> Iterator[tuple[Change, User
         for host, osd in view.daemons(DaemonType.OSD)
         if (osd.id, osd.osd_uuid) in needed
         and osd.key_digest
-        and not view.directive(host, osd).rest
+        and not view.directive(host, osd).suspension
     )
     for name in (name for name in names if is_lost(name, cluster)):
         reason = "it is gone from Ceph, so the OSD could not log in again; it gets a new key"

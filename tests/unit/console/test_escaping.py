@@ -30,7 +30,7 @@ def plan_with(text):
     """Return a plan that has the text in its subjects, hosts, reasons and messages."""
     change = Change(action=Action.CREATE, subject=Subject(Noun.USER, text), reason=text, host=text)
     reason = Reason(code="Odd", message=text, host=text)
-    return Plan(later=(change,), blocked=(reason,), notices=(reason,))
+    return Plan(postponed=(change,), blocked=(reason,), notices=(reason,))
 
 
 def show_plan(text):

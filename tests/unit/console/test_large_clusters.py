@@ -117,7 +117,7 @@ def test_a_run_reports_each_tenth_with_the_time_that_is_left():
         """Return the plan when the OSDs with ids below `first` have restarted."""
         batch, later = RESTARTS[first : first + BATCH], RESTARTS[first + BATCH :]
         restarts = Restarts(waiting=tuple(range(first, OSDS)))
-        return Plan(steps=(osd_step(batch),) if batch else (), later=later, restarts=restarts)
+        return Plan(steps=(osd_step(batch),) if batch else (), postponed=later, restarts=restarts)
 
     with view.showing():
         for first in range(0, OSDS, BATCH):

@@ -59,5 +59,5 @@ def test_a_lasting_note_is_one_event_that_is_written_when_it_changes_or_ages():
 def test_a_deleted_claim_is_a_condition_too():
     plan = Plan(notices=(Reason(code="ClaimDeleted", message="save it"),))
     condition = status.end_of_pass_condition(plan, None)
-    # `lacking` is the text that says what is still wrong.
-    assert (condition.cause, condition.lacking) == ("VolumesAtRisk", "save it")
+    # `remaining_problem` is the text that says what is still wrong.
+    assert (condition.cause, condition.remaining_problem) == ("VolumesAtRisk", "save it")

@@ -38,7 +38,7 @@ def test_every_kind_names_the_resource_of_each_line(platform, existing):
     plans = all_resources.plan_each_kind(two_of_each_kind(platform), facts)
     for kind, plan in zip(CHILDREN, plans, strict=True):
         assert all(isinstance(change.subject, Subject) for change in plan.changes)
-        changes_and_reasons = (*plan.changes, *plan.later, *plan.blocked, *plan.notices)
+        changes_and_reasons = (*plan.changes, *plan.postponed, *plan.blocked, *plan.notices)
         for line in changes_and_reasons:
             if line.subject and line.subject.lineage[-1] in SHARED:
                 continue

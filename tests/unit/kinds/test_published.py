@@ -7,10 +7,10 @@ store, `served` an up-to-date gateway, and `plan_pod_store` or `plan` a plan. `m
 an edit into a manifest.
 
 EDITS has a manifest for each daemon type, and an edit that needs a restart. In a Directive, `held`
-pins a daemon's version during an upgrade, and `rest` says why it is suspended. A daemon's `record`
-is the hash of its applied configuration, `described` has those settings, and `left_alone` is Rook's
-do-not-reconcile label. A change's `stops` lists the daemons that it stops. `status_fields` returns
-status fields. OLD and NEW are certificates for 9 and 89 days.
+pins a daemon's version during an upgrade, and `suspension` says why it is suspended. A daemon's
+`record` is the hash of its applied configuration, `described` has those settings, and `left_alone`
+is Rook's do-not-reconcile label. A change's `stops` lists the daemons that it stops.
+`status_fields` returns status fields. OLD and NEW are certificates for 9 and 89 days.
 """
 
 from dataclasses import replace
@@ -74,8 +74,8 @@ EDITS = {
 }
 CAUSES = {
     "upgrade": (Directive(is_pinned=True), "upgrade of Ceph"),
-    "maintenance": (Directive(rest=Suspension.MAINTENANCE), "in maintenance"),
-    "label": (Directive(rest=Suspension.LABEL), "do-not-reconcile"),
+    "maintenance": (Directive(suspension=Suspension.MAINTENANCE), "in maintenance"),
+    "label": (Directive(suspension=Suspension.LABEL), "do-not-reconcile"),
 }
 
 
@@ -128,7 +128,7 @@ def test_an_edit_that_is_held_back_says_what_it_waits_for(kind, pods, cause):
 
     assert not [change for change in plan.changes if change.stops]
     assert words in waiting_messages(plan)
-    if directive.rest:
+    if directive.suspension:
         assert waiting_messages(plan_of(manifest, view)) == ""
 
 
@@ -182,7 +182,7 @@ def test_an_edit_of_a_workload_says_what_it_waits_for(manifest, is_labelled, wor
 def test_a_resource_with_a_later_change_is_not_ready():
     gateway = in_pods.running_gateway_pods()
     later = Change(action=Action.RESTART, subject=gateway.subject, reason="port 81")
-    remaining = ObjectPlan(later=(later,))
+    remaining = ObjectPlan(postponed=(later,))
     state = states.compute_after_run(
         OBJECT_STORE, in_pods.make_pod_store(), remaining, in_pods.node_facts(), ()
     )

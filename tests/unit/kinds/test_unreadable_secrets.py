@@ -116,7 +116,7 @@ def test_only_what_uses_the_secret_waits(use, whole):
     reasons = [reason for reason in plan.blocked if reason.code.startswith("Secret")]
     assert {reason.code for reason in reasons} == {"SecretUnreadable"}
     assert any(f"{name} cannot be used: {FAILS.problem}" in reason.message for reason in reasons)
-    subjects = [change.subject for change in (*plan.changes, *plan.later)]
+    subjects = [change.subject for change in (*plan.changes, *plan.postponed)]
     assert "pool other" in subjects
     assert not [changed for changed in subjects if changed.startswith(subject)]
     assert "SecretUnreadable" not in [notice.code for notice in plan.notices]

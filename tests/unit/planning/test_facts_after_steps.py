@@ -18,7 +18,7 @@ STEP = MgrStep(
     fsid=facts.OUR_FSID,
     mons=facts.MONS,
     admin_host=HostName("store-a"),
-    targets=(PlacedDaemon(id="c", host=HostName("store-b"), record=""),),
+    targets=(PlacedDaemon(id="c", host=HostName("store-b"), config_hash=""),),
     modules=(),
 )
 

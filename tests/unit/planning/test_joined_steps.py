@@ -71,7 +71,7 @@ def test_mons_mgrs_and_osds_that_follow_each_other_are_one_run(steps, expected):
         replace(MGRS, fsid=facts.OUR_FSID),
         replace(MGRS, dashboard=DashboardSetup(certificate=True)),
         replace(
-            OSDS, hosts=(OsdHost(host="store-a", crush_location="", record="", restarts=(1,)),)
+            OSDS, hosts=(OsdHost(host="store-a", crush_location="", config_hash="", restarts=(1,)),)
         ),
     ],
 )

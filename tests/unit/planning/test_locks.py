@@ -26,9 +26,9 @@ def test_a_lock_of_somebody_else_blocks_all_steps_and_names_its_owner():
     plan = plan_for(facts.make_spec(mon={"count": 1}), cluster_facts)
     assert plan.steps
 
-    locked_plan = locks.block_if_locked(replace(plan, later=plan.changes), cluster_facts)
+    locked_plan = locks.block_if_locked(replace(plan, postponed=plan.changes), cluster_facts)
 
-    assert locked_plan.steps == locked_plan.later == ()
+    assert locked_plan.steps == locked_plan.postponed == ()
     (reason,) = locked_plan.blocked
     assert (reason.code, reason.transient) == ("Locked", True)
     assert reason.message == (

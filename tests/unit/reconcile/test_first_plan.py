@@ -77,7 +77,7 @@ def test_a_cluster_without_addons_has_nothing_for_later():
     assert (
         plan_new_cluster(
             cluster_manifest(), store_manifest(), nfs_manifest(), filesystem_manifest()
-        ).later
+        ).postponed
         == ()
     )
 
@@ -108,7 +108,7 @@ def test_a_new_store_of_an_existing_cluster_shows_its_addons():
     )
     plan = planner.plan(manifest_objects, cluster_facts, planner.Memory())
     assert {"haproxy.rgw.s3 store-a", "keepalived.rgw.s3 store-b"} <= subjects_with_hosts(
-        plan.later
+        plan.postponed
     )
 
 

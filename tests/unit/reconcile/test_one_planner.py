@@ -105,7 +105,7 @@ def test_no_planner_puts_anything_on_a_host_that_is_not_the_clusters(stranger):
         monitored, filesystem_manifest(), store_manifest(), nfs_manifest()
     )
     plan = planner.plan(objects, cluster_facts, planner.Memory())
-    changes = (*plan.changes, *plan.later)
+    changes = (*plan.changes, *plan.postponed)
     assert {DaemonType.MDS, DaemonType.RGW, DaemonType.NFS} <= {
         change.subject.noun for change in changes
     }

@@ -91,7 +91,7 @@ def test_a_converged_cluster_has_rooks_whole_status():
 
 def restart_target(host, *osds):
     """Return the part of an OSD step that restarts these OSDs on the host."""
-    return OsdHost(host=host, crush_location="", record="", restarts=osds)
+    return OsdHost(host=host, crush_location="", config_hash="", restarts=osds)
 
 
 def test_asking_an_image_has_rooks_message():

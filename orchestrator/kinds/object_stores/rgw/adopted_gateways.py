@@ -19,7 +19,7 @@ from orchestrator.model import adoption
 from orchestrator.model.facts import Daemon, Host
 from orchestrator.model.plan import Reason
 from orchestrator.planning.options import resources
-from orchestrator.planning.options.config_hashes import describe
+from orchestrator.planning.options.config_hashes import hash_with_settings
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -71,7 +71,9 @@ class AdoptedGateways(Gateways):
         """Return a gateway's config hash. For an adopted one, it covers only its resources."""
         if name not in self.ids:
             return super().config_hash(name)
-        return describe(type=str(RGW), id=name, **resources.config_hash_fields(self._limits))
+        return hash_with_settings(
+            type=str(RGW), id=name, **resources.config_hash_fields(self._limits)
+        )
 
     def role_input(self, name: str) -> dict[str, Any]:
         """Return a gateway as input for the role `rgw`. An adopted one gets no ports or options."""

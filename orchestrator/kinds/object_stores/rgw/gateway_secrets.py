@@ -144,8 +144,9 @@ class GatewaySecrets:
     @property
     def _current_digest(self) -> str:
         """The digest of the certificate that the kubelet gives to new pods, or ""."""
-        # `parts` returns where the Secret has the certificate, and where it has the private key.
-        source = certificates.parts(self._certificate_name, self.facts)[0]
+        # `secret_keys` returns where the Secret has the certificate, and where it has the private
+        # key.
+        source = certificates.secret_keys(self._certificate_name, self.facts)[0]
         keys = known.secrets(self.facts).get(source.name, {})
         return keys.get(source.key, "") if self.facts.platform.has_secrets else ""
 

@@ -22,7 +22,7 @@ from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
 from orchestrator.planning.options import option_values, resources
-from orchestrator.planning.options.config_hashes import describe
+from orchestrator.planning.options.config_hashes import hash_with_settings
 from orchestrator.planning.placement import host_choice
 from orchestrator.shared.wording import pluralize
 
@@ -185,8 +185,9 @@ class Gateways:
     def config_hash(self, name: str) -> str:
         """Return a gateway's config hash, with the settings that a plan shows when it changes."""
         limits = resources.config_hash_fields(self._limits)
-        # `describe` returns a `Description`: a hash string that also carries the hashed `settings`.
-        record = describe(
+        # `hash_with_settings` returns a `Description`: a hash string that also carries the hashed
+        # `settings`.
+        record = hash_with_settings(
             type=str(RGW),
             id=name,
             settings=self._conf_options,

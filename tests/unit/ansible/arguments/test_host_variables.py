@@ -1,7 +1,7 @@
 """Test the variables that one host gets in a step: its devices and daemons.
 
-A `record` is a daemon's config hash. In `facts.healthy_cluster()`, store-c has mon c and no other
-mon.
+A `config_hash` is a daemon's config hash. In `facts.healthy_cluster()`, store-c has mon c and no
+other mon.
 """
 
 import pytest
@@ -30,7 +30,7 @@ AMOUNTS = DaemonResources(memory_limit=7, memory_request=5, cpu_limit=1500)
 
 def osd_step_variables(**values):
     """Return the variables of store-d in an OSD step. `values` are fields of its `OsdHost`."""
-    host = OsdHost(host="store-d", crush_location="", record="r", **values)
+    host = OsdHost(host="store-d", crush_location="", config_hash="r", **values)
     return host_variables.variables_by_host(
         OsdStep(phase=Phase.OSDS, hosts=(host,), **BASE), facts.healthy_cluster()
     )["store-d"]
@@ -83,7 +83,7 @@ def test_the_keys_leave_a_host_with_its_last_mon_and_its_data(name, data, expect
 
 
 def test_only_limits_are_given_to_the_supervisor():
-    target = PlacedDaemon(id="a", host="store-d", record="r", resources=AMOUNTS)
+    target = PlacedDaemon(id="a", host="store-d", config_hash="r", resources=AMOUNTS)
 
     by_host = host_variables.variables_by_host(
         MgrStep(phase=Phase.MGRS, targets=(target,), modules=(), **BASE), facts.healthy_cluster()
@@ -94,7 +94,9 @@ def test_only_limits_are_given_to_the_supervisor():
 
 
 def test_osds_are_limited_by_their_class():
-    osd_class = OsdClass(record="r.s", resources=AMOUNTS, environment={"POD_MEMORY_LIMIT": "7"})
+    osd_class = OsdClass(
+        config_hash="r.s", resources=AMOUNTS, environment={"POD_MEMORY_LIMIT": "7"}
+    )
 
     osd_variables = osd_step_variables(classes={"": osd_class}, device_classes={3: "ssd"})
 

@@ -1,7 +1,7 @@
 """Test the Ansible variables of each kind of step.
 
-A `record` is a daemon's config hash. The admin host runs Ceph's commands. The healthy cluster has
-mons on store-a to store-c.
+A `config_hash` is a daemon's config hash. The admin host runs Ceph's commands. The healthy cluster
+has mons on store-a to store-c.
 """
 
 import pytest
@@ -88,7 +88,7 @@ def for_step(step, seen=HOSTS):
 @pytest.mark.parametrize("new_cluster", [True, False])
 def test_a_mon_step(new_cluster):
     step = MonStep(
-        targets=(PlacedDaemon(id="b", host=HostName("store-b"), record="r"),),
+        targets=(PlacedDaemon(id="b", host=HostName("store-b"), config_hash="r"),),
         new_cluster=new_cluster,
         settings=(SETTING,),
         **BASE,
@@ -126,7 +126,7 @@ def test_a_mgr_step_groups_by_host():
     step = MgrStep(
         phase=Phase.MGRS,
         targets=tuple(
-            PlacedDaemon(id=name, host=HostName("store-d"), record=f"r{name}") for name in "ab"
+            PlacedDaemon(id=name, host=HostName("store-d"), config_hash=f"r{name}") for name in "ab"
         ),
         modules=(ModuleSetting(name="prometheus", enabled=True),),
         **BASE,
@@ -184,7 +184,7 @@ def test_an_osd_step_names_devices_without_empty_fields():
             OsdHost(
                 host=HostName("store-d"),
                 crush_location="root=default host=store-d",
-                record="r",
+                config_hash="r",
                 devices=(
                     WantedDevice(path="/dev/sdb"),
                     WantedDevice(path="/dev/sdc", device_class="ssd"),
@@ -243,7 +243,7 @@ def test_after_a_step_for_objects_only_the_leading_mon_reports():
 
 def test_no_variable_is_a_key():
     step = MonStep(
-        targets=(PlacedDaemon(id="a", host=HostName("store-a"), record="r"),),
+        targets=(PlacedDaemon(id="a", host=HostName("store-a"), config_hash="r"),),
         new_cluster=True,
         **BASE,
     )
@@ -295,8 +295,8 @@ def creation_step():
 
     It puts mons on two hosts, a mgr on one of these hosts, and OSDs on a third host.
     """
-    placed = [PlacedDaemon(id=name, host=f"store-{name}", record="x") for name in ("a", "b")]
-    disks = OsdHost(host="store-c", crush_location="root=default host=store-c", record="z")
+    placed = [PlacedDaemon(id=name, host=f"store-{name}", config_hash="x") for name in ("a", "b")]
+    disks = OsdHost(host="store-c", crush_location="root=default host=store-c", config_hash="z")
     parts = (
         MonStep(targets=tuple(placed), new_cluster=True, **BASE),
         MgrStep(phase=Phase.MGRS, targets=(placed[1],), modules=(), **BASE),
@@ -331,8 +331,8 @@ def test_a_part_that_a_creation_lacks_has_no_hosts():
 def test_restarts_and_whom_to_ask_about_next_are_named_only_when_there_are_any():
     """Only a host with restarts gets `osd_restarts`. The facts ask ok-to-stop for waiting OSDs."""
     hosts = (
-        OsdHost(host="store-a", crush_location="", record="r", restarts=(26,)),
-        OsdHost(host="store-b", crush_location="", record="r"),
+        OsdHost(host="store-a", crush_location="", config_hash="r", restarts=(26,)),
+        OsdHost(host="store-b", crush_location="", config_hash="r"),
     )
     step = OsdStep(
         phase=Phase.OSDS,
@@ -356,7 +356,7 @@ def test_restarts_and_whom_to_ask_about_next_are_named_only_when_there_are_any()
 
 def test_services_are_for_their_hosts_and_come_with_any_step():
     wanted = WantedService(
-        name="logrotate", present=True, record="r", settings={"periodicity": "hourly"}
+        name="logrotate", present=True, config_hash="r", settings={"periodicity": "hourly"}
     )
     gone = WantedService(name="crash", present=False, settings={"as_found": True})
     services = (HostServices(host=HostName("store-d"), services=(wanted, gone)),)

@@ -8,7 +8,7 @@ A daemon's `record` is the hash of its applied configuration, so OLD needs a res
 runs but does not answer. STUCK failed to start and did not exit. `left_alone` means that we must
 not touch it. A Directive says what an upgrade asks of a daemon. `plan.first` is the next step,
 `plan.later` has postponed changes, and `plan.blocked` and `plan.notices` have obstacles and
-warnings. A status condition's `lacking` says what does not serve.
+warnings. A status condition's `remaining_problem` says what does not serve.
 """
 
 from dataclasses import replace
@@ -165,7 +165,7 @@ def test_plan_status_and_key_rotation_know_a_daemon_that_does_not_serve(kind, po
     plan = plan_resource(kind, cluster_facts)
     condition = status.end_of_pass_condition(plan, None)
     assert blocker_codes(plan) == ["NotServing"]
-    assert "does not serve: no answer" in (condition.lacking or condition.message)
+    assert "does not serve: no answer" in (condition.remaining_problem or condition.message)
 
     user = DaemonType(kind).about.entity(cluster_facts.hosts["store-a"].daemons[-1].id)
     cluster = replace(cluster_facts.cluster, auth=(AuthEntity(entity=user, caps={}),))
@@ -270,7 +270,10 @@ def test_a_daemon_whose_resource_left_the_manifest_is_named_too():
         facts_with_daemons("rgw", STUCK),
         Layout(),
     )
-    assert "rgw.s.a runs and does not serve" in status.end_of_pass_condition(plan, None).lacking
+    assert (
+        "rgw.s.a runs and does not serve"
+        in status.end_of_pass_condition(plan, None).remaining_problem
+    )
 
 
 RIVALS = pytest.mark.parametrize(

@@ -85,19 +85,24 @@ def test_new_hosts_with_the_same_short_name_get_their_whole_names():
     buckets = Buckets(facts=crush.facts_with_crush_map(host, *new, places={"b.dc1": {0: "b"}}))
 
     assert [buckets.bucket_name(new_host) for new_host in new] == ["a-dc1", "a-dc2"]
-    assert buckets.shared == {}
+    assert buckets.hosts_sharing_a_bucket == {}
 
 
 def test_a_node_keeps_its_own_bucket_beside_those_of_osds_on_claims():
     node = crush.host_with_osds("node-1.example.test", {0: "set1-data-0"}, pods=True)
     buckets = Buckets(facts=crush.facts_with_crush_map(node, places={"node-1": {0: "set1-data-0"}}))
 
-    assert (buckets.bucket_name(node), buckets.shared) == ("node-1-example-test", {})
+    assert (buckets.bucket_name(node), buckets.hosts_sharing_a_bucket) == (
+        "node-1-example-test",
+        {},
+    )
 
 
 def shared_bucket_messages(*hosts, places=None):
     """Return a message for each host whose next OSD would land in another host's bucket."""
-    return Buckets(facts=crush.facts_with_crush_map(*hosts, places=places or {})).shared
+    return Buckets(
+        facts=crush.facts_with_crush_map(*hosts, places=places or {})
+    ).hosts_sharing_a_bucket
 
 
 def test_if_two_names_become_one_the_later_host_is_refused():

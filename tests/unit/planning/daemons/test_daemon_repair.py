@@ -1,8 +1,8 @@
 """Test the reasons for repairing an existing daemon. Only the first fault is named.
 
 A daemon's `record` is the hash of its configuration, and "r" is the desired one here. A `Directive`
-is what an operation asks of a daemon: with `rest`, it is suspended. In a repair, `restarts` means
-that the daemon may restart, and `conf_only` that only ceph.conf is outdated.
+is what an operation asks of a daemon: with `suspension`, it is suspended. In a repair, `restarts`
+means that the daemon may restart, and `conf_only` that only ceph.conf is outdated.
 """
 
 from dataclasses import replace
@@ -39,7 +39,10 @@ def test_an_unchanged_daemon_needs_nothing():
 @pytest.mark.parametrize("active", ["active", "inactive"])
 def test_a_daemon_that_rests_is_in_no_step_even_if_ceph_conf_is_outdated(active):
     daemon = facts.mon("a", record="old", drifted=("/x: missing",), active=active)
-    assert repair_for(daemon, conf=Conf(), directive=Directive(rest=Suspension.MAINTENANCE)) is None
+    assert (
+        repair_for(daemon, conf=Conf(), directive=Directive(suspension=Suspension.MAINTENANCE))
+        is None
+    )
 
 
 def test_a_mon_that_cannot_start_is_in_no_step_even_if_ceph_conf_is_outdated():

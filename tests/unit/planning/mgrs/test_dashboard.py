@@ -201,7 +201,7 @@ def test_only_a_named_secret_is_missed():
 def test_the_named_secret_is_read():
     asked = {"dashboard": {**SSL_DASHBOARD, "sslCertificateRef": "web"}}
     assert manifest_secrets.names(asked) == ("rook-ceph-dashboard-password", "web")
-    assert certificates.of_dashboard(facts.make_spec(**asked)) == "web"
+    assert certificates.dashboard_secret_name(facts.make_spec(**asked)) == "web"
 
 
 def test_a_certificate_without_ssl_gets_a_warning():

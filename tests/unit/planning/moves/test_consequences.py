@@ -59,7 +59,7 @@ def plan_with_forecast(found, annotations=None, memory=None, **answer):
         cluster=replace(clusters.make_ceph_cluster(**BASE_SPEC), annotations=annotations or {})
     )
     memory = memory or planner.Memory()
-    questions = planner.plan(wanted, found, memory).edits
+    questions = planner.plan(wanted, found, memory).map_edits
     answer_of_ceph = facts.ceph_state(forecast=Forecast(**answer))
     return planner.plan(wanted, with_forecast(found, questions, answer_of_ceph), memory)
 
@@ -93,14 +93,16 @@ def facts_during_move(cluster_facts, wish="", **progress):
 
 def test_ceph_is_not_asked_if_nothing_moves_or_the_pools_are_empty():
     assert (
-        plan_with_forecast(facts_with_data()).edits
-        == plan_with_forecast(with_disk(three_host_facts())).edits
+        plan_with_forecast(facts_with_data()).map_edits
+        == plan_with_forecast(with_disk(three_host_facts())).map_edits
         == ()
     )
 
 
 def test_a_new_disk_comes_first_with_the_weight_that_it_will_get():
-    new, out = plan_with_forecast(with_osd2_request("remove", with_disk(facts_with_data()))).edits
+    new, out = plan_with_forecast(
+        with_osd2_request("remove", with_disk(facts_with_data()))
+    ).map_edits
     assert (new["weight"], new["location"]) == (0.0098, {"root": "default", "host": "store-c"})
     assert out == {"key": edits.OUT, "osd": 2, "weight": 0, "reweight": 0}
 

@@ -1,7 +1,7 @@
 """A line of the plan says which settings of a daemon differ.
 
-A `record` is the hash of a daemon's settings. `config_hashes.describe` returns that hash as a
-string that also carries the settings as texts. `described` has the texts that the host stored
+A `record` is the hash of a daemon's settings. `config_hashes.hash_with_settings` returns that hash
+as a string that also carries the settings as texts. `described` has the texts that the host stored
 earlier. `stale` says why a pod is outdated, and `pod_settings` has the cluster's current and
 previous settings.
 """
@@ -47,19 +47,22 @@ def update_reason(record, **seen):
 )
 def test_each_value_is_named_with_its_earlier_one(old, new, text):
     """The earlier value of a secret, here "old", must not be stored in clear text."""
-    stored = config_hashes.describe(id="a", **old).settings
+    stored = config_hashes.hash_with_settings(id="a", **old).settings
     assert "old" not in stored.values()
-    assert update_reason(config_hashes.describe(id="a", **new), described=stored) == text
+    assert update_reason(config_hashes.hash_with_settings(id="a", **new), described=stored) == text
 
 
 def test_a_daemon_of_an_earlier_release_has_the_same_hash_and_no_earlier_values():
-    record = config_hashes.describe(id="a", port=80)
+    record = config_hashes.hash_with_settings(id="a", port=80)
     assert record == config_hashes.config_hash(id="a", port=80)
     assert update_reason(record) == "port 80 (earlier settings unknown)"
 
 
 def test_a_pod_names_the_settings_of_the_cluster_that_differ():
-    record, both = config_hashes.describe(id="a"), ({"priority": "high"}, {"priority": "low"})
+    record, both = (
+        config_hashes.hash_with_settings(id="a"),
+        ({"priority": "high"}, {"priority": "low"}),
+    )
     assert update_reason(record, stale="it is old", pod_settings=both) == "priority high, was low"
     assert update_reason(record, stale="it is old") == "it is old"
 
@@ -67,7 +70,7 @@ def test_a_pod_names_the_settings_of_the_cluster_that_differ():
 def test_the_settings_reach_the_host_and_come_back_without_changing_the_process(
     tmp_path, monkeypatch
 ):
-    record, on_host = config_hashes.describe(port=80), found_daemons.records
+    record, on_host = config_hashes.hash_with_settings(port=80), found_daemons.records
     variables = deltas.descriptions({"hosts": {"a": {"daemons": [{"record": record}]}}})
     given = yaml.safe_load(yaml.safe_dump(unsafe.mark_strings(variables)))
     monkeypatch.setattr(on_host, "FOLDER", tmp_path)

@@ -340,7 +340,7 @@ def test_the_plan_has_a_line_for_each_osd_that_waits():
         "store-a", "store-b", "store-c", ok_to_stop=(ok_to_stop_answer(0),)
     )
 
-    later = osds.plan_osds(facts.planner_context(cluster_facts)).later
+    later = osds.plan_osds(facts.planner_context(cluster_facts)).postponed
 
     assert [change.subject for change in later] == ["osd.1", "osd.2"]
 

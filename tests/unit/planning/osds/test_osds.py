@@ -1,6 +1,6 @@
 """Test which OSDs are prepared and started, and which are left alone.
 
-The healthy cluster has osd.0 to osd.2 on store-a to store-c. `record` is the hash of an OSD's
+The healthy cluster has osd.0 to osd.2 on store-a to store-c. `config_hash` is the hash of an OSD's
 settings.
 """
 
@@ -45,13 +45,13 @@ def test_blank_disks_of_all_hosts_are_prepared_in_one_step():
         OsdHost(
             host="store-a",
             crush_location="root=default host=store-a",
-            record=osds.osd_config_hash(facts.make_spec(), cluster_facts.hosts["store-a"]),
+            config_hash=osds.osd_config_hash(facts.make_spec(), cluster_facts.hosts["store-a"]),
             devices=(WantedDevice(path="/dev/disk/by-id/wwn-sdc", device_class="ssd"),),
         ),
         OsdHost(
             host="store-b",
             crush_location="root=default host=store-b",
-            record=osds.osd_config_hash(facts.make_spec(), cluster_facts.hosts["store-b"]),
+            config_hash=osds.osd_config_hash(facts.make_spec(), cluster_facts.hosts["store-b"]),
             devices=(WantedDevice(path="/dev/sdc", size=10 * GIB, device_class="ssd"),),
         ),
     )
@@ -377,7 +377,7 @@ def test_a_device_class_has_its_own_resources_and_ceph_says_which_osds_have_it()
 
     assert [change.subject for change in step.changes] == ["osd.1"]
     (host,) = step.hosts
-    assert host.classes["ssd"].record != host.classes[""].record
+    assert host.classes["ssd"].config_hash != host.classes[""].config_hash
     assert host.device_classes == {1: "ssd"}
 
 

@@ -219,7 +219,9 @@ def test_cephadms_gateways_are_peers_and_its_other_services_are_listed():
         replace(plan_for_version(facts), steps=(), blocked=()), None
     )
     assert condition.cause == "DaemonsLeftDown"
-    assert condition.lacking.startswith("nfs.store-a of cephadm is failed, and no run starts it")
+    assert condition.remaining_problem.startswith(
+        "nfs.store-a of cephadm is failed, and no run starts it"
+    )
     assert '_up{host="store-a",daemon="nfs.store-a"} 0\n' in findings.metrics({}, facts)
     assert "nfs.store-a" not in str(
         orch_backend.snapshot(Objects(cluster=make_ceph_cluster()), facts, (), "")

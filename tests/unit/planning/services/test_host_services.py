@@ -21,7 +21,7 @@ LOGS = {"logCollector": {"enabled": True, "periodicity": "1h", "maxLogSize": "10
 
 def running_service(spec, name, **more):
     """Return a running service that was set up as `spec` asks. `more` overrides its fields."""
-    record = host_services.service_from_spec(spec, name, present=True).record
+    record = host_services.service_from_spec(spec, name, present=True).config_hash
     plain = {"installed": True, "active": "active", "enabled": True, "record": record}
     return Service(**{"name": name, "keyring": name == "crash", **plain, **more})
 
@@ -205,7 +205,10 @@ def test_limits_are_part_of_the_description():
     service = host_services.service_from_spec(limited, "crash", present=True)
 
     assert service.settings == {"resources": {"memory_limit": 62914560, "cpu_limit": 500}}
-    assert service.record != host_services.service_from_spec(plain, "crash", present=True).record
+    assert (
+        service.config_hash
+        != host_services.service_from_spec(plain, "crash", present=True).config_hash
+    )
 
 
 def test_services_are_set_up_in_the_step_that_creates_osds_or_in_their_own():

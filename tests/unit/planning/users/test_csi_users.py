@@ -31,7 +31,7 @@ def csi_user_entities(key_type, generation=""):
 
 def facts_with_csi_users(auth=(), ciphers=NEWEST, **view):
     """Return the facts of a cluster in Kubernetes that already has the CSI users."""
-    record = host_services.service_from_spec(facts.make_spec(), "csi", present=True).record
+    record = host_services.service_from_spec(facts.make_spec(), "csi", present=True).config_hash
     kept = Service(
         name="csi", installed=True, active="active", enabled=True, record=record, keyring=True
     )
