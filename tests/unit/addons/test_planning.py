@@ -86,7 +86,7 @@ def test_one_host_tries_a_new_address_first():
 def test_the_others_learn_of_a_new_host_before_it_starts():
     planned = plan_addons(make_objects(), with_gateways(converged_facts(make_objects()), "c"))
     assert list(planned.first.hosts) == ["store-a", "store-b"]
-    assert {change.host for change in planned.later} == {"store-c"}
+    assert {change.host for change in planned.postponed} == {"store-c"}
 
 
 def objects_with_ip_on(names):

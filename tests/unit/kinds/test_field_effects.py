@@ -124,7 +124,7 @@ def model_with_field(model, path):
 @pytest.mark.parametrize("platform", Platform)
 @pytest.mark.parametrize("kind", KINDS.values(), ids=list(KINDS))
 def test_every_field_is_either_in_the_table_or_named(kind, platform):
-    table = kind.effects
+    table = kind.supported_fields
     for field in fields(kind.spec):
         path = field.path.replace("[]", "")
         planner_warns = any(
@@ -138,5 +138,5 @@ def test_every_field_is_either_in_the_table_or_named(kind, platform):
 
 @pytest.mark.parametrize("kind", KINDS.values(), ids=list(KINDS))
 def test_the_table_lists_single_fields_so_that_a_new_field_gets_a_warning(kind):
-    table = kind.effects
+    table = kind.supported_fields
     assert {*table.everywhere, *table.in_pods} <= {field.path for field in fields(kind.spec)}

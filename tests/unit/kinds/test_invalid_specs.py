@@ -1,6 +1,7 @@
 """Missing fields and impossible resources give clear errors, for every kind.
 
-`parse_one` returns the resource and then its errors. `kind.called(resource)` is its name in Ceph.
+`parse_one` returns the resource and then its errors. `kind.name_in_ceph(resource)` is its name in
+Ceph.
 """
 
 import json
@@ -73,7 +74,7 @@ def test_an_empty_spec_names_what_is_required(kind):
 def test_deleting_an_object_with_an_empty_spec_removes_nothing_else(kind):
     raw = resource_manifest(kind.name, spec={})
     child = children.parse_one(children.from_api_object(raw, kind), make_ceph_cluster())[0]
-    assert "x" in kind.called(child) or kind.name in ONE_IN_A_CLUSTER
+    assert "x" in kind.name_in_ceph(child) or kind.name in ONE_IN_A_CLUSTER
     assert kind.remove(child, facts_with_filesystem()).changes == ()
 
 

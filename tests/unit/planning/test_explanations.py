@@ -33,7 +33,7 @@ def test_every_host_has_a_standing_and_a_reason():
     cluster_facts = facts.with_changes(cluster_facts, tainted, silent, only_mon_installed)
 
     explanations = {
-        key: (str(verdict.standing), verdict.reason)
+        key: (str(verdict.result), verdict.reason)
         for key, verdict in explanations_by_pair(cluster_facts).items()
     }
 

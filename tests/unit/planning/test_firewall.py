@@ -91,7 +91,10 @@ def test_a_managed_firewall_is_opened_for_a_running_mgr_without_a_new_descriptio
     (mgr,) = (daemon for daemon in cluster_facts.hosts["store-a"].daemons if daemon.name == "mgr.a")
     assert [change.reason for change in step.changes] == ["open 9283/tcp for mgr.a"]
     assert host_variables.variables_by_host(step, cluster_facts) == {
-        "store-a": {"mgr_daemons": [{"id": "a", "record": mgr.record}], "mgr_ports": ["9283/tcp"]}
+        "store-a": {
+            "mgr_daemons": [{"id": "a", "record": mgr.config_hash}],
+            "mgr_ports": ["9283/tcp"],
+        }
     }
     assert closed_port_messages(cluster_facts) == {}
 

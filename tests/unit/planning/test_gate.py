@@ -98,7 +98,7 @@ def test_an_edit_waits_for_a_maintenance_and_the_plan_names_the_host():
     (reason,) = planned.blocked
     assert (reason.code, reason.host) == ("HostInMaintenance", "store-c")
     assert planned_changes(in_maintenance(OUTDATED)) == []
-    assert [change.subject for change in planned.later] == ["mon.a"]
+    assert [change.subject for change in planned.postponed] == ["mon.a"]
 
 
 def test_an_edit_waits_for_a_mon_that_is_lost():

@@ -477,12 +477,12 @@ def test_changes_of_the_monmap_that_wait_keep_their_order():
     planned = make_plan(
         mons_belong_on("cd"), start_maintenance("c"), seen=FOUR_HOSTS, mon={"count": 2}
     )
-    assert daemon_changes_text(planned.later) == "remove mon.b, create mon.d, remove mon.a"
+    assert daemon_changes_text(planned.postponed) == "remove mon.b, create mon.d, remove mon.a"
 
 
 def test_a_delay_keeps_the_changes_that_were_to_follow():
     planned = make_plan(start_maintenance("c"), request_restart("mon.a", "mon.b"))
-    assert daemon_changes_text(planned.later) == "restart mon.a, restart mon.b"
+    assert daemon_changes_text(planned.postponed) == "restart mon.a, restart mon.b"
 
 
 @pytest.mark.parametrize("name", ["mon.a", "osd.0"])
@@ -555,7 +555,7 @@ QUESTIONS = {
 def test_for_which_osd_the_next_look_counts_the_copies(edits, osds, asks):
     """`osds` has the OSDs to check next, and `asks` says whether the plan requests that check."""
     planned = make_plan(*edits)
-    assert (planned.restarts.waiting, planned.asks) == (osds, asks)
+    assert (planned.restarts.waiting, planned.needs_ok_to_stop) == (osds, asks)
 
 
 @pytest.mark.parametrize(("groups", "osd"), [(["osd"], 0), (["mon", "osd"], 2)])
@@ -563,4 +563,4 @@ def test_the_count_is_for_the_first_step_that_could_run(groups, osd):
     """The keys of the OSDs come after those of the mons, which wait for the cordon."""
     edits = (run_as_pods, make_keys_old(*groups), cordon("d"), DEGRADED, request_restart("osd.2"))
     planned = make_plan(*edits, seen=make_facts("abcd", mons="abd"), security=NEW_KEYS)
-    assert (planned.restarts.waiting, planned.asks) == ((osd,), True)
+    assert (planned.restarts.waiting, planned.needs_ok_to_stop) == ((osd,), True)

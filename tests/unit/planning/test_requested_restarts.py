@@ -1,7 +1,7 @@
 """Requested restarts come one at a time, and wait for the daemon's peers.
 
-`plan.changes` happen now, and `plan.later` follow. A `held` daemon is pinned to its version during
-an upgrade, and one that is `left_alone` has Rook's label `do-not-reconcile`.
+`plan.changes` happen now, and `plan.postponed` follow. A `held` daemon is pinned to its version
+during an upgrade, and one that is `left_alone` has Rook's label `do-not-reconcile`.
 """
 
 from dataclasses import replace
@@ -28,7 +28,7 @@ def plan_restarts(seen, *names):
 def test_the_active_mgr_follows_its_standby():
     planned = plan_restarts(HEALTHY, "osd.0", "mgr.a", "mgr.b")
     assert [change.subject for change in planned.changes] == ["mgr.b"]
-    assert [change.subject for change in planned.later] == ["mgr.a", "osd.0"]
+    assert [change.subject for change in planned.postponed] == ["mgr.a", "osd.0"]
 
 
 def test_only_the_mon_that_is_out_of_quorum_may_restart():

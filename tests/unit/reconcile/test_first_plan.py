@@ -56,7 +56,7 @@ def test_all_addons_are_listed_with_their_packages():
         "keepalived.rgw.s3",
         "keepalived.nfs.shares",
     )
-    assert subjects_with_hosts(plan.later) == {
+    assert subjects_with_hosts(plan.postponed) == {
         *(
             f"{name} {host}"
             for name in (*addons_on_two_hosts, "orch-backend")
@@ -66,7 +66,7 @@ def test_all_addons_are_listed_with_their_packages():
         *(f"{name} store-c" for name in ("prometheus", "alertmanager", "probe", "needrestart")),
         "mgr module ceph_orchestrator",
     }
-    reasons = {change.subject: change.reason for change in plan.later}
+    reasons = {change.subject: change.reason for change in plan.postponed}
     assert reasons["haproxy.rgw.s3"].endswith("from the package haproxy")
     assert reasons["prometheus"].endswith("package prometheus and ceph-prometheus-alerts")
     assert any("exclude_perf_counters" in change.subject for change in plan.changes)
@@ -188,7 +188,7 @@ def test_a_program_on_the_port_of_an_addon_is_named():
         hosts=[empty_host(name, held_ports=taken) for name in HOST_NAMES],
     )
     assert "another program uses port 80 (nginx)" in blocker_texts(plan)[0]
-    assert plan.later == ()
+    assert plan.postponed == ()
 
 
 def test_a_clash_of_the_secure_port_names_that_field():
@@ -241,6 +241,6 @@ def test_the_resources_of_a_stretch_cluster_are_listed():
     stretched = cluster_manifest(mon={"count": 5, "stretchCluster": {"zones": zones}})
     plan = plan_new_cluster(stretched, pool_manifest(replicated={"size": 4}), hosts=hosts)
     assert (
-        subjects_with_hosts(plan.later),
+        subjects_with_hosts(plan.postponed),
         "pool images" in subjects_with_hosts(plan.changes),
     ) == ({"pool images"}, False)

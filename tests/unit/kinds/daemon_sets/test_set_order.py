@@ -7,7 +7,7 @@ three hosts without such daemons. `with_host_fields` replaces facts of one host,
 A daemon's `record` is the hash of its applied configuration, so OLD needs a restart. NOT_ANSWERING
 runs but does not answer. STUCK failed to start and did not exit. `left_alone` means that we must
 not touch it. A Directive says what an upgrade asks of a daemon. `plan.first` is the next step,
-`plan.later` has postponed changes, and `plan.blocked` and `plan.notices` have obstacles and
+`plan.postponed` has postponed changes, and `plan.blocked` and `plan.notices` have obstacles and
 warnings. A status condition's `remaining_problem` says what does not serve.
 """
 
@@ -108,7 +108,7 @@ def daemon_variables(plan):
 def now_and_later(plan):
     """Return the letters of the daemons that a role gets now, and of those that follow."""
     now = "".join(entry["id"][-1] for entry in daemon_variables(plan))
-    return now, "".join(change.subject[-1] for change in plan.later)
+    return now, "".join(change.subject[-1] for change in plan.postponed)
 
 
 def blocker_codes(plan):

@@ -2,8 +2,8 @@
 
 `mds_on_host(host letter, name)` is an MDS daemon. With `record="old"` its configuration is
 outdated, and `active` is the state of its unit. `facts_with_filesystem(*daemons)` returns the facts
-of the filesystem `files`, whose active MDS is files-a. `plan.later` has the postponed changes, and
-`plan.roles` the Ansible roles in their order.
+of the filesystem `files`, whose active MDS is files-a. `plan.postponed` has the postponed changes,
+and `plan.roles` the Ansible roles in their order.
 """
 
 from dataclasses import replace
@@ -22,7 +22,7 @@ ACTIVE = mds_on_host("a", "files-a", record="old")
 def test_the_standby_restarts_first_and_alone():
     plan = plan_filesystem(facts_with_filesystem(ACTIVE, mds_on_host("b", "files-b", record="old")))
     assert change_lines(plan) == ["update mds.files-b store-b"]
-    assert [change.subject for change in plan.later] == ["mds.files-a"]
+    assert [change.subject for change in plan.postponed] == ["mds.files-a"]
 
 
 def test_the_active_mds_restarts_when_the_standby_is_back():

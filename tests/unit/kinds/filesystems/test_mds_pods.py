@@ -88,7 +88,7 @@ def test_a_second_pass_changes_nothing(config_hashes):
 def test_the_active_mds_restarts_last_and_the_run_waits_for_it():
     plan = plan_filesystem(kubernetes_facts("old", "old"))
     assert change_lines(plan) == ["update mds.files-b"]
-    assert [change.subject for change in plan.later] == ["mds.files-a"]
+    assert [change.subject for change in plan.postponed] == ["mds.files-a"]
     assert list(plan.roles) == ["mds", "filesystems"]
 
 

@@ -52,7 +52,7 @@ def test_a_user_reaches_a_host_with_a_gateway():
     user_access = access_of_alice()
     assert (user_access.user, user_access.store) == ("alice", "objects")
     assert user_access.values == {"endpoint": "http://store-b:80"}
-    assert user_access.asked == {
+    assert user_access.playbook_variables == {
         "credentials_object_users": [{"name": "alice", "store": "objects"}]
     }
 

@@ -150,7 +150,7 @@ def test_the_step_of_a_host_is_told_which_osds_must_not_run():
 
     (step,) = plan_osds(cluster_facts).steps
 
-    assert [(host.host, host.ignored) for host in step.hosts] == [
+    assert [(host.host, host.ignored_uuids) for host in step.hosts] == [
         ("store-b", (facts.osd_uuid(0), facts.osd_uuid(9)))
     ]
 

@@ -35,7 +35,9 @@ def test_a_node_is_found_by_its_short_or_full_name_in_any_case(node, name, same)
     assignment = assign_nodes([node], name)
 
     assert list(assignment.selectors) == ([name] if same else [])
-    assert [reason.code for reason in assignment.unknown] == ([] if same else ["NodeNotFound"])
+    assert [reason.code for reason in assignment.unmatched_entries] == (
+        [] if same else ["NodeNotFound"]
+    )
 
 
 def test_a_short_name_that_fits_two_hosts_is_refused():
@@ -44,7 +46,7 @@ def test_a_short_name_that_fits_two_hosts_is_refused():
     )
 
     assert list(assignment.selectors) == ["store-b.x.net"]
-    (reason,) = assignment.refused
+    (reason,) = assignment.ambiguous_entries
     assert reason.code == "AmbiguousNode"
     assert reason.message == (
         "storage.nodes names store-a, and the inventory has store-a.x.net, store-a.y.net; write "
@@ -56,14 +58,14 @@ def test_an_exact_name_is_not_ambiguous():
     assignment = assign_nodes(["store-a"], "store-a", "store-a.example.net")
 
     assert list(assignment.selectors) == ["store-a"]
-    assert assignment.refused == ()
+    assert assignment.ambiguous_entries == ()
 
 
 def test_two_names_for_one_host_are_refused():
     assignment = assign_nodes(["store-a", "store-a.example.net"], "store-a", "store-b")
 
     assert assignment.selectors == {}
-    assert [reason.code for reason in assignment.refused] == ["AmbiguousNode"]
+    assert [reason.code for reason in assignment.ambiguous_entries] == ["AmbiguousNode"]
 
 
 def test_an_unknown_name_is_reported_with_the_known_ones():

@@ -63,7 +63,7 @@ def change_subjects(plan):
 
 def says_nothing(plan):
     """Return whether the plan has no steps, postponed changes, blockers or notices."""
-    return not (plan.steps or plan.later or plan.blocked or plan.notices)
+    return not (plan.steps or plan.postponed or plan.blocked or plan.notices)
 
 
 def done_except(*groups):

@@ -105,7 +105,7 @@ def test_an_interrupted_creation_keeps_its_places():
     mon_layout = locate_mons(facts.with_changes(EMPTY_HOSTS, begun), FRESH, count=3)
 
     assert mon_layout.is_new_cluster
-    assert [mon.name for mon in mon_layout.placed] == ["b"]
+    assert [mon.name for mon in mon_layout.existing] == ["b"]
     assert [mon.name for mon in mon_layout.missing] == ["a", "c"]
 
 
@@ -126,7 +126,7 @@ def test_members_of_the_monmap_stay_whatever_happens_to_their_hosts():
         facts.with_changes(facts.healthy_cluster(), facts.unreachable_host("store-c")), count=3
     )
 
-    assert mon_tuples(mon_layout.placed) == [
+    assert mon_tuples(mon_layout.existing) == [
         ("a", "store-a", "192.0.2.1"),
         ("b", "store-b", "192.0.2.2"),
         ("c", None, "192.0.2.3"),
@@ -219,14 +219,14 @@ def test_mons_of_both_families_are_refused_unless_both_are_wanted():
 def test_more_mons_than_hosts_are_refused_and_existing_ones_stay():
     mon_layout = locate_mons(facts.healthy_cluster(), count=5)
 
-    assert len(mon_layout.placed) == 3
+    assert len(mon_layout.existing) == 3
     assert [reason.code for reason in mon_layout.blocked] == ["MonPlacement"]
 
 
 def test_three_mons_can_become_two_but_not_one():
     mon_layout = locate_mons(facts.healthy_cluster(), count=1)
 
-    assert [mon.name for mon in mon_layout.placed] == ["a", "b"]
+    assert [mon.name for mon in mon_layout.existing] == ["a", "b"]
     assert [mon.name for mon in mon_layout.removed] == ["c"]
     assert [reason.code for reason in mon_layout.notices] == ["MonSurplus"]
 
@@ -237,7 +237,7 @@ def test_a_member_whose_host_has_no_data_is_created_again_there():
     mon_layout = locate_mons(facts.with_changes(facts.healthy_cluster(), wiped), count=3)
 
     assert mon_tuples(mon_layout.recreated) == [("b", "store-b", "192.0.2.2")]
-    assert [mon.name for mon in mon_layout.placed] == ["a", "c"]
+    assert [mon.name for mon in mon_layout.existing] == ["a", "c"]
 
 
 def test_a_member_without_an_address_is_on_no_host():
@@ -246,7 +246,7 @@ def test_a_member_without_an_address_is_on_no_host():
 
     mon_layout = locate_mons(facts.with_changes(facts.healthy_cluster(), cluster=view), count=3)
 
-    assert mon_tuples(mon_layout.placed)[-1] == ("x", None, "")
+    assert mon_tuples(mon_layout.existing)[-1] == ("x", None, "")
     assert mon_layout.missing == ()
 
 
@@ -280,7 +280,7 @@ def test_without_a_quorum_the_newest_monmap_names_the_members():
 
     mon_layout = locate_mons(replace(cluster_facts, cluster=None), count=3)
 
-    assert [mon.name for mon in mon_layout.placed] == ["a", "b", "c"]
+    assert [mon.name for mon in mon_layout.existing] == ["a", "b", "c"]
 
 
 def test_names_of_mons_that_others_have_created_are_kept():
@@ -298,5 +298,5 @@ def test_names_of_mons_that_others_have_created_are_kept():
 
     mon_layout = locate_mons(cluster_facts, count=4)
 
-    assert [mon.name for mon in mon_layout.placed] == ["store-a", "store-b", "store-c"]
+    assert [mon.name for mon in mon_layout.existing] == ["store-a", "store-b", "store-c"]
     assert mon_tuples(mon_layout.missing) == [("a", "store-d", "192.0.2.4")]

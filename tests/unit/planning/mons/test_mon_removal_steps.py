@@ -93,7 +93,7 @@ def test_a_mon_whose_host_left_the_inventory_is_replaced_before_it_is_removed():
 
     assert mon_change_lines(planned) == ["create mon.d store-d", "remove mon.c None"]
     remove = mon_steps(planned)[1]
-    assert (remove.unmapped, remove.daemons) == (("c",), ())
+    assert (remove.removed_from_monmap, remove.daemons) == (("c",), ())
     assert [mon.name for mon in planned.steps[0].mons] == ["a", "b", "d"]
 
 

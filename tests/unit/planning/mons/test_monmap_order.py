@@ -136,11 +136,11 @@ def test_no_order_of_changes_loses_the_majority(size, count, data):
     for move in monmap_changes:
         if isinstance(move, Reason):
             continue
-        assert move.seats.has_majority()
+        assert move.monmap.has_majority()
         monmap = (
             move.monmap.with_member(move.mon)
             if isinstance(move, Add)
-            else move.seats.without(move.mon)
+            else move.monmap.without(move.mon)
         )
         assert monmap.has_majority()
         assert len(monmap.members) >= min(2, size)

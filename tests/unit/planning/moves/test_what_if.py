@@ -238,7 +238,7 @@ def judge_of(status, **pool):
 )
 def test_rules_do_not_tell_what_an_osd_holds_while_pgs_are_remapped(lost, status, pool, is_known):
     judge = judge_of(status, **pool)
-    answer = judge.by_rules([judge.find(lost)])
+    answer = judge.estimate_from_rules([judge.find(lost)])
     assert what_if_answers.headline(answer).endswith("served" if is_known else "CANNOT TELL")
     assert ("all of it" in dict(what_if_answers.rows(answer, 0))["data"]) == is_known
 
@@ -260,5 +260,5 @@ def test_rules_do_not_tell_what_an_osd_holds_while_pgs_are_remapped(lost, status
 def test_no_loss_is_safe_while_pgs_may_lack_their_data(status, doubt, has_places):
     judge = judge_of(status)
     forecast = Forecast(losses=(Damage(),)) if has_places else Forecast(error="no crushtool")
-    answer, _ = judge.lose([judge.find("osd.0")], lambda _question: forecast)
+    answer, _ = judge.evaluate_loss([judge.find("osd.0")], lambda _question: forecast)
     assert (answer.damage.doubt, answer.survives) == (doubt, not doubt)

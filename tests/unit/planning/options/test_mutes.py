@@ -60,7 +60,7 @@ def plan_mutes(policies, *present, owned=(), sticky=True):
 def test_mutes_follow_the_manifest(policies, present, owned, on, off):
     planned_mutes = plan_mutes(policies, *present, owned=owned)
 
-    assert (planned_mutes.on, planned_mutes.off) == (on, off)
+    assert (planned_mutes.to_mute, planned_mutes.to_unmute) == (on, off)
     assert len(planned_mutes.changes) == len(on) + len(off)
 
 

@@ -81,14 +81,14 @@ def test_an_osd_keeps_the_store_into_which_its_job_has_put_the_key():
         facts_with_claims(replace(BLANK_CLAIM, job=replace(FINISHED_JOB, key_store=IN_VAULT))), {}
     )
 
-    assert claim_tasks(part.claims)[0]["osd"]["key_store"] == IN_VAULT
+    assert claim_tasks(part.pvc_steps)[0]["osd"]["key_store"] == IN_VAULT
     assert part.steps[0].hosts[0].pvc_osds[0]["claim"]["key_store"] == IN_VAULT
 
 
 def test_another_provider_or_no_encryption_restarts_nothing():
     part = plan_with_security(facts_with_vault_osd(), {}, encrypted=False)
 
-    assert (part.claims, part.steps, part.restarts.waiting) == ((), (), ())
+    assert (part.pvc_steps, part.steps, part.restarts.waiting) == ((), (), ())
     assert notice_messages(part) == [
         "osd.3 stays encrypted: only new OSDs follow `encrypted`",
         "the key of osd.3 stays in Vault: only new OSDs follow security.kms",

@@ -82,7 +82,7 @@ def change_lines(found, wanted):
     part = plan_claims(found, wanted)
     return [
         f"{change.action} {change.subject}"
-        for step in (*part.claims, *part.steps)
+        for step in (*part.pvc_steps, *part.steps)
         for change in step.changes
     ]
 
@@ -135,7 +135,7 @@ def test_a_finished_job_gives_a_note_and_a_deployment_on_its_node():
     ]
     (host,) = plan_claims(cluster_facts, device_set_storage()).steps[0].hosts
     assert host.host == "store-b"
-    assert host.claimed[0]["claim"]["location"] == "root=default host=store-b zone=z1"
+    assert host.pvc_osds[0]["claim"]["location"] == "root=default host=store-b zone=z1"
 
 
 def test_a_portable_osd_has_its_own_bucket_and_stays_in_its_zone():
@@ -152,12 +152,12 @@ def test_a_portable_osd_has_its_own_bucket_and_stays_in_its_zone():
 
 def test_a_running_osd_needs_nothing():
     part = plan_claims(facts_with_running_osd(), device_set_storage())
-    assert (part.claims, part.steps, part.blocked, claim_notice_codes(part)) == ((), (), (), [])
+    assert (part.pvc_steps, part.steps, part.blocked, claim_notice_codes(part)) == ((), (), (), [])
 
 
 def test_a_set_that_leaves_the_manifest_changes_nothing():
     part = plan_claims(facts_with_running_osd(), {})
-    assert (part.claims, part.steps, part.restarts.waiting) == ((), (), ())
+    assert (part.pvc_steps, part.steps, part.restarts.waiting) == ((), (), ())
     assert claim_notice_codes(part) == ["ClaimDiffers"]
 
 
@@ -168,7 +168,7 @@ def test_a_changed_set_restarts_its_osd_only_if_ceph_allows_it():
     (step,) = plan_claims(
         facts_with_running_osd(ok_to_stop=(StopAnswer(osd=3, ok=True),)), tuned
     ).steps
-    assert (step.need_consent, step.hosts[0].restarts) == (True, (3,))
+    assert (step.needs_ok_to_stop, step.hosts[0].restarts) == (True, (3,))
     assert "--osd-delete-sleep=2" in step.hosts[0].pvc_osds[0]["claim"]["settings"]["arguments"]
 
 
@@ -309,7 +309,7 @@ def test_a_lower_count_ends_the_job_of_the_claim_without_a_volume_for_good():
     after = plan_claims(
         facts_with_claims(pending_claim_and_job(0, job=None), bound), device_set_storage()
     )
-    assert (after.claims, claim_notice_codes(after)) == ((), ["ClaimUnused"])
+    assert (after.pvc_steps, claim_notice_codes(after)) == ((), ["ClaimUnused"])
     assert [reason.message for reason in after.blocked] == ["the Job job-1 waits: no node fits"]
 
 
@@ -356,4 +356,4 @@ def test_the_database_of_a_lost_osd_is_not_given_to_a_new_one():
     part = plan_claims(
         facts_with_claims(replace(USED_CLAIM, role="metadata", osd=None)), device_set_storage()
     )
-    assert (part.claims, claim_notice_codes(part)) == ((), ["ClaimUnused"])
+    assert (part.pvc_steps, claim_notice_codes(part)) == ((), ["ClaimUnused"])

@@ -282,10 +282,10 @@ ACTIVE_SERVICE = {"active": "active", "enabled": True}
 def test_budgets_are_planned_once_for_a_namespace():
     ((line, service),) = budget_changes(with_budgets(three_osd_facts()), managePodBudgets=True)
     assert line == "create budgets: as spec.disruptionManagement says"
-    made = with_budgets(three_osd_facts(), **ACTIVE_SERVICE, record=service.record)
+    made = with_budgets(three_osd_facts(), **ACTIVE_SERVICE, record=service.config_hash)
     assert budget_changes(made, managePodBudgets=True) == []
     drained = three_osd_facts(0, pgs=DEGRADED_PGS, cordoned=["store-a"])
-    changed = with_budgets(drained, **ACTIVE_SERVICE, record=service.record)
+    changed = with_budgets(drained, **ACTIVE_SERVICE, record=service.config_hash)
     ((line, service),) = budget_changes(changed, managePodBudgets=True)
     why = "OSDs of host store-a are down or in maintenance: those elsewhere have to stay"
     assert line == f"update budgets: {why}"
@@ -324,7 +324,7 @@ def test_a_changed_note_alone_is_no_change():
     )
     first = budget_changes(with_budgets(drained), managePodBudgets=True)[0][1]
     again = with_budgets(
-        drained, **ACTIVE_SERVICE, record=first.record, notes=saved_drain("store-a", 90)
+        drained, **ACTIVE_SERVICE, record=first.config_hash, notes=saved_drain("store-a", 90)
     )
     assert budget_changes(again, managePodBudgets=True) == []
 

@@ -165,7 +165,9 @@ def test_one_mon_moves_at_a_time_and_no_osd_without_consent():
     planned = plan_for_version(facts_on_packages())
     assert len(planned.first.redeployed) == 1
     assert planned.first.changes[0].reason == "it restarts as a container"
-    assert not [name for step in planned.steps for name in step.renewed if name.startswith("osd")]
+    assert not [
+        name for step in planned.steps for name in step.redeployed if name.startswith("osd")
+    ]
 
 
 def test_no_daemon_leaves_for_packages_of_another_version():
@@ -175,7 +177,7 @@ def test_no_daemon_leaves_for_packages_of_another_version():
         )
     )
     assert "PackageUnavailable" in [reason.code for reason in planned.blocked]
-    assert not [step for step in planned.steps if step.renewed or isinstance(step, ImageStep)]
+    assert not [step for step in planned.steps if step.redeployed or isinstance(step, ImageStep)]
 
 
 def test_nothing_comes_before_or_without_the_take_over():

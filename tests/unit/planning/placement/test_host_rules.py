@@ -94,8 +94,8 @@ def test_an_unmet_requirement_is_named_with_what_the_host_has(asked, expected):
 
     placement_rules = make_rules({"mon": node_affinity(asked)}, given)
 
-    assert placement_rules.refusal(given) == f"nodeAffinity asks for {expected}"
-    assert placement_rules.eviction(given) == placement_rules.refusal(given)
+    assert placement_rules.refusal_reason(given) == f"nodeAffinity asks for {expected}"
+    assert placement_rules.eviction_reason(given) == placement_rules.refusal_reason(given)
 
 
 def test_a_host_can_be_selected_by_its_own_name():
@@ -104,9 +104,9 @@ def test_a_host_can_be_selected_by_its_own_name():
         {"mon": node_affinity(fields=[name])}, make_host("a"), make_host("b")
     )
 
-    assert placement_rules.refusal(make_host("b")) == ""
+    assert placement_rules.refusal_reason(make_host("b")) == ""
     assert (
-        placement_rules.refusal(make_host("a"))
+        placement_rules.refusal_reason(make_host("a"))
         == "nodeAffinity asks for metadata.name In [store-b] (it is store-a)"
     )
 
@@ -122,8 +122,8 @@ def test_a_taint_keeps_new_daemons_away_and_only_no_execute_removes_running_ones
     placement_rules = make_rules({}, given)
 
     text = f"nothing tolerates its taint dedicated=db:{effect}"
-    assert placement_rules.refusal(given) == (text if refused else "")
-    assert placement_rules.eviction(given) == (text if evicted else "")
+    assert placement_rules.refusal_reason(given) == (text if refused else "")
+    assert placement_rules.eviction_reason(given) == (text if evicted else "")
 
 
 def test_a_toleration_under_all_applies_to_each_kind():
@@ -154,8 +154,10 @@ def test_a_part_of_a_kinds_own_placement_replaces_that_of_all():
 def test_a_host_outside_the_group_is_refused_with_that_reason():
     placement_rules = make_rules({}, make_host("a", groups=("mons",)), make_host("b"))
 
-    assert placement_rules.eviction(make_host("b")) == "it is not in the inventory's group mons"
-    assert placement_rules.eviction(make_host("a", groups=("mons",))) == ""
+    assert (
+        placement_rules.eviction_reason(make_host("b")) == "it is not in the inventory's group mons"
+    )
+    assert placement_rules.eviction_reason(make_host("a", groups=("mons",))) == ""
 
 
 def test_mons_can_be_kept_in_different_zones():
@@ -166,7 +168,7 @@ def test_mons_can_be_kept_in_different_zones():
 
     assert [chosen.name for chosen in places] == ["store-a", "store-c", "store-d"]
     text = f"a new mon is in the same {ZONE} (x), and podAntiAffinity keeps them apart"
-    assert placement_rules.refusal(hosts[1], places) == text
+    assert placement_rules.refusal_reason(hosts[1], places) == text
 
 
 def test_a_daemon_with_anti_affinity_also_keeps_new_ones_away():
@@ -175,8 +177,8 @@ def test_a_daemon_with_anti_affinity_also_keeps_new_ones_away():
     placement_rules = make_rules(asked, mon, make_host("b", zone="x"), kind=DaemonType.MGR)
 
     text = f"mon.a is in the same {ZONE} (x), and its podAntiAffinity keeps them apart"
-    assert placement_rules.refusal(make_host("b", zone="x")) == text
-    assert placement_rules.refusal(make_host("c", zone="y")) == ""
+    assert placement_rules.refusal_reason(make_host("b", zone="x")) == text
+    assert placement_rules.refusal_reason(make_host("c", zone="y")) == ""
 
 
 def test_a_daemon_that_will_leave_keeps_no_other_away():
@@ -187,7 +189,7 @@ def test_a_daemon_that_will_leave_keeps_no_other_away():
     placement_rules = make_rules(
         {"mon": pod_anti_affinity(ZONE)}, mon, other, leaving=frozenset({"mon.a"})
     )
-    assert placement_rules.refusal(other) == ""
+    assert placement_rules.refusal_reason(other) == ""
 
 
 def test_mgrs_can_be_placed_near_mons():
@@ -199,7 +201,7 @@ def test_mgrs_can_be_placed_near_mons():
 
     assert [chosen.name for chosen in places] == ["store-b"]
     text = "no daemon that podAffinity asks for is in its kubernetes.io/hostname (store-a)"
-    assert placement_rules.refusal(hosts[0]) == text
+    assert placement_rules.refusal_reason(hosts[0]) == text
 
 
 def test_the_first_daemon_of_a_group_that_must_be_together_may_be_anywhere():
@@ -223,7 +225,7 @@ def test_spreading_counts_the_daemons_of_each_zone():
 
     assert [chosen.name[-1] for chosen in places] == ["a", "d", "e", "b"]
     text = f"{ZONE} x would have 2 more than another, and maxSkew is 1"
-    assert placement_rules.refusal(hosts[2], places) == text
+    assert placement_rules.refusal_reason(hosts[2], places) == text
 
 
 def test_preferences_rank_hosts_and_exclude_none():
