@@ -72,8 +72,10 @@ class Addon:
     @property
     def module_input(self) -> dict[str, Any]:
         """The add-on as an item of the module's option `addons`."""
-        plain = ("name", "record", "unit", "files", "owner", "probe", "protocol", "peers")
+        plain = ("unit", "files", "owner", "probe", "protocol", "peers")
         return {
+            "name": self.name,
+            "record": self.config_hash,
             **{name: getattr(self, name) for name in (*plain, "free_address")},
             **{name: list(getattr(self, name)) for name in ("packages", "check", "ports")},
             "given_files": {
@@ -86,7 +88,7 @@ class Addon:
 class Group:
     """The add-ons for one purpose, on all hosts.
 
-    If there are validation errors (`validation_errors`), the installed add-ons with these `names`
+    If there are `validation_errors`, the installed add-ons with these `names`
     are neither changed nor removed. `outages` say what is not being served, and `notices` are
     warnings.
     """
