@@ -119,7 +119,7 @@ def test_unknown_claims_are_not_missing_claims():
     """`claims=None` means that the PVCs could not be listed, so none is created."""
     cluster_facts = facts_with_claims()
     cluster_facts = facts.with_changes(
-        cluster_facts, replace(cluster_facts.hosts["store-a"], pvc_steps=None)
+        cluster_facts, replace(cluster_facts.hosts["store-a"], claims=None)
     )
     assert change_lines(cluster_facts, device_set_storage()) == []
 
