@@ -217,7 +217,7 @@ class Runner:
         with lock_renewal.while_running(renew, variables, check=check):
             outcome = self._run_on_step_hosts(variables, callbacks, check=check)
         if other_holders and not outcome.ok:
-            return replace(outcome, holder=other_holders[0])
+            return replace(outcome, foreign_lock=other_holders[0])
         return outcome if check else self._ensure_ceph_state(outcome, variables.extra)
 
     def release(self, variables: Variables) -> Outcome:
@@ -271,7 +271,7 @@ class Runner:
         outcome = self.run(request, silent_callbacks(ended))
         if outcome.ok or outcome.canceled:  # there are many such runs, and nobody reads their files
             shutil.rmtree(self._artifacts / outcome.run, ignore_errors=True)
-        return (outcome.holder,) if outcome.holder else ()
+        return (outcome.foreign_lock,) if outcome.foreign_lock else ()
 
     def run(self, request: PlaybookRequest, callbacks: Callbacks | None = None) -> Outcome:
         """Run one playbook to its end, write its artifacts, and return its outcome."""

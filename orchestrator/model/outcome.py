@@ -74,7 +74,7 @@ class Outcome:
 
     - `reports`: the raw output of the module `ceph_host_info`, for each host
     - `recovery`: the raw output of `ceph_recovery` or `ceph_recovery_info`, for each host
-    - `holder`: another orchestrator's lock on the cluster, if this lock prevented or stopped
+    - `foreign_lock`: another orchestrator's lock on the cluster, if this lock prevented or stopped
       the run
     - `canceled`: whether the run was canceled. Losing our own lock also cancels a run.
     - `differences`: the changes that Ansible found in check mode; empty for a real run
@@ -89,7 +89,7 @@ class Outcome:
     seconds: float = 0.0
     reports: Mapping[HostName, Mapping[str, Any]] = field(default_factory=dict)
     recovery: Mapping[HostName, Mapping[str, Any]] = field(default_factory=dict)
-    holder: Lock | None = None
+    foreign_lock: Lock | None = None
     differences: tuple[Difference, ...] = ()
 
     @property

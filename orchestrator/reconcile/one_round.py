@@ -482,10 +482,10 @@ def _run_first_step(cluster: CephCluster, world: World, plan: Plan, facts: Facts
     step_variables = _first_step_variables(cluster.key, world, plan, facts)
     outcome = world.ansible.apply(step_variables)
     _record_lock_state(cluster.key, world, step_variables, outcome)
-    if outcome.holder:  # another orchestrator holds the cluster lock
+    if outcome.foreign_lock:  # another orchestrator holds the cluster lock
         if facts.identity is None and not outcome.canceled:
             world.identities.forget(cluster.key)  # this cluster was not created
-        return _end_round_locked_out(cluster, world, plan, step_variables, outcome.holder)
+        return _end_round_locked_out(cluster, world, plan, step_variables, outcome.foreign_lock)
     if not outcome.ok:
         return _end_failed_round(cluster, world, outcome, step)
     if isinstance(step, OsdStep) and any(host.restarts for host in step.hosts):
@@ -543,7 +543,7 @@ def _record_lock_state(
     """
     before = world.cache.held_locks.pop(key, None)
     is_released = outcome.ok and run_variables.extra["lock_release_hosts"]
-    if not is_released and not outcome.holder:
+    if not is_released and not outcome.foreign_lock:
         world.cache.held_locks[key] = locking.merge_locked_hosts(run_variables, before)
 
 

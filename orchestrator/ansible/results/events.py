@@ -251,7 +251,7 @@ class EventCollector:
             seconds=seconds,
             reports=dict(self.reports),
             recovery=dict(self.recovery),
-            holder=self.foreign_lock,
+            foreign_lock=self.foreign_lock,
             differences=tuple(self.differences),
         )
 

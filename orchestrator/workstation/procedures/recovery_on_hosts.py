@@ -140,8 +140,8 @@ class Recover:
                 if (host, note) not in self._printed_notes:
                     self.print_line(f"note: {host}: {note}")
                 self._printed_notes.add((host, note))
-        if outcome.holder:  # another command holds the cluster lock
-            locked = locks.locked_reason(outcome.holder)
+        if outcome.foreign_lock:  # another command holds the cluster lock
+            locked = locks.locked_reason(outcome.foreign_lock)
             remedy = "If that command has died, wait, or remove /var/lib/ceph-orchestrator/lock"
             raise RefusedError(f"{locked.message}. {remedy} on the mons' hosts", locked.code)
         advice = (

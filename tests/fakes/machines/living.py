@@ -291,7 +291,7 @@ class Living(Machines):
         if "lock_id" in extra:
             if self.lock and self.lock["id"] != extra["lock_id"]:
                 holder = Lock(**self.lock)
-                return Outcome(ok=False, run="0", playbook=variables.playbook, holder=holder)
+                return Outcome(ok=False, run="0", playbook=variables.playbook, foreign_lock=holder)
             owner = {"owner": extra["lock_owner"], "id": extra["lock_id"]}
             self.lock = {**owner, "seconds_left": extra["lock_seconds"]}
         answers = None

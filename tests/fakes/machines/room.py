@@ -72,7 +72,7 @@ class Machines(Ceph):
         lock_hosts = variables.extra["lock_hosts"]
         if lock_hosts and self.lock and self.lock["id"] != variables.extra["lock_id"]:
             holder = Lock(**self.lock)
-            return Outcome(ok=False, run="0", playbook=variables.playbook, holder=holder)
+            return Outcome(ok=False, run="0", playbook=variables.playbook, foreign_lock=holder)
         self.lock = {
             "owner": variables.extra["lock_owner"],
             "id": variables.extra["lock_id"],

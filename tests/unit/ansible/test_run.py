@@ -1,7 +1,7 @@
 """Test the parts of the runner that need no Ansible: locking and inventory reading.
 
 The tests replace `Runner.run` with a function `ran`, whose `order` describes one playbook run.
-lock.yml renews the lock. `Outcome.holder` is set if somebody else has the lock.
+lock.yml renews the lock. `Outcome.foreign_lock` is set if somebody else has the lock.
 """
 
 import json
@@ -35,7 +35,7 @@ def test_a_step_whose_lock_was_taken_over_is_cut_off(tmp_path, monkeypatch, hold
     def ran(_self, order, callbacks):
         if order.playbook == "lock.yml":
             renewals.release()
-            return Outcome(ok=holder is None, run="2", playbook="lock.yml", holder=holder)
+            return Outcome(ok=holder is None, run="2", playbook="lock.yml", foreign_lock=holder)
         assert all(renewals.acquire(timeout=10) for _ in range(3))
         is_canceled = callbacks.canceled()
         return Outcome(ok=not is_canceled, run="1", playbook=order.playbook, canceled=is_canceled)
@@ -46,7 +46,7 @@ def test_a_step_whose_lock_was_taken_over_is_cut_off(tmp_path, monkeypatch, hold
 
     outcome = make_runner(tmp_path / "inventory").apply(step)
 
-    assert (outcome.holder, outcome.canceled) == (holder, holder is not None)
+    assert (outcome.foreign_lock, outcome.canceled) == (holder, holder is not None)
     assert (outcome.run, outcome.ok) == ("1", holder is None)
 
 
@@ -56,7 +56,7 @@ def test_a_finished_step_does_not_fail_if_its_lock_is_taken_over(tmp_path, monke
     def ran(_self, order, _callbacks):
         if order.playbook == "lock.yml":
             renewal_tried.set()
-            return Outcome(ok=False, run="2", playbook="lock.yml", holder=FOREIGN_LOCK)
+            return Outcome(ok=False, run="2", playbook="lock.yml", foreign_lock=FOREIGN_LOCK)
         assert renewal_tried.wait(10)
         return Outcome(ok=True, run="1", playbook=order.playbook)
 
@@ -66,7 +66,7 @@ def test_a_finished_step_does_not_fail_if_its_lock_is_taken_over(tmp_path, monke
 
     outcome = make_runner(tmp_path / "inventory").apply(step)
 
-    assert (outcome.ok, outcome.holder) == (True, None)
+    assert (outcome.ok, outcome.foreign_lock) == (True, None)
 
 
 PEON = {"host": {"daemons": [{"mon_state": "peon"}]}, "cluster": None}

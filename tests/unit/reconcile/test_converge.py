@@ -336,7 +336,7 @@ def test_a_run_whose_lock_was_taken_over_waits_and_keeps_the_identity(world, mac
         self.cut_after = 2
         outcome = apply(self, found)
         self.lock = dict(FOREIGN_LOCK)
-        return replace(outcome, ok=False, canceled=True, holder=other)
+        return replace(outcome, ok=False, canceled=True, foreign_lock=other)
 
     monkeypatch.setattr(type(machines), "apply", taken_over)
     result = converge(KEY, world, Naps(seconds=2.0).patience)

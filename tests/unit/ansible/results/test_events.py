@@ -357,7 +357,7 @@ def test_somebody_elses_lock_is_noted_but_not_shown_as_a_failure():
 
     assert shown is None
     outcome = fold.outcome(rc=2, canceled=False, seconds=1.0, output="")
-    assert (outcome.ok, outcome.holder.owner) == (False, "root@there")
+    assert (outcome.ok, outcome.foreign_lock.owner) == (False, "root@there")
 
 
 def test_a_host_that_began_a_task_and_gave_no_result_fails_the_run():
