@@ -6,7 +6,7 @@ address. The NFS server on the host with the virtual address is active, and the 
 An add-on is one program beside Ceph on one host, named like `haproxy.rgw.mystore`. Here these are
 keepalived, haproxy, and `drain`, which takes an RGW out of haproxy before the RGW stops. An
 add-on's `shown_settings` are stored on its host, and come back in the facts as
-`described`. `wanted.render` fills the template of the given name.
+`hashed_settings`. `wanted.render` fills the template of the given name.
 """
 
 import json
@@ -85,7 +85,7 @@ def _is_confined(host: Host, name: str) -> bool:
     nor send VRRP. An existing unit is left as it is, because changing it would restart the NFS
     server.
     """
-    # `described` has the settings with which the installed add-on was set up.
+    # `hashed_settings` has the settings with which the installed add-on was set up.
     described = next((addon.hashed_settings for addon in host.addons if addon.name == name), None)
     return "selinux" in described if described else host.system.selinux
 

@@ -1,9 +1,9 @@
 """Plans one Ansible run for all child resources of a CephCluster, such as CephBlockPools.
 
 Each kind of resource has its own planner, which returns an `ObjectPlan`. This module calls them and
-merges their plans into one step. In a plan, `changes` are made by the next step, `later` has those
-that must wait, and `blocked` says what cannot be done. A change's `loss` describes data that is
-lost, such as the contents of a pool that has to be created again.
+merges their plans into one step. In a plan, `changes` are made by the next step, `postponed` has
+those that must wait, and `blocked` says what cannot be done. A change's `loss` describes data that
+is lost, such as the contents of a pool that has to be created again.
 
 `wanted` has the resources of the manifests, and `CHILDREN` is the table of their kinds. The field
 `object` of a change or reason is the key of its resource; None means all resources of the kind.

@@ -1,7 +1,7 @@
 """Looks up pools, users and our own entries of the mons' config-key store in the gathered facts.
 
-Those entries are in `cluster.made`. The functions also work before the cluster exists. An empty
-result can also mean that Ceph did not answer, so the caller must check for that first.
+Those entries are in `cluster.creation_markers`. The functions also work before the cluster exists.
+An empty result can also mean that Ceph did not answer, so the caller must check for that first.
 """
 
 from bisect import bisect_left, bisect_right

@@ -5,8 +5,8 @@ and its timestamps change only when the state of the resource changes.
 
 `kind` describes a resource kind. `kind.name_in_ceph(child)` is a resource's name in Ceph,
 `kind.status_fields` returns its own status fields, and `kind.csi_profile` its ClientProfile for CSI
-drivers. For a kind that holds data, `kind.contents` is the prefix of a condition, such as `Pool` in
-`PoolDeletionIsBlocked`.
+drivers. For a kind that holds data, `kind.data_condition_prefix` is the prefix of a condition, such
+as `Pool` in `PoolDeletionIsBlocked`.
 
 A `Failure` is an error of a run. Each of its `causes` names the Ceph object that it is about.
 """

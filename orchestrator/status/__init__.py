@@ -11,7 +11,8 @@ One `Condition` object describes two conditions in the status:
 
 - Rook's condition, with `type`, `status`, `reason` and `message`.
 - Our own condition `UpToDate`. Its reason is `cause`; AS_DESCRIBED means that the cluster matches
-  the manifest. Its message is `lacking`, which says what is still wrong, or else `message`.
+  the manifest. Its message is `remaining_problem`, which says what is still wrong, or else
+  `message`.
 """
 
 import math

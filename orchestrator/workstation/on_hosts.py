@@ -232,8 +232,8 @@ class Workstation:
             facts, gathering = one_round.get_or_gather_facts(
                 self.cluster.key, self.world, self.cluster
             )
-        # `survey` has the decision for each disk, and `aside` a message for each skipped host.
-        # `unmatched` reports the names in the manifest that match no host or device.
+        # `survey` has the decision for each disk, and `skipped_host_messages` a message for each
+        # skipped host. `unmatched` reports the names in the manifest that match no host or device.
         survey, aside = planning.survey(self.cluster.spec, facts)
         unmatched = tuple(planning.unmatched(survey))
         devices = device_report.drop_redundant_volumes(survey.devices)

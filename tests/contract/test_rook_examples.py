@@ -98,7 +98,7 @@ def object_around(path: tuple[str, ...], value: object) -> object:
 
 
 def validate_field(leaf: Leaf, value: object) -> validation.Checked[CephClusterSpec]:
-    """Validate a spec with this value in the field. `refused` has the errors of the result."""
+    """Validate a spec with this value in the field. `errors` has the errors of the result."""
     return validation.check(CephClusterSpec, object_around(leaf.path, value), ("spec",))
 
 

@@ -52,7 +52,7 @@ class Object:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reading:
-    """The parse result: valid resources (`children`), errors (`refused`) and warnings (`told`)."""
+    """The parse result: the valid resources (`children`), the errors, and the warnings (`told`)."""
 
     children: Children = ()
     errors: tuple[Problem, ...] = ()
@@ -205,7 +205,6 @@ def _parse_resource(
     # Cut oversized values first. A kind with `cluster_namespace`, such as ObjectBucketClaim, can be
     # created by users in any namespace (tenants), so it gets stricter limits.
     raw, oversized = limits.cut_resource(resource.raw, of_tenant=bool(kind.cluster_namespace))
-    # Each result has the parsed `model`, the errors (`refused`) and the `unknown` fields.
     meta = validation.check(metadata.Metadata, raw.get("metadata", {}), ("metadata",))
     spec = validation.check(kind.spec, raw.get("spec", {}), ("spec",), kind.name)
     child = _child(resource, meta.model, spec.model)

@@ -27,7 +27,7 @@ class Zones:
     """The zones in which the manifest places the mons.
 
     - `label`: the host label that contains the zone name
-    - `seats`: the maximum number of mons in each zone
+    - `mon_limits`: the maximum number of mons in each zone
     - `arbiter`: the zone of the tiebreaker mon; empty unless this is a stretch cluster
     """
 

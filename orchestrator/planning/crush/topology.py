@@ -6,8 +6,8 @@ A host that is already in the CRUSH map stays where it is, even if its labels ch
 would also move its data. So the plan only shows the command for the move, and an admin decides.
 
 `Buckets` looks up hosts in the CRUSH map. `bucket_name(host)` is the name of the host's bucket.
-`above(host)` is its location, such as `{"rack": "r1", "root": "default"}`, or None if the host is
-not in the map.
+`parent_buckets(host)` is its location, such as `{"rack": "r1", "root": "default"}`, or None if the
+host is not in the map.
 """
 
 import re

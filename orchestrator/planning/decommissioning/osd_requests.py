@@ -191,7 +191,8 @@ def new_request(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
 def _database_bytes(osd: Osd, tree: Tree) -> int:
     """Return the size of the logical volume with the OSD's database, or 0 if there is none."""
     # ceph-volume names such a volume `osd-db-...`, and the device mapper doubles the hyphens.
-    # `labels` gives the OSDs on a volume, and `served` those whose database or WAL it holds.
+    # `labels` gives the OSDs on a volume, and `db_or_wal_osds` those whose database or WAL it
+    # holds.
     for volume in (device for device in tree.host.devices if "osd--db--" in device.path):
         labelled = any(label.uuid == osd.uuid for label in tree.labels(volume))
         if labelled or any(served.uuid == osd.uuid for served in tree.db_or_wal_osds(volume)):

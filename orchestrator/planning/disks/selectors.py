@@ -18,7 +18,7 @@ from orchestrator.planning.disks.osd_settings import (
 )
 
 EVERY = "useAllDevices"
-"""The value of `Request.asked_by` if the manifest selects all devices."""
+"""The value of `Request.selected_by` if the manifest selects all devices."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -34,7 +34,7 @@ class Entry:
 class Request:
     """The manifest's request to use one device for OSDs.
 
-    - `asked_by`: the manifest field that selects the device, such as `deviceFilter`
+    - `selected_by`: the manifest field that selects the device, such as `deviceFilter`
     - `name`: the device as written in the `devices` list; empty for all other fields
     """
 

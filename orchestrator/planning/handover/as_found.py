@@ -1,8 +1,8 @@
 """Decides whether a cluster is adopted, and which of its original settings we must keep.
 
-A cluster is adopted if another tool built it. `daemon.record` is the config hash that we store when
-we set a daemon up, so a daemon without one has never been configured by us. `daemon.data` is true
-if the daemon has a data directory.
+A cluster is adopted if another tool built it. We store a config hash when we set a daemon up, so a
+daemon without one has never been configured by us. `daemon.data` is true if the daemon has a data
+directory.
 
 An adoption is noted on the hosts (`host.adoption.recorded`), and in the mons' config-key store
 (`requests.adoption`), which has the result of `build_record`.

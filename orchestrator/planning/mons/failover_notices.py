@@ -43,7 +43,7 @@ def notices(spec: CephClusterSpec, view: View, now: Mons) -> Iterator[Reason]:
     """Report what will happen if a mon stays out of quorum until its failover timeout ends.
 
     `now` is the current plan for the mons. It has the mons that stay or are added (`existing`),
-    those that are `removed`, and the additions and removals in their order (`moves`).
+    those that are `removed`, and the additions and removals in their order (`monmap_changes`).
     """
     staying = {mon.name for mon in now.existing}
     seconds_left_by_mon = {

@@ -47,7 +47,7 @@ but its elections fail.
 class RejectedMon:
     """A running mon that cannot join the quorum, probably because a peer rejects it.
 
-    `peers` are the suspected mons, with the leader last. `certain` is true if the mon has had
+    `peers` are the suspected mons, with the leader last. `is_overdue` is true if the mon has had
     enough time to join, so that a peer may be restarted.
     """
 

@@ -117,7 +117,7 @@ def locate_in_existing_cluster(spec: CephClusterSpec, view: View) -> Mons:
 def _mark_mons_without_data(spec: CephClusterSpec, view: View, mons: Mons) -> Mons:
     """Mark mons that have lost their data, so that they are created again.
 
-    They move from the list `Mons.placed` to the list `Mons.recreated`.
+    They move from the list `Mons.existing` to the list `Mons.recreated`.
     """
     needing_new_store = mon_pvcs.without_store(spec, view)
     without_data = tuple(

@@ -21,8 +21,8 @@ WHY = "the manifest no longer sets it"
 class Dropped:
     """The settings that we once set, and that the manifest no longer has.
 
-    `names` lists all of them. `back` has those that are restored, each with its earlier value. The
-    value "" means that the setting was unset before.
+    `names` lists all of them. `values_to_restore` has those that are restored, each with its
+    earlier value. The value "" means that the setting was unset before.
     """
 
     names: tuple[str, ...] = ()

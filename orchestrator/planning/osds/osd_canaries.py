@@ -58,7 +58,7 @@ class CanaryResults:
     """The results of restarting OSDs with new startup options.
 
     - `wanted`: the startup options that each OSD should have
-    - `proven`: options that are known to work, because an OSD is up with them
+    - `proven_options`: options that are known to work, because an OSD is up with them
     - `lost`: OSDs that got their new options and did not come up
     - `tolerated`: such OSDs, if they are so few that the options cannot be the cause
     """

@@ -66,9 +66,7 @@ def plan_round(
     answers = cluster.ok_to_stop if cluster else None
     policy = ok_to_stop.restart_policy(context.spec, osds)
     order = ok_to_stop.sort_for_ok_to_stop(waiting, answers, context.view.restarts.waiting)
-    restarts = _restarts(
-        context, order, policy.max_parallel
-    )  # `most`: how many may restart together
+    restarts = _restarts(context, order, policy.max_parallel)
     # An encrypted OSD cannot start again if its lockbox user, which reads the passphrase, is lost.
     blocker = (
         next(lockboxes.lost_reasons(context.view, waiting), None)
@@ -93,7 +91,6 @@ def plan_round(
     return Round(
         batch=batch,
         restarts=restarts,
-        # `policy.asked` is false if the ok-to-stop check is skipped for this cluster.
         next=following if policy.checks_ok_to_stop else NO_RESTARTS,
         blocked=() if batch.osds else (reason,),
         notices=(*((reason,) if batch.osds and remaining else ()), *canaries.notices()),

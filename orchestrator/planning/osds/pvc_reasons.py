@@ -3,10 +3,9 @@
 Some messages explain why an OSD cannot be created. Others report a difference from the
 manifest that we do not correct.
 
-A `Group` is the set of PVCs of one OSD. `group.wanted` is its device set, or None if that was
-removed from the manifest. A group is `surplus` if its set has enough OSDs without it. `group.job`
-is the Job that prepares the OSD, and `job.seconds`
-is the age of that Job.
+A `Group` is the set of PVCs of one OSD. `group.device_set_spec` is its device set, or None if that
+was removed from the manifest. A group is `surplus` if its set has enough OSDs without it.
+`group.job` is the Job that prepares the OSD, and `job.seconds` is the age of that Job.
 """
 
 from collections.abc import Iterator, Sequence

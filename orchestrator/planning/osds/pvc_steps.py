@@ -171,7 +171,7 @@ def _preparation(context: Context, device_set: StorageClassDeviceSet, group: Gro
 
 def _osd_pvc_annotations(group: Group) -> Iterator[ClaimChanges]:
     """Yield the changes that record on a new OSD's PVCs which cluster and OSD they belong to."""
-    # `group.used` are the PVCs that the OSD uses. `claim.fsid` is empty until it is annotated.
+    # `claim.fsid` is empty until it is annotated.
     for claim in group.used_pvcs:
         if group.osd and not claim.fsid:
             osd_record = {**asdict(group.osd), "settings": {}} if claim.role == DATA else {}

@@ -8,7 +8,7 @@ A `Part` is the progress of one daemon type:
 - `unseen`: the number of outdated daemons that only Ceph reports, and no host
 - `absent`: the number of daemons that need no upgrade, but that Ceph does not list as running
 
-`daemon.record` is the config hash that we applied, so only daemons that we have set up have one.
+Only the daemons that we have set up have a config hash.
 """
 
 from collections.abc import Iterator, Sequence

@@ -409,7 +409,8 @@ class Objects:
     def write_status(self, resource: ChildResource, state: State) -> bool:
         """Write `state` into the object's status. Return whether the status has changed.
 
-        The fields in `Kind.polled` are refreshed regularly, so they do not count as a change.
+        The fields in `Kind.polled_fields` are refreshed regularly, so they do not count as a
+        change.
 
         If the object was edited since we read it, nothing is written, because `state` describes
         the old spec.

@@ -2,8 +2,8 @@
 
 These add-ons are programs such as haproxy, keepalived and Prometheus. `seen` and `state` are facts.
 The healthy cluster has store-a to store-c, at 192.0.2.1 to 192.0.2.3. A plan has `steps`, of which
-`first` runs next, the changes that come `later`, and the reasons why something is `blocked`.
-`step.hosts` has each host's role variables.
+`first` runs next, the `postponed` changes, and the reasons why something is `blocked`. `step.hosts`
+has each host's role variables.
 """
 
 import re

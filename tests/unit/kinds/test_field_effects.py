@@ -2,9 +2,9 @@
 
 In OUTRANKED, a parameter overrides compressionMode.
 
-A kind's `effects` is its table of fields: those with an effect `everywhere`, those with one only
-`in_pods`, and those `in_plan`, about which the planner warns itself. `unsupported(spec)` returns
-the fields that need a warning. `[]` in a path stands for the items of a list.
+A kind's `supported_fields` is its table of fields: those with an effect `everywhere`, those with
+one only `in_pods`, and those `in_plan`, about which the planner warns itself. `unsupported(spec)`
+returns the fields that need a warning. `[]` in a path stands for the items of a list.
 """
 
 import pytest

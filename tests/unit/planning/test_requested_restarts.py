@@ -1,7 +1,7 @@
 """Requested restarts come one at a time, and wait for the daemon's peers.
 
-`plan.changes` happen now, and `plan.postponed` follow. A `held` daemon is pinned to its version
-during an upgrade, and one that is `left_alone` has Rook's label `do-not-reconcile`.
+`plan.changes` happen now, and `plan.postponed` follow. A daemon is pinned to its version during an
+upgrade, and one that is `left_alone` has Rook's label `do-not-reconcile`.
 """
 
 from dataclasses import replace

@@ -1,7 +1,7 @@
 """An adopted object store gets gateways and users in its own zone, and never a new realm.
 
 A daemon's `record` is the hash of the configuration that we applied; it is empty if we applied
-none. `user_access(...).asked` has the Ansible variables that read a user's keys.
+none. `user_access(...).playbook_variables` has the Ansible variables that read a user's keys.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.

@@ -3,8 +3,8 @@
 `user_alice()` is a CephObjectStoreUser, and USER_MARKERS is our marker in the mons that it was
 created. `store_facts(*STORE_POOLS, b=[running_gateway(...)])` returns facts with the store's pools
 and a gateway on store-b. In the result of `user_access`, `values` has what the application needs,
-`asked` has the Ansible variables that read the keys, and `problem` says why the user is not usable
-yet.
+`playbook_variables` has the Ansible variables that read the keys, and `problem` says why the user
+is not usable yet.
 """
 
 import json

@@ -1,8 +1,8 @@
 """An OSD is known by its uuid and fsid, even on renamed, moved, cloned and shared disks.
 
 `facts.healthy_cluster()` has osd.0 to osd.2 on store-a to store-c. Each OSD is on sdb. A plan is
-`converged` if nothing is left to do. A step's `ignored` has the uuids of the OSDs that must not
-start on that host.
+`converged` if nothing is left to do. A step's `ignored_uuids` has the uuids of the OSDs that must
+not start on that host.
 """
 
 from dataclasses import replace

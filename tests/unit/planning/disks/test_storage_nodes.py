@@ -1,7 +1,7 @@
 """Test which host an entry of `storage.nodes` means.
 
-In the result, `selectors` has the rules for the disks of each matched host. `refused` has messages
-about ambiguous entries, and `unknown` about entries that match no host.
+In the result, `selectors` has the rules for the disks of each matched host. `ambiguous_entries` has
+messages about ambiguous entries, and `unmatched_entries` about entries that match no host.
 """
 
 import pytest

@@ -1,6 +1,6 @@
 """Test the hosts of existing and new mons. A member of the monmap is never forgotten.
 
-In the result of `locate`, `placed` mons exist, `missing` ones will be created, `recreated` ones
+In the result of `locate`, `existing` mons exist, `missing` ones will be created, `recreated` ones
 lost their data, and `removed` ones will leave the monmap. `FRESH` is the identity of a new cluster,
 and `KNOWN_IDENTITY` that of an existing one. A mon with `monmap_epoch=0` was never in quorum.
 """

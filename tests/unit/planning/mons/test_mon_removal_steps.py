@@ -1,8 +1,9 @@
 """A mon is removed from the monmap first. Then it is stopped, and its data is moved aside.
 
-`HEALTHY` has mon.a to mon.c on store-a to store-c. An `AbsentStep` removes daemons; its `unmapped`
-are the mons that it takes out of the monmap. `readdressed` are the mons that get new ports, and
-`heard` is a mon's addresses before that change. A mon with `monmap_epoch=0` was never in quorum.
+`HEALTHY` has mon.a to mon.c on store-a to store-c. An `AbsentStep` removes daemons; its
+`removed_from_monmap` are the mons that it takes out of the monmap. `readdressed` are the mons that
+get new ports, and `current_ports` is a mon's addresses before that change. A mon with
+`monmap_epoch=0` was never in quorum.
 """
 
 from dataclasses import replace

@@ -1,6 +1,6 @@
 """Test in which order the monmap changes, whatever the manifest asks for.
 
-The field `seats` of an `Add` or a `Remove` is the monmap before that change.
+The field `monmap` of an `Add` or a `Remove` is the monmap before that change.
 """
 
 import pytest

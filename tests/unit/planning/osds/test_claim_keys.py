@@ -33,7 +33,7 @@ ENCRYPTED = replace(USED_CLAIM, osd=replace(CLAIMED_OSD, key_store=IN_VAULT))
 def plan_with_security(cluster_facts, security, *, encrypted=True):
     """Return the OSD part of the plan for these facts and this `spec.security`.
 
-    Its `claims` are the steps for PVCs and Jobs, and its `steps` are those for the OSDs.
+    Its `pvc_steps` are the steps for PVCs and Jobs, and its `steps` are those for the OSDs.
     `restarts.waiting` has the IDs of the OSDs that must restart.
     """
     wanted = {"storage": device_set_storage(encrypted=encrypted), "security": security}

@@ -1,6 +1,6 @@
 """Test when hosts pull and use an image, and how daemons follow.
 
-`plan.first` is the first step. A step's `renewed` has the daemons that it deploys again, for
+`plan.first` is the first step. A step's `redeployed` has the daemons that it deploys again, for
 example as containers. `failed_changes` maps the changes that failed in this run to their errors.
 """
 

@@ -1,8 +1,8 @@
 """Test the plan's reasons why a daemon may not run on a host, or must leave it.
 
-`Rules.refusal(host)` says why the host gets no new daemon, and `Rules.eviction(host)` why a running
-one must leave it. Both return "" if there is no reason. The second argument of `refusal` has the
-hosts that were just chosen for other new daemons.
+`Rules.refusal_reason(host)` says why the host gets no new daemon, and `Rules.eviction_reason(host)`
+why a running one must leave it. Both return "" if there is no reason. The second argument of
+`refusal_reason` has the hosts that were just chosen for other new daemons.
 """
 
 from dataclasses import replace
