@@ -120,7 +120,7 @@ rules:
   # Before that, its successor is created as a dry run. Patch corrects the label mgr_role.
   - apiGroups: [""]
     resources: [pods]
-    verbs: [get, list, create, patch, delete]
+    verbs: [get, list, watch, create, patch, delete]
   # No pod is stopped whose successor would exceed a quota.
   - apiGroups: [""]
     resources: [resourcequotas]

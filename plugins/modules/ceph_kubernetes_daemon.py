@@ -196,6 +196,8 @@ class DaemonReconciler:
             override=self._conf_map_name(),
         )
         self._watch = stuck_pods.Watch(self._api)
+        self._next_osd_pods = next_pod.NextPinnedPods(self._api)
+        self._ensured_programs: set[str] = set()
         self.run = Run()
 
     @cached_property
@@ -395,7 +397,15 @@ class DaemonReconciler:
         if live and not kubernetes_renewal.needs_new_pod(live, wanted):
             wanted = kubernetes_renewal.with_previous_template(live, wanted)
             unchanged_fields = ("selector", "template")
+        self._ensure_programs(wanted)
         self._write_if_changed(daemon, live, wanted, unchanged_fields)
+
+    def _ensure_programs(self, deployment: Mapping[str, Any]) -> None:
+        """Write the ConfigMaps with the programs of an OSD's pod, once for all OSDs of the node."""
+        for body in self._builder.program_maps(deployment):
+            if body["metadata"]["name"] not in self._ensured_programs:
+                self._ensure_object(body)
+                self._ensured_programs.add(body["metadata"]["name"])
 
     def _write_if_changed(
         self,
@@ -436,8 +446,10 @@ class DaemonReconciler:
         """Return whether the running pod may be replaced. If not, record why."""
         if self._check:  # the objects that the pod needs were not written
             return True
+        is_local_osd = daemon["type"] == "osd" and not daemon.get("claim")
+        next_pods = self._next_osd_pods if is_local_osd else next_pod.NextPods(self._api)
         try:
-            next_pod.require_start(self._api, live, wanted["spec"]["template"])
+            next_pods.require_start(live, wanted["spec"]["template"])
         except ANY_ERROR as error:  # without an answer the pod stays too, and the others go on
             name = f"{daemon['type']}.{daemon['id']}"
             code = error.code if isinstance(error, next_pod.CannotStartError) else "Failed"

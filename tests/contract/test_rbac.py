@@ -11,7 +11,7 @@ import yaml
 
 from orchestrator.controller.manager import OPTIONAL_KINDS, OWNED
 from orchestrator.kinds.table import CHILDREN, KINDS
-from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, NODE, Kind
+from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, NODE, POD, Kind
 from orchestrator.stores.kubernetes.data_protection import VOLUME_CLAIM
 from tests.contract.paths import ROOT
 
@@ -38,7 +38,8 @@ def resource_of(kind: Kind) -> tuple[str, str]:
 
 def test_the_operator_may_watch_only_what_it_needs() -> None:
     watched = {(group, name) for group, name, verbs in operator_rights() if "watch" in verbs}
-    assert watched == {resource_of(kind) for kind in WATCHED}
+    # Pods are watched only in the namespace of a cluster, when its facts are gathered.
+    assert watched == {resource_of(kind) for kind in (*WATCHED, POD)}
 
 
 def test_an_operator_of_all_namespaces_watches_everywhere_and_writes_only_where_bound() -> None:

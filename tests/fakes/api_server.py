@@ -108,7 +108,9 @@ class Resource:
             raise Refusal(EXPIRED)
         end = start + (given.get("limit") or len(items) or 1)
         more = str(end) if end < len(items) else None
-        return _answer({"metadata": {"continue": more}, "items": items[start:end]})
+        page = {"metadata": {"continue": more}, "items": items[start:end]}
+        is_raw = given.get("serialize") is False
+        return SimpleNamespace(data=json.dumps(page)) if is_raw else _answer(page)
 
     def create(self, body: Object, **given: Any) -> Any:
         name = body["metadata"]["name"]

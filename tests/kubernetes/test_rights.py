@@ -87,7 +87,7 @@ def test_the_operator_serves_claims_everywhere_but_makes_none(server: Path):
         ("list", "jobs.batch"),
         *((verb, "persistentvolumeclaims") for verb in ("create", "update", "delete")),
         ("get", "pods"),
-        *((verb, "pods") for verb in ("create", "patch", "delete")),
+        *((verb, "pods") for verb in ("watch", "create", "patch", "delete")),
         ("list", "resourcequotas"),
         ("get", "pods/log"),
         ("watch", "cephblockpools.ceph.rook.io"),
@@ -114,7 +114,6 @@ def test_the_operator_may(server: Path, verb: str, what: str):
     ("verb", "what"),
     [
         ("update", "pods"),
-        ("watch", "pods"),
         ("update", "jobs.batch"),
         ("patch", "secrets"),
         ("patch", "deployments.apps"),

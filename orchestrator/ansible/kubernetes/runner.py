@@ -23,8 +23,10 @@ from orchestrator.ansible.kubernetes import (
     manifest_secrets,
     nodes,
     reports,
+    workers,
 )
 from orchestrator.ansible.kubernetes.api import Api
+from orchestrator.ansible.kubernetes.cache_renewal import CacheRenewal
 from orchestrator.ansible.kubernetes.client_pod import ClientPod
 from orchestrator.ansible.kubernetes.disk_notes import NodeState
 from orchestrator.ansible.kubernetes.disks import Disks
@@ -145,6 +147,7 @@ class ClusterRunner:
         if kubeconfig:
             environment["K8S_AUTH_KUBECONFIG"] = str(kubeconfig.resolve())
         self._looker = FactsReader(environment)
+        self._cache = CacheRenewal(FactsReader(environment), home)
         self._runner = Runner(
             inventories=(),
             artifacts=artifacts,
@@ -406,7 +409,7 @@ class ClusterRunner:
             playbook=variables.playbook,
             extra=inventory.extra_variables(variables, [str(name) for name in pods]),
             overlay=overlay,
-            forks=fork_count(variables),
+            forks=workers.within_memory(fork_count(variables)),
             check=check,
         )
         return self._runner.run(request, callbacks)
@@ -519,9 +522,11 @@ class ClusterRunner:
                 "only_claims": query.only_claims,
                 "digests": secret_facts["secrets"],
                 "image": asdict(image),
+                "cache_folder": str(self._cache.folder),
             },
             canceled or self._canceled,
         )
+        self._cache.start_if_needed(text_at(self._cluster(), "metadata", "namespace"))
         return {**answer, "secret_facts": secret_facts}
 
     def _pod_for_ceph(self) -> str:

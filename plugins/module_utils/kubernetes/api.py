@@ -5,6 +5,7 @@ from __future__ import annotations
 import copy
 import json
 import os
+from contextlib import closing
 from typing import TYPE_CHECKING, Any
 
 from ..common import managed_file
@@ -16,7 +17,7 @@ from .updates import drift as kubernetes_drift
 from .updates import merging as kubernetes_merging
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
+    from collections.abc import Callable, Iterable, Iterator
 
     from ansible.module_utils.basic import AnsibleModule
 
@@ -34,6 +35,8 @@ _LIMITS = (5.0, 20.0)  # seconds to wait for a connection, and for an answer
 _POLL_SECONDS = 0.5
 _FORBIDDEN, _NOT_FOUND, _CONFLICT = 403, 404, 409
 _TRIES = 5
+_TRIMMED_PAGE_SIZE = 100  # a page is in memory as a whole, and a Deployment may have 76 kB
+_CHUNK_BYTES = 2**16
 _LOG_BYTES = 20_000
 _VERSIONS = {
     "Deployment": "apps/v1",
@@ -97,6 +100,55 @@ class Api:
             return _fetch_all_pages(self._resource(kind).get, namespace=self._namespace, **given)
         except Exception as error:
             raise _api_error(f"list {kind}", error) from error
+
+    def list_trimmed(
+        self, kind: str, trim: Callable[[Object], Object], selector: str = "", fields: str = ""
+    ) -> tuple[Objects, str]:
+        """Like `list`, for long lists: keep only what `trim` returns for each object.
+
+        Return the objects, and the resourceVersion from which a watch can continue.
+        """
+
+        def read_page(**page: Any) -> Object:  # noqa: ANN401 - the client's own
+            given = {**page, "limit": _TRIMMED_PAGE_SIZE} if page else {}
+            answer = self._get_raw(kind, label_selector=selector, field_selector=fields, **given)
+            listed = json.loads(answer.data)
+            # The items of a list lack the fields that name their kind.
+            kind_fields = {"apiVersion": listed.get("apiVersion"), "kind": kind}
+            items = [trim({**kind_fields, **item}) for item in listed.get("items") or ()]
+            return {"metadata": listed["metadata"], "items": items}
+
+        try:
+            whole = kube_requests.read_all(read_page)
+        except Exception as error:
+            raise _api_error(f"list {kind}", error) from error
+        return whole["items"], str(whole["metadata"].get("resourceVersion") or "")
+
+    def newest_version(self, kind: str) -> str:
+        """Return the server's current resourceVersion, from a list that selects no object."""
+        return self.list_trimmed(kind, dict, fields="metadata.name=none")[1]
+
+    def watch(
+        self, kind: str, selector: str, since: str, seconds: int
+    ) -> Iterator[tuple[str, Object]]:
+        """Yield the type and the object of each change after the resourceVersion `since`.
+
+        The server ends the watch after `seconds`.
+        """
+        options = {"watch": True, "allow_watch_bookmarks": True, "timeout_seconds": seconds}
+        try:
+            answer = self._get_raw(kind, label_selector=selector, resource_version=since, **options)
+            with closing(answer):
+                for event in map(json.loads, _lines(answer.stream(_CHUNK_BYTES))):
+                    if event["type"] == "ERROR":  # such as 410 Gone, if `since` is too old
+                        raise KubernetesError(event["object"].get("message"))  # noqa: TRY301
+                    yield event["type"], event["object"]
+        except Exception as error:
+            raise _api_error(f"watch {kind}", error) from error
+
+    def _get_raw(self, kind: str, **options: Any) -> Any:  # noqa: ANN401 - urllib3's response
+        given = {name: value for name, value in options.items() if value}
+        return self._resource(kind).get(namespace=self._namespace, serialize=False, **given)
 
     def custom(self, version: str, plural: str, selector: str) -> Objects | None:
         """List the custom resources of one kind.
@@ -268,6 +320,16 @@ class Api:
 
 def _fetch_all_pages(get: Callable[..., Any], **given: Any) -> Objects:  # noqa: ANN401 - the client's own
     return list(kube_requests.read_all(lambda **page: _as_dict(get(**page, **given)))["items"])
+
+
+def _lines(chunks: Iterable[bytes]) -> Iterator[bytes]:
+    """Yield the lines of a stream. A last line that was cut off is yielded too."""
+    rest = b""
+    for chunk in chunks:
+        *lines, rest = (rest + chunk).split(b"\n")
+        yield from lines
+    if rest:
+        yield rest
 
 
 class ObjectsError(KubernetesError):

@@ -25,6 +25,7 @@ from .pods import mgr as kubernetes_mgr
 from .pods import mon as kubernetes_mon
 from .pods import osd as kubernetes_osd
 from .pods import pod as kubernetes_pod
+from .pods import programs as kubernetes_programs
 from .pods import services as kubernetes_services
 from .updates import drift as kubernetes_drift
 from .updates import maintenance as kubernetes_maintenance
@@ -375,6 +376,7 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
             *_edit_messages(deployment, edited),
             *_lost_owner(snapshot, deployment),
             *_shared_object_drift(snapshot, kind, name),
+            *_lost_programs(snapshot, deployment),
             *_supporting_object_drift(
                 snapshot, str(annotations.get(kubernetes_cluster.BESIDE) or "")
             ),
@@ -607,6 +609,12 @@ def _lost_owner(snapshot: Snapshot, deployment: Mapping[str, Any]) -> Iterator[s
         yield f"Deployment {metadata['name']} has no owner"
 
 
+def _lost_programs(snapshot: Snapshot, deployment: Mapping[str, Any]) -> list[str]:
+    """Return a message for each missing ConfigMap with a program of the daemon's next pod."""
+    needed = kubernetes_programs.config_map_names(deployment)
+    return [f"ConfigMap {name}: missing" for name in needed if name not in snapshot.maps]
+
+
 def _lost_keyrings(snapshot: Snapshot, kind: str, name: str) -> list[str]:
     """Return the names of the keyring Secrets that the daemon needs, and that do not exist."""
     shared = [kubernetes_mon.KEYRING, kubernetes_identity.ADMIN_KEYRING] if kind == "mon" else []
@@ -643,9 +651,9 @@ def _shared_object_drift(snapshot: Snapshot, kind: str, name: str) -> list[str]:
 
 
 def required_config_maps(deployments: Sequence[Mapping[str, Any]]) -> list[str]:
-    """List the names of the ConfigMaps that the MDS and RGW Deployments need.
+    """List the names of the ConfigMaps that the Deployments of MDS, RGW and OSDs need.
 
-    Each Deployment lists them in its annotation `orchestrator.ceph.io/beside`.
+    An MDS or RGW lists them in the annotation `orchestrator.ceph.io/beside`.
     """
     all_annotations = (
         deployment["metadata"].get("annotations") or {} for deployment in deployments
@@ -655,7 +663,8 @@ def required_config_maps(deployments: Sequence[Mapping[str, Any]]) -> list[str]:
         for annotations in all_annotations
     )
     pairs = (reference.partition("/") for names in listed for reference in names)
-    return [name for kind, __, name in pairs if kind == "ConfigMap"]
+    programs = {name for body in deployments for name in kubernetes_programs.config_map_names(body)}
+    return [*(name for kind, __, name in pairs if kind == "ConfigMap"), *sorted(programs)]
 
 
 def _supporting_object_drift(snapshot: Snapshot, annotation: str) -> list[str]:

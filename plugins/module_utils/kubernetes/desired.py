@@ -24,6 +24,7 @@ from .pods import mirrors as kubernetes_mirrors
 from .pods import mon as kubernetes_mon
 from .pods import nfs as kubernetes_nfs
 from .pods import osd as kubernetes_osd
+from .pods import programs as kubernetes_programs
 from .pods import rgw as kubernetes_rgw
 from .volumes import osd_on_claims as kubernetes_osd_on_claims
 
@@ -73,11 +74,20 @@ class Daemons:
                 self.cluster, daemon, self.fsid, self.node, sidecar_source
             )
         if daemon["type"] == "osd":
-            osd, programs = self._osd_description(daemon), self.programs
-            if daemon.get("claim"):
-                return kubernetes_osd_on_claims.deployment(self.cluster, osd, self.fsid, programs)
-            return kubernetes_osd.deployment(self.cluster, osd, self.fsid, self.node, programs)
+            return kubernetes_programs.with_references(self._osd_deployment(daemon))
         raise _unknown_type_error(daemon)
+
+    def program_maps(self, deployment: Mapping[str, Any]) -> list[Object]:
+        """Return the ConfigMaps of those `programs` that the Deployment's pod needs."""
+        known = kubernetes_programs.config_maps(self.cluster, self.programs.values())
+        needed = kubernetes_programs.config_map_names(deployment)
+        return [known[name] for name in needed if name in known]
+
+    def _osd_deployment(self, daemon: Mapping[str, Any]) -> Object:
+        osd, programs = self._osd_description(daemon), self.programs
+        if daemon.get("claim"):
+            return kubernetes_osd_on_claims.deployment(self.cluster, osd, self.fsid, programs)
+        return kubernetes_osd.deployment(self.cluster, osd, self.fsid, self.node, programs)
 
     def _deployment_of_resource(
         self, cluster: kubernetes_cluster.Cluster, daemon: Mapping[str, Any]

@@ -24,6 +24,7 @@ from ..kubernetes import daemons as kubernetes_daemons
 from ..kubernetes import desired as kubernetes_desired
 from ..kubernetes import identity as kubernetes_identity
 from ..kubernetes import monitors as kubernetes_monitors
+from ..kubernetes import watch_cache as kubernetes_watch_cache
 from ..kubernetes import workloads as kubernetes_workloads
 from ..kubernetes.clients import bucket_claims
 from ..kubernetes.clients import client_conf as kubernetes_client_conf
@@ -65,18 +66,26 @@ class CephAnswer:
 
 @dataclass(frozen=True)
 class Objects:
-    """The current objects of a namespace. Each kind is read from the server only once."""
+    """The current objects of a namespace. Each kind is read from the server only once.
+
+    The Deployments and pods are trimmed. A large cluster has a cache of them in `cache_folder`.
+    """
 
     cluster: kubernetes_cluster.Cluster
     api: kubernetes_api.Api = field(repr=False)
+    cache_folder: str = ""
 
     @cached_property
     def deployments(self) -> list[Object]:
-        return self.api.list("Deployment", self._cluster_selector)
+        return self._read_trimmed("Deployment")
 
     @cached_property
     def pods(self) -> list[Object]:
-        return self.api.list("Pod", self._cluster_selector)
+        return self._read_trimmed("Pod")
+
+    def _read_trimmed(self, kind: str) -> list[Object]:
+        selector, folder = self._cluster_selector, self.cache_folder
+        return kubernetes_watch_cache.WatchCache(self.api, kind, selector, folder).read()
 
     @cached_property
     def services(self) -> Mapping[str, Object]:
@@ -101,7 +110,7 @@ class Objects:
             CONFIG_OVERRIDE,
             *kubernetes_daemons.required_config_maps(self.deployments),
         )
-        return frozenset(name for name in needed if self.api.get("ConfigMap", name))
+        return frozenset(name for name in set(needed) if self.api.get("ConfigMap", name))
 
     @cached_property
     def overrides(self) -> frozenset[str]:
@@ -244,7 +253,7 @@ def collect(parameters: Mapping[str, Any]) -> Object:
             "made": managed_resources.parse_records(RecordSecret(api).records),
         }
         ceph_facts.pop("object_stores", None)  # its zones need not have the names of our stores
-    objects = Objects(cluster, api)
+    objects = Objects(cluster, api, parameters.get("cache_folder") or "")
     # From here on, "claims" are the PersistentVolumeClaims of mons and OSDs.
     has_claims = kubernetes_claim_report.are_used(cluster, objects.deployments, objects.pods)
     snapshot = kubernetes_daemons.Snapshot(

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 from ...shared import kube_requests, redact
 from .. import cluster as kubernetes_cluster
+from .. import trimming
 from ..api import KubernetesError, merged
 from ..updates import drift
 from . import pod_spec, quotas, references
@@ -44,8 +45,7 @@ def require_start(api: Api, live: Object, template: Object | None = None) -> Non
 
     `template` is the new pod template, if it changes.
     """
-    if obstacle := NextPods(api).obstacle(live, template):
-        raise CannotStartError(live["metadata"]["name"], obstacle)
+    NextPods(api).require_start(live, template)
 
 
 def require_update(api: Api, live: Object | None, wanted: Object) -> None:
@@ -63,6 +63,10 @@ class NextPods:
     def __init__(self, api: Api) -> None:
         self._api = api
         self._namespace_labels = lru_cache(maxsize=None)(self._read_namespace_labels)
+
+    def require_start(self, live: Object, template: Object | None = None) -> None:
+        if obstacle := self.obstacle(live, template):
+            raise CannotStartError(live["metadata"]["name"], obstacle)
 
     def obstacle(
         self, live: Object, template: Object | None = None, *, only_scheduling: bool = False
@@ -105,13 +109,17 @@ class NextPods:
 
         Each old pod is tried while the others still hold their places.
         """
-        volumes = self._volumes(pod)
+        volumes, (nodes, pods) = self._volumes(pod), self._nodes_and_pods(running)
         for old_pod in running:
             leaving = old_pod["metadata"]["uid"]
-            others = [other for other in self._pods if other["metadata"]["uid"] != leaving]
-            scheduler = Scheduler(pod, others, self._nodes, volumes, self._namespace_labels)
+            others = [other for other in pods if other["metadata"]["uid"] != leaving]
+            scheduler = Scheduler(pod, others, nodes, volumes, self._namespace_labels)
             if obstacle := scheduler.obstacle():
                 yield obstacle
+
+    def _nodes_and_pods(self, running: Sequence[Object]) -> tuple[dict[str, Object], list[Object]]:
+        del running
+        return self._nodes, self._pods
 
     @cached_property
     def _nodes(self) -> dict[str, Object]:
@@ -119,12 +127,19 @@ class NextPods:
 
     @cached_property
     def _pods(self) -> list[Object]:
-        """The pods of all namespaces that have not ended and are not being deleted.
+        return self._list_pods(_UNFINISHED)
+
+    def _list_pods(self, fields: str) -> list[Object]:
+        """List the pods of all namespaces that match `fields` and are not being deleted.
 
         An account that may not list all namespaces gets only the pods of its own namespace.
         """
-        everywhere = self._list_if_allowed(self._api.elsewhere(""), "Pod", _UNFINISHED)
-        pods = everywhere or self._api.list("Pod", fields=_UNFINISHED)
+        try:
+            pods = _trimmed_pods(self._api.elsewhere(""), fields)
+        except KubernetesError as error:
+            if not _is_forbidden(error):
+                raise
+            pods = _trimmed_pods(self._api, fields)
         return [pod for pod in pods if "deletionTimestamp" not in pod["metadata"]]
 
     def _volumes(self, pod: Object) -> list[Object]:
@@ -145,9 +160,40 @@ class NextPods:
         try:
             return api.list(kind, fields=fields)
         except KubernetesError as error:
-            if kube_requests.http_status(error.__cause__) != HTTPStatus.FORBIDDEN:
+            if not _is_forbidden(error):
                 raise
             return []
+
+
+class NextPinnedPods(NextPods):
+    """Examines pods that are pinned to their node, right before each one is replaced.
+
+    That node, its pods and the Pending pods are read again each time. The pods of other nodes are
+    read only once, because there may be thousands, and they take no room on this node.
+    """
+
+    def _nodes_and_pods(self, running: Sequence[Object]) -> tuple[dict[str, Object], list[Object]]:
+        nodes, pods = self._nodes, self._pods
+        for name in sorted({"", *map(_node_name, running)}):  # a Pending pod has the node ""
+            elsewhere = [pod for pod in pods if _node_name(pod) != name]
+            pods = [*elsewhere, *self._list_pods(f"{_UNFINISHED},spec.nodeName={name}")]
+            if name:
+                nodes = {other: node for other, node in nodes.items() if other != name}
+                for node in self._api.list("Node", fields=f"metadata.name={name}"):
+                    nodes[name] = node
+        return nodes, pods
+
+
+def _node_name(pod: Object) -> str:
+    return str(pod["spec"].get("nodeName") or "")
+
+
+def _trimmed_pods(api: Api, fields: str) -> list[dict[str, Any]]:
+    return api.list_trimmed("Pod", trimming.for_scheduling, fields=fields)[0]
+
+
+def _is_forbidden(error: KubernetesError) -> bool:
+    return kube_requests.http_status(error.__cause__) == HTTPStatus.FORBIDDEN
 
 
 def _is_running(pod: Object) -> bool:

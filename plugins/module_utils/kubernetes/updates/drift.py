@@ -18,6 +18,9 @@ if TYPE_CHECKING:
 
     Object = dict[str, Any]
 
+EDITED = "editedPaths"
+"""In a trimmed object, this field has the result of `edited_paths` for the whole object."""
+
 _MAX_PATHS_SHOWN = 3
 
 quantity = kubernetes_quantities.quantity
@@ -59,6 +62,8 @@ def last_applied(live: Mapping[str, Any]) -> Object | None:
 
 def edited_paths(live: Mapping[str, Any]) -> list[str]:
     """List the fields that somebody has changed since we wrote them."""
+    if EDITED in live:
+        return list(live[EDITED])
     wanted = last_applied(live)
     if wanted is None:
         return []

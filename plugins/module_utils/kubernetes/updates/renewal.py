@@ -17,6 +17,7 @@ from .. import cluster as kubernetes_cluster
 from .. import identity as kubernetes_identity
 from ..pods import osd as kubernetes_osd
 from ..pods import pod as kubernetes_pod
+from ..pods import programs as kubernetes_programs
 from . import drift as kubernetes_drift
 from . import quantities as kubernetes_quantities
 
@@ -114,7 +115,12 @@ def _restart_relevant_parts(template: Mapping[str, Any]) -> Object:
 
 
 def _container(container: Mapping[str, Any]) -> Object:
-    listed = container.get("env") or []
+    # Earlier operator releases had the program in the command, where it is masked.
+    listed = [
+        variable
+        for variable in container.get("env") or ()
+        if variable["name"] != kubernetes_programs.VARIABLE
+    ]
     arguments = container.get("args") or []
     # An earlier operator release called ceph-bluestore-tool directly, with the same arguments.
     is_growth_container = container["name"] == kubernetes_osd.GROWTH
