@@ -67,6 +67,7 @@ class WatchSpec:
     - `metadata_only`: request only metadata, so that the data of Secrets is never received
     - `reports_initial_list`: report the objects of the initial list as added
     - `optional`: if the kind is not installed or access is forbidden, act as if it had no objects
+    - `resyncs`: list all objects again at each resync, and not only after a failed watch
     """
 
     kind: Kind
@@ -76,6 +77,7 @@ class WatchSpec:
     metadata_only: bool = False
     reports_initial_list: bool = False
     optional: bool = False
+    resyncs: bool = True
 
 
 @dataclass(slots=True)
@@ -137,7 +139,7 @@ class Source:
             namespace=self.watch_spec.namespace or None,
             label_selector=self.watch_spec.labels or None,
             resource_version=arguments.get("resource_version"),
-            timeout_seconds=arguments.get("timeout_seconds"),
+            timeout_seconds=max(1, self.resync_seconds) if watching else None,
             watch=watching or None,
             header_params=self._headers(watching=watching),
             _request_timeout=(CONNECT_SECONDS, self.resync_seconds + LATE_SECONDS),
@@ -186,7 +188,9 @@ class Informer:
         self._seen_objects = SeenObjects(self.watch_spec.compared_fields)
         self._source = Source(self.connection, self.watch_spec, self.resync_seconds)
         self._informer = SharedInformer(
-            self._read, resync_period=self.resync_seconds, key_func=identity_text
+            self._read,
+            resync_period=self.resync_seconds if self.watch_spec.resyncs else 0,
+            key_func=identity_text,
         )
         self._informer.add_event_handler(ADDED, self._on_added_or_modified)
         self._informer.add_event_handler(MODIFIED, self._on_added_or_modified)

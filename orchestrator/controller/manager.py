@@ -277,6 +277,7 @@ class Manager:
                 labels=object_changes.CLUSTER_LABEL,
                 metadata_only=True,
                 optional=kind in OPTIONAL_KINDS,
+                resyncs=kind != DEPLOYMENT,  # there may be thousands, and each pass checks them
             )
             for kind in (*OWNED, *OPTIONAL_KINDS)
         ]

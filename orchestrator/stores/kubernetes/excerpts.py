@@ -23,6 +23,8 @@ Object = dict[str, Any]
 SMALL_BYTES = 16_384
 """The size limit. A normal OBC's Secret, set of labels or status is far smaller."""
 _MAX_OWN_ENTRIES = 16
+_LAST_APPLIED = "orchestrator.ceph.io/last-applied"
+"""This annotation has a copy of the whole object, which no informer needs."""
 
 _KINDS = {(kind.api_version, kind.name): kind for kind in CHILDREN}
 _OWN_NAME_PARTS = (
@@ -97,6 +99,8 @@ def trim_watched_object(raw: Object) -> Object:
     """
     excerpt = _without_managed_fields(raw)
     meta = excerpt["metadata"]
+    if _LAST_APPLIED in mapping_at(meta, "annotations"):
+        meta["annotations"] = {**meta["annotations"], _LAST_APPLIED: ""}
     for name in [name for name, value in meta.items() if not _is_small(value)]:
         own_entries = _own_metadata(meta).get(name)
         value = meta.pop(name)
