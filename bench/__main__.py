@@ -18,6 +18,7 @@ from bench import (
     fleet,
     floor,
     forecasts,
+    large_operator,
     mon_failover,
     nodes,
     objects,
@@ -93,6 +94,7 @@ class Bench:
 
     def scale(self) -> Numbers:
         yield from scale.measure()
+        yield large_operator.measure()
 
     def cluster(self) -> Numbers:
         with _lab(self.folder, self.ceph, keep=self.keep) as hosts:
