@@ -46,7 +46,7 @@ def main(kubeconfig: Path, namespace: str, osd_count: int, home: Path) -> None:
         if phase == "idle":
             time.sleep(IDLE_SECONDS)
         elif phase == "check":
-            world.start_obstacles({f"osd.{osd}": ("labels",) for osd in range(CHECKED_OSDS)})
+            world.ask_start_obstacles({f"osd.{osd}": ("labels",) for osd in range(CHECKED_OSDS)})
         else:
             world.cache.facts.clear()
             outcome = one_round.refresh_status(managed.key, world)
