@@ -5,15 +5,15 @@ import threading
 from orchestrator.controller.informers import Informer, WatchSpec
 from orchestrator.controller.object_changes import cluster_view
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER
-from tests.unit.controller.test_informers import SECONDS, Answer, Server, a_list, item
+from tests.unit.controller.test_informers import SECONDS, Answer, Server, list_response, make_object
 
 LAST_APPLIED = "orchestrator.ceph.io/last-applied"
 
 
 def test_the_objects_are_listed_only_once_and_their_copies_are_not_kept():
-    listed = item("c1", "u1", "90")
+    listed = make_object("c1", "u1", "90")
     listed["metadata"]["annotations"] = {LAST_APPLIED: "{}", "by": "hand"}
-    server, annotations = Server([a_list("95", listed), Answer(open=True)]), []
+    server, annotations = Server([list_response("95", listed), Answer(open=True)]), []
     spec = WatchSpec(
         kind=CEPH_CLUSTER,
         compared_fields=cluster_view,

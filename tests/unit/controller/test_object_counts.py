@@ -33,7 +33,7 @@ def test_only_new_numbers_change_the_status_and_the_command_line_gets_the_plan()
         key=CLUSTER_KEY,
         world=SimpleNamespace(
             now=lambda: datetime(2030, 1, len(status_history), tzinfo=UTC),
-            start_obstacles=lambda _question: {},
+            ask_start_obstacles=lambda _question: {},
         ),
         statuses=SimpleNamespace(
             change=lambda _key, change: status_history.append(change(status_history[-1]))

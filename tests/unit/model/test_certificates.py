@@ -97,7 +97,7 @@ def plan_for_gateways(annotations):
     objects = wishes.make_objects(wishes.store_manifest(**HTTPS))
     objects = replace(objects, children=(replace(objects.children[0], annotations=annotations),))
     old = {"environment.GIVEN_SECRETS": "old"}
-    cluster_facts = wishes.sites.seen()
+    cluster_facts = wishes.sites.site_facts()
     host = cluster_facts.hosts["store-a"]
     gateway = facts.daemon(DaemonType.RGW, "s3.a", record="old", described=old)
     cluster_facts = facts.with_changes(
