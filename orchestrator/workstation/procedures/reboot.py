@@ -134,7 +134,7 @@ class Reboot:
         remaining = list(rounds)
         while remaining:
             remaining.remove(group := self._next_group(remaining))
-            self._read_again(group)
+            self._read_again(fresh_facts.with_peers(self._facts, group))
             away = reboots.unreachable_before_reboot(self._facts, group)
             for name in away:
                 self._print(f"{name} is unreachable, and is left for later")
@@ -190,7 +190,8 @@ class Reboot:
         """
         arguments, failure_text = self._arguments, f"{', '.join(group)} may not stop"
         with_peers = fresh_facts.with_peers(self._facts, group)
-        self._wait(failure_text, lambda: self._try_maintenance(group), with_peers)
+        # `_reboot_groups` has just asked these hosts.
+        self._poll(failure_text, lambda: self._try_maintenance(group), with_peers)
         serving_daemons = {name: reboots.serving_daemons(self._facts, (name,)) for name in group}
         if active := reboots.active_daemons(self._facts, group):
             self._print(f"{', '.join(active)}: handing over to standbys on other hosts")
@@ -263,6 +264,13 @@ class Reboot:
     def _wait(
         self, failure: str, reasons: Callable[[], Iterator[str]], hosts: Collection[HostName]
     ) -> None:
+        """Like `_poll`, but begin with new facts from Ceph and from `hosts`."""
+        one_round.expire_facts(self._workstation.cluster.key, self._workstation.world, hosts)
+        self._poll(failure, reasons, hosts)
+
+    def _poll(
+        self, failure: str, reasons: Callable[[], Iterator[str]], hosts: Collection[HostName]
+    ) -> None:
         """Poll until `reasons` yields no reason. Raise BlockedError after the timeout.
 
         Each poll asks Ceph and `hosts`. Before it gives up, it also asks the other hosts.
@@ -270,7 +278,6 @@ class Reboot:
         key, world = self._workstation.cluster.key, self._workstation.world
         clock, has_asked_all = self._timeout.clock, False
         until, last_reason = clock() + self._timeout.seconds, ""
-        one_round.expire_facts(key, world, hosts)
         while why := next(filter(None, reasons()), ""):
             if clock() >= until:
                 if has_asked_all or not one_round.expire_old_facts(key, world, also=hosts):
