@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from ..shared import daemon_types, letters
+from ..shared import daemon_types, letters, pending_pods
 from ..shared.well_known import CONFIG_OVERRIDE, MON_ENDPOINTS, MON_SECRET
 from . import cluster as kubernetes_cluster
 from . import desired as kubernetes_desired
@@ -364,6 +364,7 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
     )
     in_maintenance = snapshot.is_in_maintenance(kind, name)
     lost = _lost_keyrings(snapshot, kind, name)
+    refusal = pending_pods.why_not_created(deployment)
     report = {
         **_empty_report(kind, name),
         "data": True,
@@ -385,6 +386,7 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
         "version": _ceph_version(deployment),
         "running_seconds": -1.0 if in_maintenance else _running_seconds(snapshot, kind, deployment),
         "made_seconds": _deployment_age(snapshot, deployment),
+        **({"not_serving": refusal} if refusal else {}),
         **({"claim": claim_of(deployment)} if claim_of(deployment) else {}),
     }
     if description := kubernetes_cluster.described(deployment, "own"):

@@ -27,6 +27,7 @@ if TYPE_CHECKING:
     Object = Mapping[str, Any]
 
 _UNFINISHED = "status.phase!=Succeeded,status.phase!=Failed"
+_LONGEST_NAME_PREFIX = 58  # Kubernetes cuts `generateName` to this length
 
 
 class CannotStartError(KubernetesError):
@@ -101,6 +102,8 @@ class NextPods:
                 return pod, next(quotas.obstacles(all_quotas, pod, old_pod), None)
             if kube_requests.is_dry_run_impossible(text):
                 return pod, None
+            # The random name of the trial pod would make the message new at each try.
+            text = _without_random_name(text, requested["metadata"]["generateName"])
             remedy = "correct that, or the daemon's settings"
             return pod, Obstacle(f"the API server refuses it: {redact.redact(text)}; {remedy}")
 
@@ -182,6 +185,13 @@ class NextPinnedPods(NextPods):
                 for node in self._api.list("Node", fields=f"metadata.name={name}"):
                     nodes[name] = node
         return nodes, pods
+
+
+def _without_random_name(text: str, prefix: str) -> str:
+    """Put `*` for the five random characters that the API server appends to `prefix`."""
+    prefix = prefix[:_LONGEST_NAME_PREFIX]
+    first, *others = text.split(prefix)
+    return f"{prefix}*".join([first, *(part[5:] for part in others)])
 
 
 def _node_name(pod: Object) -> str:
