@@ -40,9 +40,8 @@ def answer(parameters: Mapping[str, Any]) -> dict[str, Any]:
         if live is None:
             continue
         template = _with_image(live, cluster.image) if _IMAGE in edited else None
-        # Other edits may change what the pod refers to, so then check only its scheduling.
         has_other_edits = bool({*edited} - {_IMAGE})
-        if obstacle := next_pods.obstacle(live, template, only_scheduling=has_other_edits):
+        if obstacle := next_pods.obstacle(live, template, has_unknown_edits=has_other_edits):
             obstacles[daemon] = obstacle._asdict()
     return {"obstacles": obstacles}
 

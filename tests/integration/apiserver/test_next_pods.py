@@ -99,7 +99,9 @@ class Scene:
         selector = {"nodeSelector": {HOSTNAME_LABEL: "n1"}} if pinned else {}
         template = {"metadata": {"labels": LABELS}, "spec": pod_spec(**selector, **fields)}
         spec = {"selector": {"matchLabels": LABELS}, "template": template}
-        self.deployment = self.create("Deployment", NAME, spec=spec)
+        self.deployment = self.create(
+            "Deployment", NAME, spec={**spec, "strategy": {"type": "Recreate"}}
+        )
         state = {"name": "mon", "state": {"running": {}}, "image": "ceph:1", "imageID": ""}
         status = {"phase": "Running", "containerStatuses": [state]}
         placed = {**template["spec"], "nodeName": "n1"}
@@ -559,6 +561,32 @@ def test_the_plan_is_not_held_by_what_its_edit_may_cure(scene):
     scene.taint()
     assert "has the taint" in obstacles_to_edit(scene, "labels.team")["mon.a"]["message"]
     assert obstacles_to_edit(scene, "image.0", "placement.tolerations.0.key") == {}
+
+
+@pytest.mark.parametrize(
+    ("ready", "phase", "edited", "is_held"),
+    [
+        ("Unknown", "Running", ["labels.team"], True),
+        ("Unknown", "Running", ["image.0"], True),
+        ("False", "Pending", ["image.0"], True),
+        ("Unknown", "Running", [], False),  # a deleted pod is replaced by its ReplicaSet
+        ("Unknown", "Failed", ["image.0"], False),
+        ("True", "Running", ["image.0"], False),
+    ],
+)
+def test_an_edit_waits_while_a_former_pod_cannot_end(scene, ready, phase, edited, is_held):
+    """The daemon has moved from n2 to n1, and its former pod is still terminating."""
+    scene.run_daemon(pinned=False)
+    former = pod_spec("", nodeName="n2")
+    scene.create("Pod", "former", labels=LABELS, spec=former, status={"phase": phase})
+    scene.connection.delete(POD, scene.namespace, "former")
+    node = scene.connection.get(NODE, "", "n2")
+    node["status"]["conditions"] = [{"type": "Ready", "status": ready}]
+    scene.connection.replace(NODE, node, subresource="status")
+
+    obstacles = obstacles_to_edit(scene, *edited)
+
+    assert ("delete pod former --force" in str(obstacles)) if is_held else not obstacles
 
 
 def test_a_wait_for_a_pending_pod_ends_with_the_schedulers_reason(scene, monkeypatch):

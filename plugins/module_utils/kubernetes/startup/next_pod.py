@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from functools import cached_property, lru_cache
 from http import HTTPStatus
+from itertools import chain
 from typing import TYPE_CHECKING, Any
 
 from ...shared import kube_requests, redact
@@ -15,7 +16,7 @@ from .. import cluster as kubernetes_cluster
 from .. import trimming
 from ..api import KubernetesError, merged
 from ..updates import drift
-from . import pod_spec, quotas, references
+from . import node_rules, pod_spec, quotas, references
 from .node_rules import Obstacle
 from .scheduler import Scheduler
 
@@ -70,24 +71,52 @@ class NextPods:
             raise CannotStartError(live["metadata"]["name"], obstacle)
 
     def obstacle(
-        self, live: Object, template: Object | None = None, *, only_scheduling: bool = False
+        self,
+        live: Object,
+        template: Object | None = None,
+        *,
+        has_unknown_edits: bool = False,
     ) -> Obstacle | None:
         """Return why the next pod could not start, or None if it can or if no pod runs.
 
         Without a running pod there is nothing to lose, and any repair must remain possible. With
-        `only_scheduling`, report only that no node would take the pod.
+        `has_unknown_edits`, the template will change in ways that may alter what the pod refers
+        to, so admission and references are not judged.
         """
         selector = kubernetes_cluster.format_selector(live["spec"]["selector"]["matchLabels"])
-        running = list(filter(_is_running, self._api.list("Pod", selector)))
+        own_pods = self._api.list("Pod", selector)
+        running = list(filter(_is_running, own_pods))
         if not running:
             return None
         pod, refusal = self._admit(template or live["spec"]["template"], running[0])
         # `references` looks for missing Secrets, ConfigMaps and PVCs.
-        if not only_scheduling and (
+        if not has_unknown_edits and (
             why := refusal or next(references.obstacles(self._api, pod), None)
         ):
             return why
-        return next(self._scheduling_obstacles(pod, running), None)
+        obstacles = self._scheduling_obstacles(pod, running)
+        if template or has_unknown_edits:
+            obstacles = chain(obstacles, self._rollout_obstacles(live, own_pods))
+        return next(obstacles, None)
+
+    def _rollout_obstacles(self, live: Object, own_pods: Sequence[Object]) -> Iterator[Obstacle]:
+        """Yield an obstacle for each pod that would keep a new template from getting any pod.
+
+        The strategy Recreate waits until all old pods have ended, and only their kubelets can
+        report that.
+        """
+        if (live["spec"].get("strategy") or {}).get("type") != "Recreate":
+            return
+        for pod in own_pods:
+            name, node_name = pod["metadata"]["name"], _node_name(pod)
+            has_ended = (pod.get("status") or {}).get("phase") in ("Succeeded", "Failed")
+            node = self._nodes.get(node_name)
+            if node and not has_ended and not node_rules.is_ready(node):
+                yield Obstacle(
+                    f"Kubernetes would first wait for its pod {name} on {node_name}, which is not "
+                    "ready; bring the node back, or if it is switched off, run "
+                    f"`kubectl -n {pod['metadata']['namespace']} delete pod {name} --force`"
+                )
 
     def _admit(self, template: Object, old_pod: Object) -> tuple[Object, Obstacle | None]:
         """Return the pod as the API server would create it, and why the server refuses it."""

@@ -72,18 +72,22 @@ def unreachable_volume(node: Object, volumes: Sequence[Object]) -> str:
 def obstacles(pod: Object, node: Object) -> Iterator[Obstacle]:
     """Yield why the scheduler or the kubelet refuses the pod because of the node's state."""
     name = node["metadata"]["name"]
-    conditions = {
-        condition["type"]
-        for condition in (node.get("status") or {}).get("conditions") or ()
-        if condition["status"] == "True"
-    }
-    if "Ready" not in conditions:
+    if not is_ready(node):
         yield Obstacle(f"{name} is not ready; bring the node back")
-    for condition in sorted(conditions & _TAINTS_OF_CONDITIONS.keys()):
+    for condition in sorted(_true_conditions(node) & _TAINTS_OF_CONDITIONS.keys()):
         if _is_refused_under(condition, pod):
             yield Obstacle(f"{name} has {condition}; see `kubectl describe node {name}`")
     for taint in untolerated_taints(pod, node):
         yield _taint_obstacle(name, taint)
+
+
+def is_ready(node: Object) -> bool:
+    return "Ready" in _true_conditions(node)
+
+
+def _true_conditions(node: Object) -> set[str]:
+    conditions = (node.get("status") or {}).get("conditions") or ()
+    return {condition["type"] for condition in conditions if condition["status"] == "True"}
 
 
 def _is_refused_under(condition: str, pod: Object) -> bool:
