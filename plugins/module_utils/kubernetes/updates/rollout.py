@@ -32,5 +32,17 @@ def why_not_serving(deployment: Mapping[str, Any], pods: Iterable[Mapping[str, A
 
 def _causes(pod: Mapping[str, Any]) -> Iterator[str]:
     yield pending_pods.why_unscheduled(pod)
-    for container in (pod.get("status") or {}).get("containerStatuses") or ():
-        yield ((container.get("state") or {}).get("waiting") or {}).get("reason", "")
+    metadata, status = pod.get("metadata") or {}, pod.get("status") or {}
+    if "deletionTimestamp" in metadata:
+        yield f"pod {metadata['name']} is still terminating"
+        return
+    for container in status.get("containerStatuses") or ():
+        state = container.get("state") or {}
+        yield (state.get("waiting") or {}).get("reason", "")
+        if container.get("ready"):
+            continue
+        if "running" in state:
+            yield f"container {container['name']} runs, but has not passed its probe"
+        if last_end := (container.get("lastState") or {}).get("terminated"):
+            why = f"{last_end.get('reason') or 'Error'}, exit code {last_end.get('exitCode')}"
+            yield f"container {container['name']} has restarted after {why}"

@@ -28,3 +28,28 @@ def test_a_deployment_serves_when_all_its_pods_are_new_and_ready(status, why):
         "status": FINISHED_ROLLOUT | status,
     }
     assert rollout.why_not_serving(deployment, [CRASHING]) == why
+
+
+def pod_with(**container):
+    return {"status": {"containerStatuses": [{"name": "rgw", **container}]}}
+
+
+KILLED = {"terminated": {"reason": "OOMKilled", "exitCode": 137}}
+
+
+@pytest.mark.parametrize(
+    ("pod", "causes"),
+    [
+        (pod_with(state={"running": {}}), " (container rgw runs, but has not passed its probe)"),
+        (
+            pod_with(state={"waiting": {"reason": "BackOff"}}, lastState=KILLED),
+            " (BackOff, container rgw has restarted after OOMKilled, exit code 137)",
+        ),
+        (pod_with(state={"running": {}}, ready=True, lastState=KILLED), ""),
+        ({"metadata": {"name": "a", "deletionTimestamp": "now"}}, " (pod a is still terminating)"),
+    ],
+)
+def test_a_pod_that_is_not_ready_is_named_with_its_cause(pod, causes):
+    status = FINISHED_ROLLOUT | {"availableReplicas": 1}
+    deployment = {"metadata": {"generation": 2}, "spec": {"replicas": 2}, "status": status}
+    assert rollout.why_not_serving(deployment, [pod]) == f"1 of 2 pods are ready{causes}"
