@@ -4,6 +4,7 @@ An unsupported image is never deployed, because Ceph can't be downgraded. For th
 image is tested on each node with daemons before the first mon is upgraded.
 """
 
+import textwrap
 import time
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
@@ -280,7 +281,7 @@ class ImageDetector:
         failed = sorted(node for node in outputs if not parse_version(outputs[node]))
         if not failed:
             return ""
-        message = outputs[failed[0]].strip()[:200]
+        message = textwrap.shorten(outputs[failed[0]], 400, placeholder=" …")
         return f"the image {image} does not run on {wording.join_limited(failed)}: {message}"
 
     def _wait_for_trials(self, api: Api, watches: Mapping[str, JobWatch]) -> dict[str, str]:
