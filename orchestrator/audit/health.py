@@ -168,7 +168,8 @@ def _why_stopped(filesystem: Filesystem, stopped_pool_names: Mapping[str, int]) 
 def stopped_stores(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield the object stores that have a stopped pool, or no RGW.
 
-    The latter is only a warning, because the pools may be left over from a store that is gone.
+    The latter is only a warning, because the pools may be left over from a store that is gone,
+    unless a host has an RGW of that store.
     """
     cluster, stopped = inputs.cluster, _stopped_pgs_by_pool(inputs)
     pools = [pool for pool in cluster.pools or () if "rgw" in pool.applications]
@@ -186,7 +187,21 @@ def stopped_stores(inputs: CheckInputs) -> Iterator[Problem]:
             yield Problem(Severity.CRITICAL, text, ["ceph pg dump_stuck inactive stale"], [zone])
         elif zone not in served and (has_objects or not served) and are_pools_assigned:
             text = f"object store {zone} has pools, but no RGW runs for it"
-            yield Problem(Severity.WARNING, text, ["ceph service dump"], [zone])
+            severity = (
+                Severity.CRITICAL if _has_only_stopped_gateways(inputs, zone) else Severity.WARNING
+            )
+            yield Problem(severity, text, ["ceph service dump"], [zone])
+
+
+def _has_only_stopped_gateways(inputs: CheckInputs, store: str) -> bool:
+    """Return whether the hosts have RGWs of this store, and none of them runs."""
+    gateways = [
+        daemon
+        for host in inputs.facts.hosts.values()
+        for daemon in host.daemons_of(DaemonType.RGW)
+        if daemon.id.startswith(f"{store}.")
+    ]
+    return bool(gateways) and not any(daemon.running for daemon in gateways)
 
 
 def _knows_gateways(inputs: CheckInputs) -> bool:

@@ -42,13 +42,18 @@ def real_healthy_report() -> Json:
     return set_pg_states(report, {"active+clean": sum(pool["pg_num"] for pool in pools)})
 
 
-def findings_by_check(report: Json, **answers: Any) -> dict[str, Finding]:
-    """Audit a report, and return the worst finding of each check. `answers` are a host's.
+def source_of(report: Json, **answers: Any) -> sources.Source:
+    """Return the audit's input for a report. `answers` are a host's.
 
     A keyword names the command that was answered: `osd_df` stands for `osd df`.
     """
     named = {command.replace("_", " "): answer for command, answer in answers.items()}
-    source = sources._of_answers("-", {"report": report, **named})
+    return sources._of_answers("-", {"report": report, **named})
+
+
+def findings_by_check(report: Json, **answers: Any) -> dict[str, Finding]:
+    """Audit a report, and return the worst finding of each check."""
+    source = source_of(report, **answers)
     worst_first = audit.audit(source.facts, source.cluster, source.forecast).findings
     return {finding.check.name: finding for finding in reversed(worst_first)}
 

@@ -3,9 +3,12 @@
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views import report_hosts
 
+from orchestrator import audit
 from orchestrator.audit import Severity
 from orchestrator.audit.table import CHECKS
+from orchestrator.model.facts import DaemonType
 from orchestrator.planning.upgrades import known_versions
+from tests.fakes import facts
 from tests.fakes.ceph_reports import (
     add_health_check,
     findings_by_check,
@@ -18,6 +21,7 @@ from tests.fakes.ceph_reports import (
     set_pg_states,
     set_pool,
     set_version,
+    source_of,
     synthetic_report,
 )
 
@@ -417,6 +421,22 @@ def test_a_worn_disk_is_found_through_a_host(disk, severity):
     listed = [{"devid": "SSD_1", "daemons": ["osd.1"], **disk}]
     finding = findings_by_check(synthetic_report(), device_ls=listed).get("DiskWorn")
     assert (finding and finding.severity) == severity
+
+
+@pytest.mark.parametrize(("is_of_store", "severity"), [(True, CRITICAL), (False, WARNING)])
+def test_a_store_whose_rgw_is_stopped_on_a_host_is_no_leftover(is_of_store, severity):
+    report = real_healthy_report()
+    zone = next(report_hosts.gateways(report))["metadata"]["zone_name"]
+    source = source_of(remove_gateways(report))
+    name = f"{zone if is_of_store else 'other'}.a"
+    stopped = facts.daemon(DaemonType.RGW, name, active="inactive")
+
+    result = audit.audit(
+        facts.with_extra_daemons(source.facts, stopped), source.cluster, source.forecast
+    )
+
+    severities = {finding.check.name: finding.severity for finding in result.findings}
+    assert severities["ObjectStoreStopped"] == severity
 
 
 def test_each_known_fault_of_the_audit_has_its_source():
