@@ -49,7 +49,7 @@ def rows(answer: LossResult, pace: float) -> Iterator[tuple[str, str]]:
     for name, stopped in (
         ("pools", pools),
         ("filesystems", join_limited(answer.filesystems)),
-        ("RGWs", join_limited(answer.gateways)),
+        ("gateways", join_limited(answer.gateways)),
     ):
         if stopped:
             yield name, f"STOP: {stopped}"
