@@ -84,6 +84,8 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
     if fault is None:
         return None
     action, reason = fault
+    if action is Action.START and daemon.config_hash and daemon.config_hash != record:
+        reason += f"; it starts with new settings: {_differences(daemon, record, directive)[0]}"
     subject = daemon.subject
     if not daemon_fault:
         subject = CONF if supervisor.shares_ceph_conf(host) else CONF_SECRET

@@ -67,7 +67,15 @@ def test_a_mon_that_cannot_start_is_in_no_step_even_if_ceph_conf_is_outdated():
         ({"keyring": False, "lost_secrets": ("s",)}, "repair", "Secret s: missing", False),
         ({"record": ""}, "update", "it was not set up by this manifest yet", True),
         ({"record": "old"}, "update", "default settings (earlier settings unknown)", True),
-        ({"record": "old", "active": "failed"}, "start", "ceph-mon@a is failed", False),
+        (
+            {"record": "old", "active": "failed"},
+            "start",
+            (
+                "ceph-mon@a is failed; it starts with new settings: "
+                "default settings (earlier settings unknown)"
+            ),
+            False,
+        ),
     ],
 )
 def test_the_fault_is_named(values, action, reason, restarts):
