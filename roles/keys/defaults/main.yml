@@ -19,7 +19,7 @@ keys_live: []
 # Daemons that restart after the new keys are written.
 keys_restarts: []
 
-# The restarting daemon for which the role waits, first until it may stop and then until it is back.
+# One daemon of `keys_restarts`. The role waits until it is safe to stop, and after its restart until it is back.
 keys_awaited: ""
 
 # Whether an OSD restarts only if `ceph osd ok-to-stop` allows it.
@@ -28,7 +28,8 @@ keys_osds_need_consent: true
 # Whether to invalidate the old keys before the restart. Use it for daemons that fetch their key from Ceph.
 keys_commit_first: false
 
-# The hosts of this play, if other hosts can get the key only later. The rotation then remains unfinished.
+# Give the new keys only to these hosts. Empty means all. The rotation remains unfinished until the other hosts have the
+# keys too.
 keys_only_hosts: []
 
 # All users of each group. A group reaches the new generation when all its users have reached it.

@@ -40,7 +40,8 @@ argument_specs:
         elements: str
         default: []
       keys_awaited:
-        description: The restarting daemon for which the role waits, first until it may stop and then until it is back.
+        description: One daemon of I(keys_restarts). The role waits until it is safe to stop, and after its restart
+          until it is back.
         type: str
         default: ""
       keys_osds_need_consent:
@@ -53,8 +54,8 @@ argument_specs:
         type: bool
         default: false
       keys_only_hosts:
-        description: The hosts of this play, if other hosts can get the key only later. The rotation then remains
-          unfinished.
+        description: Give the new keys only to these hosts. Empty means all. The rotation remains unfinished until
+          the other hosts have the keys too.
         type: list
         elements: str
         default: []
