@@ -39,6 +39,7 @@ def find(objects: Objects, facts: Facts, stored_texts: Iterable[str]) -> list[Ta
     earlier_urls = {daemon: url for daemon, _, url in words}
     virtual_ips = list(_virtual_ips(objects, facts))
     # Behind a virtual IP, the NFS servers take turns, and a standby listens only on loopback.
+    # So one target, `SERVICE.active`, replaces all servers of that service.
     active_servers = {
         target.service: replace(target, daemon=f"{target.service}.active")
         for target in virtual_ips
@@ -72,8 +73,8 @@ def _vanished_daemons(
 ) -> Iterator[Target]:
     """Yield the earlier daemons that the facts lack, but that must still be watched.
 
-    These are the daemons of a resource that has none left, such as after a drain, and those that
-    may be on an unreachable host while Ceph does not list their users.
+    There are two cases. A resource may have no daemons left, such as after a drain. Or a daemon
+    may be on an unreachable host: Ceph's list of users normally reveals it, but may be missing.
     """
     names, services = {each.daemon for each in existing}, {each.service for each in existing}
     has_unreachable_host = not all(host.reachable for host in facts.hosts.values())
@@ -86,9 +87,10 @@ def _vanished_daemons(
         # `entity("")` is the prefix of all Ceph users of this daemon type, such as `client.rgw.`.
         ceph_lists_users_of_type = any(user.startswith(row.type.about.entity("")) for user in users)
         service_has_no_daemons = row.service not in services and _manifest_has(row.service, objects)
-        if service_has_no_daemons or (
+        may_be_on_unreachable_host = (
             has_unreachable_host and not ceph_lists_users_of_type and row.service in services
-        ):
+        )
+        if service_has_no_daemons or may_be_on_unreachable_host:
             yield Target(service=row.service, daemon=daemon, url=url)
 
 
@@ -109,19 +111,22 @@ def _daemon_url(row: roster.Row, host: Host, objects: Objects, earlier_url: str)
     }
     if not listeners and earlier_url:
         return earlier_url
-    schemes = _expected_ports(row, objects)
+    scheme_by_port = _expected_ports(row, objects)
     is_nfs = row.type is DaemonType.NFS
-    # Ganesha has more ports, such as one for its metrics.
-    preferred = [urlsplit(earlier_url).port, *schemes, _USUAL_NFS_PORT] if is_nfs else [*schemes]
-    ports = [port for port in preferred if port in listeners] or sorted(listeners) or [*schemes]
-    if not (port := ports[0] if ports else 0):
+    preferred_ports: list[int | None] = list(scheme_by_port)
+    if is_nfs:  # Ganesha has more ports, such as one for its metrics
+        preferred_ports = [urlsplit(earlier_url).port, *scheme_by_port, _USUAL_NFS_PORT]
+    # The best is a preferred port that listens, then any that listens, then one of the manifest.
+    candidates = [port for port in preferred_ports if port in listeners]
+    candidates += [*sorted(listeners), *scheme_by_port]
+    if not (port := next(iter(candidates), 0)):
         return ""
     guessed_scheme = "nfs" if is_nfs else "https" if port in _USUAL_TLS_PORTS else "http"
     address = listeners.get(port, "")
     # A virtual IP may move to another host, so the probe uses the host's own address instead.
     if not address or addon_requests.has_virtual_ip(host, address):
         address = addresses.host_address(host)
-    return addresses.url(schemes.get(port, guessed_scheme), address, port)
+    return addresses.url(scheme_by_port.get(port, guessed_scheme), address, port)
 
 
 def _expected_ports(row: roster.Row, objects: Objects) -> dict[int, str]:

@@ -234,7 +234,9 @@ class _Address:
                     code="SecretMissing", message=f"{where}: HTTPS needs the Secret {secret_name}"
                 )
             served_dns_names = certificates.names_of_store(self.child.key.name, self.facts)
-            names_allowed_to_lose = confirmations.names_to_lose(self.child.annotations)
+            names_allowed_to_lose = confirmations.droppable_certificate_names(
+                self.child.annotations
+            )
             yield from certificates.lost_names(
                 secret_name, user, served_dns_names, names_allowed_to_lose, self.facts
             )

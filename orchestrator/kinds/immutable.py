@@ -16,7 +16,7 @@ from orchestrator.model.platform import Platform
 
 def remedy_for_typo(field: str, platform: Platform) -> str:
     """Say how to correct an immutable field. In Kubernetes, the object must be re-created."""
-    if platform.stores_objects:
+    if platform.has_api_server:
         return f"correct spec.{field}, which is immutable: delete this object and apply it again"
     return f"correct spec.{field}"
 

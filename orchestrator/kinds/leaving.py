@@ -70,7 +70,7 @@ def report_removed_from_manifest(inputs: Inputs) -> Proposal:
     This covers only resources that we created and that still exist in Ceph.
     """
     facts = inputs.views.all_in_service
-    if facts.platform.stores_objects:
+    if facts.platform.has_api_server:
         return NOTHING  # in Kubernetes, users delete resources with kubectl
     in_manifest = {kind_and_ceph_name(child) for child in inputs.objects.children}
     unlisted = (

@@ -19,7 +19,7 @@ It applies to an object store's certificate and to the dashboard's.
 """
 
 
-def names_to_lose(annotations: Mapping[str, str]) -> frozenset[str]:
+def droppable_certificate_names(annotations: Mapping[str, str]) -> frozenset[str]:
     return frozenset(word.lower() for word in _annotation_words(annotations, LOSE_NAMES))
 
 

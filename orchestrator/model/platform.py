@@ -69,7 +69,7 @@ class Platform(StrEnum):
         return self is Platform.KUBERNETES
 
     @property
-    def stores_objects(self) -> bool:
+    def has_api_server(self) -> bool:
         """Whether an API server keeps each object, with a uid, until somebody deletes it there.
 
         It also keeps what we write for other programs, such as ObjectBuckets and CSI's settings.
@@ -77,7 +77,7 @@ class Platform(StrEnum):
         return self is Platform.KUBERNETES
 
     @property
-    def objects_may_follow(self) -> bool:
+    def missing_objects_may_appear(self) -> bool:
         """Whether a missing object may still be created. Manifest files are all read at once."""
         return self is Platform.KUBERNETES
 

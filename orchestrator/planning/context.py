@@ -25,7 +25,7 @@ class Context:
     - `mons`: all mons that the cluster should have
     - `admin_host`: the host on which `ceph` commands run
     - `mgrs`: the host of each mgr, by mgr id; omits pods with their own IP address
-    - `names_to_lose`: names that the user allows us to omit from the dashboard's next certificate
+    - `droppable_certificate_names`: the DNS names that the dashboard's next certificate may omit
     """
 
     spec: CephClusterSpec
@@ -34,7 +34,7 @@ class Context:
     mons: tuple[PlacedMon, ...]
     admin_host: HostName
     mgrs: Mapping[str, HostName] = field(default_factory=lambda: MappingProxyType({}))
-    names_to_lose: frozenset[str] = frozenset()
+    droppable_certificate_names: frozenset[str] = frozenset()
 
     @property
     def layout(self) -> Layout:

@@ -107,7 +107,8 @@ def _locate_mons(
     """Identify the cluster, and find its mons and its admin host, or why that is impossible.
 
     Two confirmations come from the CephCluster's annotations: `tolerated_fsids` are other clusters
-    that may exist on the hosts, and `names_to_lose` are DNS names that a new certificate may drop.
+    that may exist on the hosts, and `droppable_certificate_names` are DNS names that a new
+    certificate may omit.
     """
     spec, view = host_names.resolve_in_spec(cluster.spec, views.cluster_hosts), views.in_service
     tolerated_fsids = confirmations.tolerated_fsids(cluster.annotations)
@@ -131,7 +132,7 @@ def _locate_mons(
         fsid=identity.fsid,
         mons=mon_locations.wanted,
         admin_host=mons.admin_host(healthy_view, mon_locations.admin_candidates),
-        names_to_lose=confirmations.names_to_lose(cluster.annotations),
+        droppable_certificate_names=confirmations.droppable_certificate_names(cluster.annotations),
     )
     mgr_hosts = mgr_ports.mgrs_on_host_network(spec, healthy_view, mgrs.hosts_by_mgr_id(context))
     context = replace(context, mgrs=mgr_hosts)

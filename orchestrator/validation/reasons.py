@@ -64,7 +64,7 @@ def _plans(objects: Objects, facts: Facts) -> Iterator[Plan]:
     """Yield the first plan. If it stops before the child resources, also yield a plan for them."""
     plan = Plan()
     is_external_in_kubernetes = (
-        objects.cluster.spec.external.enable and facts.platform.stores_objects
+        objects.cluster.spec.external.enable and facts.platform.has_api_server
     )
     if not is_external_in_kubernetes:
         plan = planner.plan(objects, facts, planner.Memory())

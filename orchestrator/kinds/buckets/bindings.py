@@ -94,7 +94,7 @@ def stored_binding(claim: Claim, facts: Facts) -> Binding | None:
     same name. The new claim gets the old binding only if it asks for that bucket.
     """
     binding = _read(f"{names.KIND}/{names.qualified(claim)}", facts)
-    if binding is None or not facts.platform.stores_objects:  # only Kubernetes has uids
+    if binding is None or not facts.platform.has_api_server:  # only Kubernetes has uids
         return binding
     return binding if binding.uid == claim.uid or _asks_for(claim, binding) else None
 

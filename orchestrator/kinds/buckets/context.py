@@ -5,7 +5,7 @@ ObjectBucket. We trust these two objects because only an admin can edit them. A 
 claim, the Secret and the ConfigMap.
 
 `Raw` is a Kubernetes object as a dict. `Surroundings` has the operator's settings, and looks up
-other objects: in Kubernetes, or else in the manifest file. `platform.stores_objects` is true in
+other objects: in Kubernetes, or else in the manifest file. `platform.has_api_server` is true in
 Kubernetes. `settings.serves_claims` is false if the operator is configured to ignore new claims.
 """
 
@@ -115,7 +115,7 @@ def is_new_and_unserved(claim: Raw, surroundings: Surroundings) -> bool:
 
 def read(claim: Raw, surroundings: Surroundings) -> Context:
     storage_class = _storage_class(claim, surroundings)
-    if not surroundings.platform.stores_objects:
+    if not surroundings.platform.has_api_server:
         return Context(settings=surroundings.settings, storage_class=storage_class)
     namespace_and_name = text_at(claim, "metadata", "namespace"), text_at(claim, "metadata", "name")
     existing = {
@@ -176,7 +176,7 @@ def is_bound_to(object_bucket: Raw, claim: Raw) -> bool:
 
 def _named_object_bucket(claim: Raw, surroundings: Surroundings) -> Raw | None:
     """Return the ObjectBucket that is named after the claim. It may belong to another claim."""
-    if not surroundings.platform.stores_objects:
+    if not surroundings.platform.has_api_server:
         return None
     namespace_and_name = text_at(claim, "metadata", "namespace"), text_at(claim, "metadata", "name")
     return surroundings.get("ObjectBucket", "", names.object_bucket_name(*namespace_and_name))

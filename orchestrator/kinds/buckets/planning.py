@@ -7,7 +7,7 @@ is the plan for giving applications the bucket's address and keys. `about(key, .
 changes or reasons to the resource with that key. A `dangling` reason is about a reference to
 something that does not exist.
 
-`platform.stores_objects` is true in Kubernetes, whose API server stores the claims. It has nothing
+`platform.has_api_server` is true in Kubernetes, whose API server stores the claims. It has nothing
 to do with S3 objects.
 """
 
@@ -113,7 +113,7 @@ def _with_location(
 
 def _role_variables(claim_plans: Sequence[_ClaimPlan], facts: Facts) -> dict[str, Any]:
     return {
-        "buckets_namespace": facts.namespace if facts.platform.stores_objects else "",
+        "buckets_namespace": facts.namespace if facts.platform.has_api_server else "",
         "buckets_wanted": [claim_plan.entry for claim_plan in claim_plans if claim_plan.entry],
         "buckets_objects": [
             claim_plan.delivery.objects for claim_plan in claim_plans if claim_plan.delivery.objects
@@ -171,7 +171,7 @@ def _updated(claim: Claim, binding: Binding, store: Store | None, facts: Facts) 
     host, port = endpoints.choose(store, current_endpoint, facts) if store else current_endpoint
     retain = (
         binding.retain
-        if facts.platform.stores_objects
+        if facts.platform.has_api_server
         else storage_class.reclaim_policy != "Delete"
     )
     return replace(binding, host=host, port=port, retain=retain)

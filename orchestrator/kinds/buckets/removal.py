@@ -46,8 +46,8 @@ def plan(claim: Claim, facts: Facts) -> ObjectPlan:
     # `unlocked` saves the module from asking again whether the bucket has object lock.
     unlocked = {"unlocked": True} if bucket and not bucket.object_lock else {}
     variables = {
-        # `stores_objects` is true in Kubernetes, where claims are objects in the API server.
-        "buckets_namespace": facts.namespace if facts.platform.stores_objects else "",
+        # `has_api_server` is true in Kubernetes, where claims are objects in the API server.
+        "buckets_namespace": facts.namespace if facts.platform.has_api_server else "",
         "buckets_removed": [
             {**planning.module_input(claim, binding), "location": location, **unlocked}
         ],
@@ -67,7 +67,7 @@ def _file_says_retain(claim: Claim, facts: Facts) -> bool:
     """
     storage_class = claim.context.storage_class
     return (
-        not facts.platform.stores_objects
+        not facts.platform.has_api_server
         and bool(storage_class)
         and storage_class.reclaim_policy != "Delete"
     )

@@ -61,7 +61,7 @@ def _check_new(claim: Child[ClaimSpec], context: Context) -> Iterator[Finding]:
         for message, remedy in _storage_class_errors(context.storage_class, context):
             yield Finding(_CLASS, message, remedy, name)
         yield from _check_bucket_name(claim, context.storage_class)
-    elif not context.platform.objects_may_follow:  # in Kubernetes, it may be created later
+    elif not context.platform.missing_objects_may_appear:  # in Kubernetes, it may be created later
         yield Finding(_CLASS, "is not a StorageClass in this file", "add the StorageClass", name)
     if len(names.object_bucket_name(claim.key.namespace, claim.key.name)) > _LONGEST_NAME:
         yield Finding(("metadata", "name"), "is too long for its ObjectBucket", "shorten it")

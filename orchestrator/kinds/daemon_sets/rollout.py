@@ -64,7 +64,8 @@ def plan(
         ),
         key=lambda member: (member.serves, member.daemon.id in wanted.restart_last),
     )
-    restarts = [member.needed_change for member in restart_queue if member.needed_change]
+    restart_changes = [member.needed_change for member in restart_queue if member.needed_change]
+    next_to_restart = restart_queue[0] if restart_queue else None
     harmless_changes = (
         *creations,
         *(
@@ -78,17 +79,21 @@ def plan(
     )
     # Apply the safety gate's decision here. Otherwise the gate would later delay the whole step,
     # including the work of all other resources.
-    delays = [
-        gate.delay_reason([member.daemon.name], member.stop_blocker)
-        for member in restart_queue[:1]
-        if member.stop_blocker
-    ]
-    work = harmless_changes or tuple(() if awaited or delays else restarts[:1])
-    removals_now = () if work or awaited or delays else tuple(removals)
+    delays = []
+    if next_to_restart and next_to_restart.stop_blocker:
+        name = next_to_restart.daemon.name
+        delays.append(gate.delay_reason([name], next_to_restart.stop_blocker))
+    changes_now: tuple[DaemonChange, ...] = harmless_changes
+    removals_now: tuple[DaemonChange, ...] = ()
+    may_stop_a_daemon = not (harmless_changes or awaited or delays)
+    if may_stop_a_daemon and restart_changes:
+        changes_now = (restart_changes[0],)
+    elif may_stop_a_daemon:
+        removals_now = tuple(removals)
     later = tuple(
         pending.change
-        for pending in (*restarts, *removals)
-        if pending not in (*work, *removals_now)
+        for pending in (*restart_changes, *removals)
+        if pending not in (*changes_now, *removals_now)
     )
     blocked = [member.outage for member in members if member.outage and not member.suspension]
     blocked += [reason for member in members for reason in member.postponed]
@@ -98,9 +103,9 @@ def plan(
         transient = bool(blocked) and all(reason.transient for reason in blocked)
         blocked.append(Reason(code="RestartWaits", message=text, transient=transient))
     return SetPlan(
-        to_set_up=work,
+        to_set_up=changes_now,
         to_remove=removals_now,
-        restarts=bool(work) and not harmless_changes,
+        restarts=bool(changes_now) and not harmless_changes,
         later_changes=later,
         blocked=tuple(dict.fromkeys((*blocked, *delays))),
     )
@@ -115,13 +120,10 @@ def _must_serve_first(
     suspended or unreachable daemon only if no other daemon would serve in the meantime.
     """
     not_serving = [member for member in members if not member.serves and member not in queue]
-    failed = [str(member.daemon.name) for member in not_serving if not member.suspension]
-    another_serves = any(member.serves for member in members if member not in queue[:1])
-    return (
-        failed
-        if another_serves
-        else [*(member.daemon.name for member in not_serving), *unreachable_names]
-    )
+    next_to_restart = queue[0] if queue else None
+    if any(member.serves for member in members if member != next_to_restart):
+        return [member.daemon.name for member in not_serving if not member.suspension]
+    return [*(member.daemon.name for member in not_serving), *unreachable_names]
 
 
 def outage(host: Host, daemon: Daemon, why: str, namespace: str) -> Reason:
@@ -146,10 +148,10 @@ def other_outages(facts: Facts, reported: Sequence[Reason]) -> Iterator[Reason]:
 
     An example is a gateway of an object store that was dropped from the manifest.
 
-    In Kubernetes (`stores_objects`) there are no such outages, because daemons are deleted with
+    In Kubernetes there are no such outages, because daemons are deleted with
     their resource. Only daemons that we have set up count: they have a config hash.
     """
-    for host in (host for host in facts.hosts.values() if not host.platform.stores_objects):
+    for host in (host for host in facts.hosts.values() if not host.platform.has_api_server):
         for daemon in (
             daemon for daemon in host.daemons if daemon.not_serving and daemon.config_hash
         ):

@@ -57,7 +57,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
             if not blockers:
                 changes.append(replace(change, object=child.key))
                 entries.append(_entry_with_takeover(child, view))
-    children_outside_kubernetes = () if view.platform.stores_objects else children
+    children_outside_kubernetes = () if view.platform.has_api_server else children
     return ObjectPlan(
         changes=tuple(changes),
         roles={"subvolume_groups": {"subvolume_groups_wanted": entries}} if entries else {},

@@ -110,7 +110,7 @@ def _missing(subject: str, name: str, facts: Facts) -> Reason:
     where = facts.platform.place_of_secrets("the cluster's namespace")
     text = f"{subject}: {where} has no Secret {name} with the key `token`. Copy it from the peer"
     return unreadable_secrets.refusal(name, subject, facts) or Reason(
-        code="PeerTokenMissing", message=text, transient=facts.platform.objects_may_follow
+        code="PeerTokenMissing", message=text, transient=facts.platform.missing_objects_may_appear
     )
 
 

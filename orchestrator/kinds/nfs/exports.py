@@ -130,7 +130,7 @@ def missing_filesystem_blockers(
                 code="NfsExportWaits",
                 message=text,
                 # In Kubernetes, the CephFilesystem may simply be applied a moment later.
-                transient=facts.platform.objects_may_follow,
+                transient=facts.platform.missing_objects_may_appear,
                 # The manifests refer to a resource that they do not define.
                 dangling=True,
             )

@@ -40,8 +40,8 @@ def _cluster_of_notification(raw: Raw, around: Surroundings) -> str:
     """
     namespace, name = text_at(raw, "metadata", "namespace"), text_at(raw, "spec", "topic")
     cluster_namespace = _cluster_of_topic(around.get(records.TOPIC, namespace, name), around)
-    # Only Kubernetes `stores_objects`. There, a cluster adds a finalizer to what it handles.
-    is_unhandled = around.platform.stores_objects and not value_at(raw, "metadata", "finalizers")
+    # Only Kubernetes `has_api_server`. There, a cluster adds a finalizer to what it handles.
+    is_unhandled = around.platform.has_api_server and not value_at(raw, "metadata", "finalizers")
     return cluster_namespace or (_DEFAULT_CLUSTER_NAMESPACE if is_unhandled else "")
 
 

@@ -56,8 +56,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
             for notice in about(notification.child.key, notification.notices())
         ),
     )
-    # `objects_may_follow` is true in Kubernetes, where a missing resource may be created later.
-    return merged if facts.platform.objects_may_follow else _without_waiting(merged)
+    return merged if facts.platform.missing_objects_may_appear else _without_waiting(merged)
 
 
 def _without_waiting(merged: ObjectPlan) -> ObjectPlan:

@@ -183,7 +183,9 @@ def _missing_secrets(topic: Topic, facts: Facts) -> Iterator[Reason]:
             text = f"{identity(topic).subject} takes its {part} from the key {source.key} of "
             text += f"{source.name}, and {place} does not have it"
             yield Reason(
-                code="SecretMissing", message=text, transient=facts.platform.objects_may_follow
+                code="SecretMissing",
+                message=text,
+                transient=facts.platform.missing_objects_may_appear,
             )
 
 

@@ -158,7 +158,7 @@ class ComparedStore:
         # A new certificate must have all host names that are served now, except those that the
         # user has given up in an annotation.
         yield from self.secrets.lost_host_name_blockers(
-            confirmations.names_to_lose(self._child.annotations)
+            confirmations.droppable_certificate_names(self._child.annotations)
         )
         if self.gateways.plan.to_set_up:  # an expired certificate must not block new users
             yield from self.secrets.certificate_errors()

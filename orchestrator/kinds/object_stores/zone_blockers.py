@@ -9,7 +9,7 @@ zone group and `HASH/REALM/ZONEGROUP/HASH` for a zone, split at the slashes. An 
 `is_complete` once the creation is complete.
 
 A `transient` blocker may go away by itself. In Kubernetes that is true of a missing resource, which
-may still be applied (`objects_may_follow`). `dangling` marks a reference to an undefined resource.
+may still be applied. `dangling` marks a reference to an undefined resource.
 """
 
 from collections.abc import Iterator, Mapping
@@ -85,7 +85,7 @@ def find_realm_blockers(realm: Child[Any], _wanted: Objects, facts: Facts) -> It
             f"{where}. Copy it from the cluster of the master zone"
         )
         yield Reason(
-            code="SecretMissing", message=text, transient=facts.platform.objects_may_follow
+            code="SecretMissing", message=text, transient=facts.platform.missing_objects_may_appear
         )
     # Gateways that we did not set up may prevent the creation of a new realm.
     if name not in sites.records(REALM, cluster):
@@ -143,7 +143,7 @@ def pool_blockers(
         yield Reason(
             code=code,
             message=text,
-            transient=lacks_shared_pool and facts.platform.objects_may_follow,
+            transient=lacks_shared_pool and facts.platform.missing_objects_may_appear,
             dangling=True,
         )
 
@@ -179,7 +179,7 @@ def wait_for(subject: str, kind: str, name: str, wanted: Objects, facts: Facts) 
         yield Reason(
             code="ZoneWaits",
             message=text,
-            transient=facts.platform.objects_may_follow,
+            transient=facts.platform.missing_objects_may_appear,
             dangling=True,
         )
         return

@@ -42,7 +42,7 @@ def work(
 
     A request is obsolete if its annotation was removed, or if its Node exists again.
     """
-    if facts.platform.stores_objects and cluster.requests.are_known:
+    if facts.platform.has_api_server and cluster.requests.are_known:
         yield from _annotation_changes(spec, facts, cluster, osds)
         if spec.remove_osds_if_out_and_safe_to_remove:
             yield from _deleted_node_changes(facts, cluster, osds)

@@ -129,7 +129,7 @@ def _keeps_deployment(osd: LeavingOsd) -> bool:
     Return True for a replacement in Kubernetes. As in Rook, the Deployment shows the
     progress until the new disk is there.
     """
-    return osd.facts.platform.stores_objects and osd.request.goal is OsdGoal.REPLACE
+    return osd.facts.platform.has_api_server and osd.request.goal is OsdGoal.REPLACE
 
 
 def _deployment(osd: LeavingOsd, stage: ReplacementStage) -> OnHost:

@@ -3,10 +3,6 @@
 Both need a running dashboard. So this step comes last in the plan, where it cannot delay
 the OSDs. If the dashboard does not start, the next run tries again. An existing
 certificate is replaced only by one from a Secret.
-
-`context.view` has the facts. `Seen` is the dashboard's present setup in them; its `password` is a
-digest of the password that we have set. `context.names_to_lose` has the host names that the user
-allows a new certificate to omit.
 """
 
 from collections.abc import Iterator
@@ -14,7 +10,7 @@ from dataclasses import replace
 
 from orchestrator.model import certificates, unreadable_secrets
 from orchestrator.model.facts import Cluster
-from orchestrator.model.facts import Dashboard as Seen
+from orchestrator.model.facts import Dashboard as DashboardState
 from orchestrator.model.plan import Action, Change, DashboardSetup, Reason, SecretKey
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.config import secrets
@@ -62,7 +58,7 @@ def plan_setup(context: Context) -> tuple[DashboardSetup | None, tuple[Change, .
     return setup, changes
 
 
-def _current_state(cluster: Cluster | None) -> Seen | None:
+def _current_state(cluster: Cluster | None) -> DashboardState | None:
     """Return the certificate and the users that the dashboard has now.
 
     Return None if Ceph did not answer. The result has no certificate and no users while the
@@ -72,10 +68,10 @@ def _current_state(cluster: Cluster | None) -> Seen | None:
         return None
     if cluster and NAME in cluster.mgr_modules.enabled:
         return cluster.dashboard
-    return Seen()
+    return DashboardState()
 
 
-def _certificate_changes(context: Context, current: Seen) -> Iterator[Change]:
+def _certificate_changes(context: Context, current: DashboardState) -> Iterator[Change]:
     cluster = context.view.cluster
     has_certificate_file = cluster and any(
         option.name == "mgr/dashboard/crt_file" for option in cluster.config
@@ -86,7 +82,7 @@ def _certificate_changes(context: Context, current: Seen) -> Iterator[Change]:
             secret_name = certificates.dashboard_secret_name(context.spec)
             description = certificates.describe(secret_name, context.view)
             details = f", a {description}" if description else ""
-            reason = f"that of {secret_name}{details}; mgrs with another one restart in turns"
+            reason = f"from the Secret {secret_name}{details}; the mgrs restart in turn to load it"
             yield Change(action=Action.SET, subject=subject, reason=reason)
     elif _needs_certificate(context) and not current.certificate and not has_certificate_file:
         reason = "spec.dashboard.ssl is on and there is none: a self-signed one is made"
@@ -141,32 +137,32 @@ def certificate_blockers(context: Context) -> Iterator[Reason]:
             f"in {facts.platform.place_of_secrets(facts.namespace)}; add it, or remove the field"
         )
         yield Reason(
-            code="SecretMissing", message=text, transient=facts.platform.objects_may_follow
+            code="SecretMissing", message=text, transient=facts.platform.missing_objects_may_appear
         )
     elif secret in certificates.by_secret(facts):
         served_host_names = certificates.names_of_dashboard(facts)
         yield from certificates.lost_names(
-            secret, "the dashboard", served_host_names, context.names_to_lose, facts
+            secret, "the dashboard", served_host_names, context.droppable_certificate_names, facts
         )
 
 
-def _admin_user_changes(current: Seen, password_digest: str) -> Iterator[Change]:
+def _admin_user_changes(current: DashboardState, password_digest: str) -> Iterator[Change]:
     """Yield the change that creates the dashboard user `admin`, or updates its password.
 
     The argument `password_digest` is the digest of the password in the Secret. If it is empty, an
     existing password stays.
     """
+    stored_digest = current.password
     if ADMIN not in current.users:
-        source = (
-            f"of ceph_secrets, {PASSWORD.name}"
+        reason = (
+            f"there is none; it gets the password of the Secret {PASSWORD.name}"
             if password_digest
-            else "that the host makes at random"
+            else "there is none; it gets a random password"
         )
-        reason = f"there is none; it gets the password {source}"
         subject = Subject(Noun.PART, f"dashboard user {ADMIN}")
         yield Change(action=Action.CREATE, subject=subject, reason=reason)
-    elif password_digest and current.password != password_digest:
-        was = redact.UNSHOWN if current.password else "one that others set"
+    elif password_digest and stored_digest != password_digest:
+        was = redact.UNSHOWN if stored_digest else "one that others set"
         reason = f"{redact.UNSHOWN} instead of {was}"
         subject = Subject(Noun.PART, "dashboard password")
         yield Change(action=Action.UPDATE, subject=subject, reason=reason)

@@ -80,7 +80,7 @@ def _orchestrator_files(
 ) -> dict[str, str]:
     """Return the files that the orchestrator itself provides, such as the plan and the status."""
     key, plan = workstation.cluster.key, workstation.plan()[0]
-    if not facts.platform.stores_objects:  # in Kubernetes, the operator writes the status
+    if not facts.platform.has_api_server:  # in Kubernetes, the operator writes the status
         one_round.refresh_status(key, workstation.world)
     parts = {
         "plan": documents.plan_document(plan),

@@ -20,7 +20,7 @@ def dismiss(workstation: Workstation, name: str) -> list[str]:
         raise BlockedError(f"Error: {_NO_ANSWER}")
     if names := store_keys(facts, facts.cluster, name):
         mon_playbooks.require_ok(workstation, workstation.store_requests(plan, [], names))
-        if not facts.platform.stores_objects:  # in Kubernetes, the operator writes the status
+        if not facts.platform.has_api_server:  # in Kubernetes, the operator writes the status
             workstation.refresh(wait_seconds=0)
     return names
 

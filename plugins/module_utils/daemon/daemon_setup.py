@@ -1,8 +1,8 @@
 """Sets up daemons as systemd units: reads the host's state, computes changes, and applies them.
 
 Each daemon has a JSON state file on the host, with two hashes from the last setup. The config hash
-(key `record`) is the orchestrator's hash of the daemon's configuration. The restart hash (key
-`process`) covers the settings that take effect only after a restart.
+is the orchestrator's hash of the daemon's configuration. The restart hash covers the settings that
+take effect only after a restart.
 """
 
 from __future__ import annotations
@@ -36,6 +36,7 @@ if TYPE_CHECKING:
 _INIT_SECONDS = 300.0
 _FOLDER_MODE = 0o750
 _ROOT_TARGET = "ceph.target"
+_CONFIG_HASH_KEY, _RESTART_HASH_KEY = "record", "process"
 
 
 @dataclass(frozen=True)
@@ -106,7 +107,7 @@ def observe(conf: Conf, daemons: Sequence[daemon_description.Daemon]) -> State:
     return State(
         units=units,
         stuck_units=serving_setup.stuck_units(
-            [daemon for daemon in daemons if daemon.may_restart and _saved_restart_hash(daemon)],
+            [daemon for daemon in daemons if daemon.may_restart and _was_set_up_by_us(daemon)],
             units,
         ),
         files_to_write=managed_file.outdated_files([_conf(conf, daemons), *wanted.values()]),
@@ -143,15 +144,19 @@ def _former_options(daemon: daemon_description.Daemon) -> list[str]:
 
 
 def _saved_restart_hash(daemon: daemon_description.Daemon) -> str:
-    return str(_read_state_file(daemon).get("process", ""))
+    return str(_read_state_file(daemon).get(_RESTART_HASH_KEY, ""))
+
+
+def _was_set_up_by_us(daemon: daemon_description.Daemon) -> bool:
+    return bool(_saved_restart_hash(daemon))
 
 
 def _read_state_file(daemon: daemon_description.Daemon) -> dict[str, Any]:
     try:
-        record = json.loads(managed_file.read(daemon.state_file_path))
+        saved_state = json.loads(managed_file.read(daemon.state_file_path))
     except ValueError:
         return {}
-    return record if isinstance(record, dict) else {}
+    return saved_state if isinstance(saved_state, dict) else {}
 
 
 def daemons_with_postponed_restart(
@@ -181,7 +186,7 @@ def fill_from_state_file(daemon: daemon_description.Daemon) -> daemon_descriptio
     empty. This tells the orchestrator that the daemon was changed by hand.
     """
     stored = _read_state_file(daemon)
-    if daemon.config_hash or not stored.get("record"):
+    if daemon.config_hash or not stored.get(_CONFIG_HASH_KEY):
         return daemon
     saved_settings = {
         "restart_on": str(stored.get("restart_on", "")),
@@ -192,7 +197,7 @@ def fill_from_state_file(daemon: daemon_description.Daemon) -> daemon_descriptio
         name: getattr(daemon, name) for name in saved_settings if getattr(daemon, name)
     }
     are_unchanged = given_settings.items() <= saved_settings.items()
-    config_hash = str(stored["record"]) if are_unchanged else ""
+    config_hash = str(stored[_CONFIG_HASH_KEY]) if are_unchanged else ""
     return replace(daemon, config_hash=config_hash, **{**saved_settings, **given_settings})
 
 
@@ -263,9 +268,9 @@ def begin(changes: Changes, daemons: Sequence[daemon_description.Daemon]) -> Non
     # Write the state files of MDS, RGW, NFS and mirror daemons before waiting. If the start fails,
     # the file must still show the new settings, or the previous manifest would seem to be in
     # effect. Fact gathering reports separately whether these daemons serve.
-    early_records = {daemon.state_file_path for daemon in daemons if daemon.type in serving.TYPES}
+    early_paths = {daemon.state_file_path for daemon in daemons if daemon.type in serving.TYPES}
     for file in changes.state_files:
-        if file.path in early_records:
+        if file.path in early_paths:
             managed_file.write(file)
 
 
@@ -278,11 +283,11 @@ def finish(
     """
     if changes.start or changes.restart:
         _wait_until_running([daemon.unit for daemon in daemons], seconds, since)
-    remaining_records = {
+    remaining_paths = {
         daemon.state_file_path for daemon in daemons if daemon.type not in serving.TYPES
     }
     for file in changes.state_files:
-        if file.path in remaining_records:
+        if file.path in remaining_paths:
             managed_file.write(file)
     # Delete the files from Secrets that a started or restarted daemon no longer needs.
     for daemon in changes.daemons_to_start(daemons):
@@ -334,16 +339,18 @@ def _enable(units: Sequence[str]) -> None:
     `systemctl enable` refuses units that have an alias. For these units we run
     `systemctl add-wants`, which also creates the symlink for the start at boot.
     """
-    identities = {unit: daemon_types.parse_unit_name(unit) for unit in units}
-    kinds = {
-        unit: daemon_types.by_name(identity[0]) for unit, identity in identities.items() if identity
-    }
-    aliased = [unit for unit, kind in kinds.items() if kind.has_alias]
-    for target in sorted({kinds[unit].target for unit in aliased}):
-        systemctl.run(
-            "add-wants", [unit for unit in aliased if kinds[unit].target == target], target
-        )
-    systemctl.run("enable", [unit for unit in units if unit not in aliased])
+    target_by_aliased_unit = {}
+    for unit in units:
+        if type_and_id := daemon_types.parse_unit_name(unit):
+            daemon_type = daemon_types.by_name(type_and_id[0])
+            if daemon_type.has_alias:
+                target_by_aliased_unit[unit] = daemon_type.target
+    for target in sorted(set(target_by_aliased_unit.values())):
+        wanted = [
+            unit for unit, its_target in target_by_aliased_unit.items() if its_target == target
+        ]
+        systemctl.run("add-wants", wanted, target)
+    systemctl.run("enable", [unit for unit in units if unit not in target_by_aliased_unit])
 
 
 def _wait_until_running(units: Sequence[str], seconds: float, since: float) -> None:

@@ -65,10 +65,10 @@ class _Choice:
 class Mapper:
     """Runs the CRUSH rule of one pool.
 
-    With `remembers`, the buckets keep their choices. That makes later runs several times as fast.
+    With `caches_choices`, later runs are several times as fast.
     """
 
-    def __init__(self, crush: Json, pool: Json, *, remembers: bool) -> None:
+    def __init__(self, crush: Json, pool: Json, *, caches_choices: bool) -> None:
         weight_sets = crush.get("choose_args", {})
         weight_set = weight_sets.get(str(pool["pool"]), weight_sets.get(_DEFAULT_WEIGHT_SET, ()))
         overrides = {entry["bucket_id"]: entry for entry in weight_set}
@@ -85,7 +85,7 @@ class Mapper:
         self._reweights: dict[int, int] = {}
         self._out: set[int] = set()  # the OSDs that are out, and buckets with only such OSDs
         self._usable_counts: dict[tuple[int, int, bool], int] = {}
-        self.remembers = remembers
+        self.caches_choices = caches_choices
         self._size = pool["size"]
         rule = {rule["rule_id"]: rule for rule in crush["rules"]}[pool["crush_rule"]]
         self._steps = list(_parse_steps(rule, crush, self._size))
@@ -125,7 +125,7 @@ class Mapper:
                     waiting[bucket, weight_row].append((index, r))
             answers = []
             for (bucket, weight_row), requests in waiting.items():
-                choose = bucket.choose_again if self.remembers else bucket.choose
+                choose = bucket.choose_again if self.caches_choices else bucket.choose
                 items = choose([(inputs[index], r) for index, r in requests], weight_row)
                 answers += zip([index for index, __ in requests], items)
         return osds_by_pg

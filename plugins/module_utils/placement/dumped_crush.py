@@ -28,12 +28,25 @@ _TUNABLES = (
     *("straw_calc_version", "allowed_bucket_algs"),
 )
 # `Mapper` caches its choices for at most this many PG replicas during the first, full mapping.
-_REMEMBERED_REPLICAS = 150_000  # each needs about 500 bytes
+_MAX_CACHED_REPLICAS = 150_000  # each needs about 500 bytes
+# Above this many PG replicas in one pool, crushtool is worth its start.
+_MAX_REPLICAS_IN_PYTHON = 150_000
 _RULE_TYPES = {1: "replicated", 3: "erasure", 4: "msr_firstn", 5: "msr_indep"}
 
 
+class _CacheKey(NamedTuple):
+    pool_id: int
+    rule_steps: str
+    pool_size: int
+    seeds: range
+
+    @property
+    def replicas(self) -> int:
+        return self.pool_size * len(self.seeds)
+
+
 class _Mapping(NamedTuple):
-    """A pool's mapping with today's reweights: CRUSH's input and the chosen OSDs of each PG."""
+    """A pool's mapping with the current reweights: CRUSH's input and the chosen OSDs of each PG."""
 
     mapper: Mapper
     inputs: Sequence[int]
@@ -43,7 +56,7 @@ class _Mapping(NamedTuple):
 class DumpedCrush(CrushMap):
     """A CRUSH map from a JSON dump, which is edited and evaluated in Python.
 
-    `reweights` has the OSDs whose reweight is below 1 today. The PGs are mapped once with these.
+    `reweights` has the OSDs whose reweight is now below 1. The PGs are mapped once with these.
     """
 
     # These tune how callers split the work. No program is started, and one call maps a whole pool.
@@ -53,7 +66,7 @@ class DumpedCrush(CrushMap):
 
     def __init__(self, dump: Json, reweights: Mapping[int, float] | None = None) -> None:
         self.dump, self._reweights = dump, reweights or {}
-        self._mapped: dict[tuple[int, str, int, range], _Mapping] = {}
+        self._mapped: dict[_CacheKey, _Mapping] = {}
 
     def with_weight(self, osd: int, weight: float) -> CrushMap:
         return self.with_osd(osd, weight, {})
@@ -81,48 +94,48 @@ class DumpedCrush(CrushMap):
 
     def map_pgs(self, pool: Json, seeds: range, reweights: Mapping[int, float]) -> list[list[int]]:
         try:
-            return self._places_in_python(pool, seeds, reweights)
+            return self._map_pgs_in_python(pool, seeds, reweights)
         except UnknownStepError as unknown_step:
             try:
                 return super().map_pgs(pool, seeds, reweights)
             except HostError as error:
                 raise HostError(f"{unknown_step}, and {error}") from error
 
-    def _places_in_python(
+    def _map_pgs_in_python(
         self, pool: Json, seeds: range, reweights: Mapping[int, float]
     ) -> list[list[int]]:
         """Return the OSDs of each PG with the given reweights.
 
         A lower reweight can only move the PGs of its own OSD. So unless a reweight rises, only
-        those PGs are mapped again, and the others are taken from today's mapping.
+        those PGs are mapped again, and the others are taken from the current mapping.
         """
-        mapper, inputs, today = self._mapping_today(pool, seeds)
+        mapper, inputs, current = self._current_mapping(pool, seeds)
         if any(reweights.get(osd, 1) > weight for osd, weight in self._reweights.items()):
             return mapper.map_pgs(inputs, reweights)
         lowered = {osd for osd, weight in reweights.items() if weight != self._reweights.get(osd)}
-        affected = [pg for pg, osds in enumerate(today) if not lowered.isdisjoint(osds)]
-        osds_by_pg = list(today)
+        affected = [pg for pg, osds in enumerate(current) if not lowered.isdisjoint(osds)]
+        osds_by_pg = list(current)
         for pg, osds in zip(affected, mapper.map_pgs([inputs[pg] for pg in affected], reweights)):
             osds_by_pg[pg] = osds
         return osds_by_pg
 
-    def _mapping_today(self, pool: Json, seeds: range) -> _Mapping:
-        """Map the PGs with today's reweights, and cache the result."""
+    def _current_mapping(self, pool: Json, seeds: range) -> _Mapping:
+        """Map the PGs with the current reweights, and cache the result."""
         steps = str(self.rules[pool["crush_rule"]]["steps"])
-        key = (pool["pool"], steps, pool["size"], seeds)
+        key = _CacheKey(pool["pool"], steps, pool["size"], seeds)
         if key not in self._mapped:
-            replicas_so_far = sum(size * len(mapped) for *__, size, mapped in (*self._mapped, key))
-            mapper = Mapper(self.dump, pool, remembers=replicas_so_far <= _REMEMBERED_REPLICAS)
+            replicas_so_far = key.replicas + sum(earlier.replicas for earlier in self._mapped)
+            mapper = Mapper(self.dump, pool, caches_choices=replicas_so_far <= _MAX_CACHED_REPLICAS)
             inputs = _inputs(pool, seeds)
             osds_by_pg = self._by_crushtool(pool, seeds) or mapper.map_pgs(inputs, self._reweights)
             self._mapped[key] = _Mapping(mapper, inputs, osds_by_pg)
             # Later calls mostly map only the few PGs of lost OSDs, so the cache can be afforded.
-            mapper.remembers = True
+            mapper.caches_choices = True
         return self._mapped[key]
 
     def _by_crushtool(self, pool: Json, seeds: range) -> list[list[int]] | None:
         """Map a huge pool with crushtool, if that is installed. The result is the same."""
-        if len(seeds) * pool["size"] > _REMEMBERED_REPLICAS:
+        if len(seeds) * pool["size"] > _MAX_REPLICAS_IN_PYTHON:
             with suppress(HostError):
                 return super().map_pgs(pool, seeds, self._reweights)
         return None
@@ -164,9 +177,8 @@ class DumpedCrush(CrushMap):
 
     def _bucket_lines(self, bucket: Json) -> Iterator[str]:
         yield from (f"{bucket['type_name']} {bucket['name']} {{", f"id {bucket['id']}")
-        for (
-            device_class
-        ) in self._shadow_classes:  # the ids of shadow buckets affect PG placement too
+        # The ids of shadow buckets affect PG placement too.
+        for device_class in self._shadow_classes:
             if shadow := self.ids.get(f"{bucket['name']}~{device_class}"):
                 yield f"id {shadow} class {device_class}"
         yield from (f"alg {bucket['alg']}", "hash 0")

@@ -78,7 +78,9 @@ def test_which_names_are_lost(old, new, lost):
     assert [reason.message.rpartition("lose-names: ")[2] for reason in reasons] == (
         [f'"{lost}"`'] if lost else []
     )
-    confirmed = confirmations.names_to_lose({confirmations.LOSE_NAMES: f"other, {lost}"})
+    confirmed = confirmations.droppable_certificate_names(
+        {confirmations.LOSE_NAMES: f"other, {lost}"}
+    )
     assert not list(certificates.lost_names("web", "it", served, confirmed, cluster_facts))
 
 

@@ -251,7 +251,9 @@ class GatewaySecrets:
                 text = f"object store {self.store} needs the Secret {source.name}{key} in "
                 text += f"{platform.place_of_secrets(self.facts.namespace)}, for {option_or_file}"
                 yield Reason(
-                    code="SecretMissing", message=text, transient=platform.objects_may_follow
+                    code="SecretMissing",
+                    message=text,
+                    transient=platform.missing_objects_may_appear,
                 )
 
     def settings(self, ids: Iterable[str]) -> dict[str, dict[str, Any]]:

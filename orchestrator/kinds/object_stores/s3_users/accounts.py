@@ -70,7 +70,7 @@ def ids(account: Account, facts: Facts) -> tuple[str, str]:
     if record := records(facts.cluster).get(qualified_name(account)):
         return record.parts[1], record.parts[2]
     # In Kubernetes, the resource has a uid.
-    if facts.platform.stores_objects and account.uid:
+    if facts.platform.has_api_server and account.uid:
         digits, root = account.uid[-12:] + account.uid[:2], account.uid
     else:
         digits = hashlib.sha256(qualified_name(account).encode()).hexdigest()[:14]

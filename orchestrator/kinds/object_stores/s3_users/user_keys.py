@@ -53,7 +53,9 @@ def as_input(user: User) -> list[dict[str, dict[str, str]]]:
 def missing_secret_blockers(user: User, facts: Facts) -> Iterator[Reason]:
     """Yield a blocker for each key whose Secret is missing or unreadable."""
     place = facts.platform.place_of_secrets(user.key.namespace)
-    may_follow = facts.platform.objects_may_follow  # in Kubernetes, the Secret may be applied later
+    may_follow = (
+        facts.platform.missing_objects_may_appear
+    )  # in Kubernetes, the Secret may be applied later
     for source in (source for pair in _pairs(user) for source in pair):
         secret_value = user_context.context_of(user).given_keys.get((source.name, source.key))
         if refused := given_secrets.unusable_reason(

@@ -174,7 +174,7 @@ def test_a_plain_name_that_fits_no_device_is_only_not_found():
     ("holders", "off", "noted"),
     [("a", "", ""), ("ab", "", "c"), ("", "", "abc"), ("", "a", "")],
 )
-def test_a_disk_of_few_hosts_is_not_missed_on_the_others(holders, off, noted):
+def test_a_missing_disk_is_reported_only_if_most_hosts_or_none_have_it(holders, off, noted):
     """The letters are hosts: `holders` have sdc, `off` are unreachable, `noted` get a notice."""
     hosts = [
         facts_with_disks_on(f"store-{letter}", facts.disk("sdc")).hosts[f"store-{letter}"]

@@ -56,10 +56,7 @@ def test_a_new_dashboard_gets_a_certificate_and_an_admin():
             "create dashboard certificate: spec.dashboard.ssl is on and there is none: "
             "a self-signed one is made"
         ),
-        (
-            "create dashboard user admin: there is none; it gets the password "
-            "that the host makes at random"
-        ),
+        "create dashboard user admin: there is none; it gets a random password",
     ]
 
 
@@ -162,7 +159,7 @@ def test_the_named_secret_gives_the_certificate():
     )
     setup, (change,) = dashboard.plan_setup(context)
 
-    assert change.reason == "that of web; mgrs with another one restart in turns"
+    assert change.reason == "from the Secret web; the mgrs restart in turn to load it"
     assert (setup.chain, setup.private_key) == (
         SecretKey(name="web", key="tls.crt"),
         SecretKey(name="web", key="tls.key"),

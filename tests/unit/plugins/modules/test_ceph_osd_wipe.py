@@ -14,7 +14,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_osd_wipe
 
 LINK = "/dev/disk/by-partuuid/0a1b2c3d-01"
-OUR_HEADER = "--subsystem=ceph_fsid=a"
+OUR_HEADER = "--subsystem=ceph_fsid=a"  # despite its name, `ceph_fsid` holds the OSD's uuid
 
 
 def lvm_tags(cluster, osd, kind):
@@ -22,25 +22,28 @@ def lvm_tags(cluster, osd, kind):
     return [f"ceph.cluster_fsid={cluster}", f"ceph.osd_fsid={osd}", f"ceph.type={kind}"]
 
 
-@pytest.mark.parametrize(("data", "more"), [(False, []), (True, ["/dev/slow/a"])])
-def test_other_osds_and_clusters_keep_their_volumes(data, more):
+@pytest.mark.parametrize(("wipe_data", "also_wiped"), [(False, []), (True, ["/dev/slow/a"])])
+def test_other_osds_and_clusters_keep_their_volumes(wipe_data, also_wiped):
     volumes = {
         "slow/a": lvm_tags("ours", "a", "block"),
         "fast/a": lvm_tags("ours", "a", "db"),
         "fast/b": lvm_tags("ours", "b", "db"),
         "fast/c": lvm_tags("theirs", "a", "db"),
     }
-    given = {"fsid": "ours", "uuid": "a", "data": data}
-    assert ceph_osd_wipe.volumes_to_wipe(volumes, given) == ["/dev/fast/a", *more]
+    given = {"fsid": "ours", "uuid": "a", "data": wipe_data}
+    assert ceph_osd_wipe.volumes_to_wipe(volumes, given) == ["/dev/fast/a", *also_wiped]
 
 
-@pytest.mark.parametrize(("data", "more"), [(False, []), (True, ["data"])])
-def test_a_disk_is_found_by_its_uuid_and_not_by_its_id(data, more):
+@pytest.mark.parametrize(("wipe_data", "also_wiped"), [(False, []), (True, ["data"])])
+def test_a_disk_is_found_by_its_uuid_and_not_by_its_id(wipe_data, also_wiped):
     host_devices = [
         SimpleNamespace(path=path, osd={"id": osd, "uuid": uuid}, holders=())
         for path, osd, uuid in (("db", -1, "a"), ("data", 2, "a"), ("successor", 2, "b"))
     ]
-    assert ceph_osd_wipe.devices_to_wipe(host_devices, {"uuid": "a", "data": data}) == ["db", *more]
+    assert ceph_osd_wipe.devices_to_wipe(host_devices, {"uuid": "a", "data": wipe_data}) == [
+        "db",
+        *also_wiped,
+    ]
 
 
 def cryptsetup(*words):
@@ -56,7 +59,7 @@ def encrypt(partition, option):
 
 @pytest.fixture
 def partition(tmp_path, monkeypatch):
-    """Return the closed database partition of the OSD `a`, whose tags name it."""
+    """Return a locked LUKS partition with the DB of the OSD `a`. An LVM tag points to it."""
     path = tmp_path / "sdc1"
     path.write_bytes(bytes(20 << 20))
     device = devices.Device("sdc1", str(path), "part", 1, links=(LINK,), filesystem="crypto_LUKS")
@@ -87,7 +90,8 @@ def test_a_partition_with_another_luks_volume_is_left_alone(run_module, partitio
     assert [refusal["path"] for refusal in result["refused"]] == [LINK]
 
 
-def test_a_closed_partition_that_no_tag_names_may_be_the_data_device(partition):
+def test_a_locked_partition_without_an_lvm_tag_is_not_wiped(partition):
+    """It may be the OSD's data device."""
     assert ceph_osd_wipe.encrypted_partitions([partition], set(), "a") == {}
 
 
