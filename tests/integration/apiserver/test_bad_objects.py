@@ -264,7 +264,14 @@ def test_an_object_with_the_longest_name_gets_its_event(scene, ready_site):
     assert eventually(lambda: ready_site.events(name))[0][1] == "ReconcileFailed"
 
 
-STAGES = ("context", "check_context", "secrets", "called", "plan", "reported")
+STAGES = (
+    "read_context",
+    "check_context",
+    "needed_secrets",
+    "name_in_ceph",
+    "plan",
+    "status_fields",
+)
 
 
 @pytest.fixture
@@ -279,7 +286,7 @@ def raising_kinds():
         """Wrap `function` so that it divides by zero for the object named after `stage`."""
 
         def raising(subject, *more):
-            name = subject["metadata"]["name"] if stage == "context" else subject.key.name
+            name = subject["metadata"]["name"] if stage == "read_context" else subject.key.name
             _ = 1 / (name != stage.replace("_", "-"))
             return function(subject, *more) if function else None
 
@@ -323,11 +330,11 @@ def test_an_exception_for_one_object_of_any_kind_fails_that_object(raising_kinds
 
 def test_a_deleted_object_that_cannot_be_read_removes_nothing(raising_kinds, scene, ready_site):
     scene.serve_a_pool()
-    scene.create(pools.POOL_KIND.name, "context", {"name": ".mgr"})
-    ready_site.connection.delete(pools.POOL_KIND, ready_site.namespace, "context")
-    eventually(lambda: pools.is_pool_in_phase(ready_site, "context", "Deleting"))
-    scene.expect(pools.POOL_KIND.name, "context", DEFECT)
+    scene.create(pools.POOL_KIND.name, "read-context", {"name": ".mgr"})
+    ready_site.connection.delete(pools.POOL_KIND, ready_site.namespace, "read-context")
+    eventually(lambda: pools.is_pool_in_phase(ready_site, "read-context", "Deleting"))
+    scene.expect(pools.POOL_KIND.name, "read-context", DEFECT)
 
     ready_site.connection.delete(pools.POOL_KIND, ready_site.namespace, "good")
     eventually(lambda: not pools.get_pool(ready_site, "good"))
-    assert pools.get_pool(ready_site, "context")["metadata"]["finalizers"] == [pools.FINALIZER]
+    assert pools.get_pool(ready_site, "read-context")["metadata"]["finalizers"] == [pools.FINALIZER]
