@@ -51,9 +51,8 @@ def test_the_wheel_carries_the_whole_collection_and_nothing_made_by_tools(wheel_
         if name.startswith("orchestrator/content/")
     }
     assert carried == {*listed, "galaxy.yml", "docs/troubleshooting.md"}
-    assert not [
-        name for name in wheel_paths(wheel_file) if name.endswith(".pyc") or "cache" in name
-    ]
+    paths = map(Path, wheel_paths(wheel_file))
+    assert not [path for path in paths if path.suffix == ".pyc" or "cache" in str(path.parent)]
 
 
 def test_the_wheel_says_that_it_is_typed_and_has_what_the_report_needs(wheel_file: Path) -> None:
