@@ -240,8 +240,8 @@ def missing_replicas(inputs: CheckInputs) -> Iterator[Problem]:
         if dead := state.dead_osds(cluster):
             text += f", with {join_limited(state.osd_names(dead))} down and out"
         yield Problem(Severity.WARNING, text, ["ceph pg dump_stuck undersized degraded"])
-    if absent := [mon.name for mon in cluster.mons if mon.name not in cluster.quorum_names]:
-        text = f"the quorum lacks {join_limited([f'mon.{name}' for name in absent])}"
+    if absent := state.mons_out_of_quorum(cluster):
+        text = f"the quorum lacks {join_limited(absent)}"
         yield Problem(Severity.WARNING, text, ["ceph mon stat"])
     # Skip a health check if a problem above says the same, unless the check is muted.
     explained = {

@@ -62,10 +62,15 @@ def lost_quorum(inputs: CheckInputs) -> Iterator[Problem]:
         inputs, lambda result: set() if result.has_quorum else {"mons"}
     ):
         text = f"{_parts(results)} leaves {results[0].mons_left} of {results[0].mons} mons"
+        commands = ["ceph mon stat"]
+        if absent := state.mons_out_of_quorum(inputs.cluster):
+            text += f", as the quorum lacks {join_limited(absent)}"
+        else:
+            commands.append(_export_spec_command("mon"))
         yield Problem(
             _severity(level, Severity.WARNING, inputs),
             text,
-            ["ceph mon stat", _export_spec_command("mon")],
+            commands,
             _affected_names(results),
         )
 

@@ -85,6 +85,10 @@ def down_osds(cluster: Cluster) -> list[OsdId]:
     return [osd.id for osd in cluster.osds if osd.id in weighted and not osd.up]
 
 
+def mons_out_of_quorum(cluster: Cluster) -> list[str]:
+    return [f"mon.{mon.name}" for mon in cluster.mons if mon.name not in cluster.quorum_names]
+
+
 def dead_osds(cluster: Cluster) -> list[OsdId]:
     """Return the OSDs that are down, and to which CRUSH no longer assigns data."""
     with_data = set(down_osds(cluster))

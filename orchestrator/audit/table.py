@@ -103,7 +103,8 @@ CHECKS = (
         name="OneLossEndsQuorum",
         looks_for="Without one host or rack, no majority of the mons is left.",
         danger="All clients stop until it is back.",
-        remedy="Run three or five mons, each in a place of its own.",
+        remedy="Bring back the mons that are out of quorum. If all are in it, run three or five, "
+        "each in a place of its own.",
         field="spec.mon.count and spec.placement.mon of the CephCluster",
         find=losses.lost_quorum,
     ),

@@ -270,14 +270,19 @@ def _source_from_inventory(target: options.Target, scratch: Path) -> Source:
     return _source_from_facts(str(target.inventories[0]), hosts.facts(), query)
 
 
+def _unreachable_text(host: str, cluster: Cluster) -> str:
+    """Say that a host does not answer, and whether the answers count it as lost already."""
+    osds = [osd for osd in cluster.osds if osd.host == host]
+    if osds and not any(osd.up for osd in osds):
+        return f"{host} is unreachable, and its OSDs are counted as down"
+    return f"{host} is unreachable; if it is off, add `--lose host/{host}` to what-if"
+
+
 def _source_from_facts(name: str, facts: Facts, query: Query) -> Source:
-    unreachable = (host.name for host in facts.hosts.values() if not host.reachable)
-    unknowns = tuple(
-        f"{host} is unreachable; if it is off, add `--lose host/{host}` to what-if"
-        for host in unreachable
-    )
     if facts.cluster is None:
         raise click.ClickException("Ceph does not answer; see `orchestrator plan`")
+    unreachable = (host.name for host in facts.hosts.values() if not host.reachable)
+    unknowns = tuple(_unreachable_text(host, facts.cluster) for host in unreachable)
     return Source(
         name=name,
         facts=_require_osds(facts),

@@ -6,6 +6,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views impor
 from orchestrator import audit
 from orchestrator.audit import Severity
 from orchestrator.audit.table import CHECKS
+from orchestrator.cli.audit import sources
 from orchestrator.model.facts import DaemonType
 from orchestrator.planning.upgrades import known_versions
 from tests.fakes import facts
@@ -140,6 +141,7 @@ CASES = [
         set_osd_map(synthetic_report(pgs=16, fill=0.78), nearfull_ratio=0.89),
     ),
     ("ClusterStopped", CRITICAL, "1 of 3 mons", synthetic_report() | {"quorum": [0]}),
+    ("OneLossEndsQuorum", WARNING, "as the quorum lacks", synthetic_report() | {"quorum": [0, 1]}),
     ("ClusterStopped", CRITICAL, "pause", set_osd_map(synthetic_report(), flags_set=["pausewr"])),
     (
         "ClusterStopped",
@@ -437,6 +439,13 @@ def test_a_store_whose_rgw_is_stopped_on_a_host_is_no_leftover(is_of_store, seve
 
     severities = {finding.check.name: finding.severity for finding in result.findings}
     assert severities["ObjectStoreStopped"] == severity
+
+
+@pytest.mark.parametrize(("down", "advises_lose"), [([], True), ([0], True), ([0, 1], False)])
+def test_a_host_whose_osds_are_down_need_not_be_lost_again(down, advises_lose):
+    cluster = source_of(set_osds(synthetic_report(), down, up=0)).cluster
+    text = sources._unreachable_text(cluster.osds[0].host, cluster)
+    assert ("--lose" in text) == advises_lose
 
 
 def test_each_known_fault_of_the_audit_has_its_source():
