@@ -17,7 +17,7 @@ from tests.fakes.machines.large import Large
 from tests.simulation import costs
 
 HOSTS, DISKS = 16, 2
-LAST = f"store-{HOSTS}"
+LAST = f"store-{HOSTS:03}"
 MONS_AND_MGRS = 5
 
 

@@ -36,9 +36,9 @@ _DISK_BYTES = 4 * 10**12
 
 
 def machine(number, disks):
-    """Return the host store-`number`, with blank disks."""
+    """Return a host with blank disks. The names sort as their numbers do."""
     blank = [Disk(f"sd{chr(97 + index)}", size=_DISK_BYTES) for index in range(disks)]
-    return Machine(f"store-{number}", f"10.0.{number // 250}.{number % 250 + 1}", blank)
+    return Machine(f"store-{number:03}", f"10.0.{number // 250}.{number % 250 + 1}", blank)
 
 
 class _Map(Placement):
