@@ -36,6 +36,9 @@ It covers the start of the process and the requests to the API server.
 PAUSE_SECONDS = 0.3
 """How often to check for cancellation while the subprocess runs."""
 
+IDLE_SECONDS = 10.0
+"""How long the fork server stays after a query. It needs a third of an idle operator's memory."""
+
 
 class FactsError(OSError):
     """The state of the cluster couldn't be read. The message says why."""
@@ -44,40 +47,65 @@ class FactsError(OSError):
 class FactsServer:
     """The client of the fork server in `facts_server.py`.
 
-    It starts the server at the first query, and restarts it if it has died. It is thread-safe.
+    It starts the server for a query if none runs, and ends it when it is idle. It is thread-safe.
     """
 
     def __init__(self, folder: Path, module: str) -> None:
         program = Path(__file__).with_name("facts_server.py")
         self._command = [sys.executable, "-P", str(program), str(folder), module]
         self._lock = threading.Lock()
-        self._requests: socket.socket | None = None
+        self._running: _RunningServer | None = None
+        self._idle_timer: threading.Timer | None = None
 
     def fork(self, connection: Connection) -> None:
         """Make the server fork a process that answers one query over `connection`."""
         with self._lock:
-            with suppress(ConnectionError):
-                if self._requests:
-                    # The dot means nothing: a file descriptor can only be sent along with data.
-                    socket.send_fds(self._requests, [b"."], [connection.fileno()])
+            self._restart_idle_timer()
+            with suppress(ConnectionError):  # the server has died
+                if self._running:
+                    self._running.send(connection)
                     return
-            # The server was never started, or has died.
-            self._requests = self._start()
-            socket.send_fds(self._requests, [b"."], [connection.fileno()])
+            self._running = _RunningServer(self._command)
+            self._running.send(connection)
 
-    def _start(self) -> socket.socket:
-        client_end, server_end = socket.socketpair()
+    def _restart_idle_timer(self) -> None:
+        if self._idle_timer:
+            self._idle_timer.cancel()
+        self._idle_timer = threading.Timer(IDLE_SECONDS, self._end_idle_server)
+        self._idle_timer.daemon = True
+        self._idle_timer.start()
+
+    def _end_idle_server(self) -> None:
+        with self._lock:
+            idle, self._running = self._running, None
+        if idle:
+            idle.finish()
+
+
+class _RunningServer:
+    """One process of the fork server. It is killed when this object is dropped."""
+
+    def __init__(self, command: list[str]) -> None:
+        self._requests, server_end = socket.socketpair()
         with server_end:
-            process = subprocess.Popen(
-                self._command,
+            self._process = subprocess.Popen(
+                command,
                 stdin=server_end.fileno(),
                 stdout=subprocess.DEVNULL,
                 stderr=subprocess.DEVNULL,
                 start_new_session=True,
                 cwd=tempfile.gettempdir(),
             )
-        weakref.finalize(self, _stop, process, client_end)
-        return client_end
+        weakref.finalize(self, _stop, self._process, self._requests)
+
+    def send(self, connection: Connection) -> None:
+        # The dot means nothing: a file descriptor can only be sent along with data.
+        socket.send_fds(self._requests, [b"."], [connection.fileno()])
+
+    def finish(self) -> None:
+        """Let the server take the queries that wait, and exit. Its forked processes go on."""
+        self._requests.close()
+        self._process.wait()
 
 
 def _stop(process: "subprocess.Popen[bytes]", requests: socket.socket) -> None:
