@@ -105,6 +105,7 @@ class Machine:
     services: list[dict[str, Any]] = field(default_factory=list)
     containers: dict[str, Any] = field(default_factory=dict)
     recovering: bool = False
+    prefix_length: int = 24
 
     @property
     def image(self) -> str:
@@ -119,7 +120,7 @@ class Machine:
     def report(self) -> dict[str, Any]:
         return {
             "hostname": self.name,
-            "addresses": [f"{self.address}/24"],
+            "addresses": [f"{self.address}/{self.prefix_length}"],
             "ceph_version": self.programs,
             "binaries": ["ceph", "ceph-mon", "ceph-mgr", "ceph-osd", "ceph-volume", "ceph-mds"],
             "conf": {"present": bool(self.conf), "crush_location": "", **self.conf},

@@ -38,7 +38,8 @@ _DISK_BYTES = 4 * 10**12
 def machine(number, disks):
     """Return a host with blank disks. The names sort as their numbers do."""
     blank = [Disk(f"sd{chr(97 + index)}", size=_DISK_BYTES) for index in range(disks)]
-    return Machine(f"store-{number:03}", f"10.0.{number // 250}.{number % 250 + 1}", blank)
+    address = f"10.0.{number // 250}.{number % 250 + 1}"
+    return Machine(f"store-{number:03}", address, blank, prefix_length=16)
 
 
 class _Map(Placement):
