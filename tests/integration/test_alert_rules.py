@@ -60,6 +60,7 @@ def address_probe_series(*values):
 
 EXPIRY = 'certificate_expiry_timestamp_seconds{secret="s3"}'
 NO_PASS = {GOOD_PASS: 0, INTERVAL: 300}
+COLLECTIONS = 'ceph_prometheus_collect_duration_seconds_count{method="get_health"}'
 RELOAD = 'prometheus_config_last_reload_successful{job="ceph-prometheus"}'
 EVALUATIONS = 'prometheus_rule_evaluation_failures_total{job="ceph-prometheus"}'
 NOTIFICATIONS = 'alertmanager_notifications_failed_total{job="ceph-alertmanager"}'
@@ -128,6 +129,10 @@ CASES = {
         f"{job} is down": Case(up_series(job, 0), 1, "CephMonitoringDown")
         for job in ("ceph-prometheus", "ceph-alertmanager", "ceph-probe", "rook-ceph-probe")
     },
+    "the mgr collects": Case({COLLECTIONS: "1+4x10"}, 10),
+    "the mgr has just started": Case({COLLECTIONS: "_x9 1"}, 9),
+    "the mgr is a standby now": Case({COLLECTIONS: "1+4x3 13 stale"}, 5),
+    "the mgr's collector hangs": Case({COLLECTIONS: "1+4x3 13x3"}, 5, "CephMetricsFrozen"),
     "node-exporter is down": Case(up_series("node", 0), 5, "CephHostNotWatched"),
     "a standby mgr is down": Case(up_series("ceph-mgr", 0) | up_series("node", 1), 10),
     "a reload has failed": Case({RELOAD: 0}, 15, "CephAlertingFails"),
