@@ -77,10 +77,16 @@ def build_facts(members: Iterable[Member], outcome: Outcome) -> Facts:
 
 
 def update_facts(facts: Facts, outcome: Outcome) -> Facts:
-    """Return `facts`, updated with what the hosts reported at the end of a run."""
+    """Return `facts`, updated with what the hosts reported at the end of a run.
+
+    In Kubernetes all ready nodes report after each run, so a node without a report has died.
+    """
+    names = [*outcome.reports, *(failure.host for failure in outcome.unreachable)]
+    if outcome.reports and not facts.platform.runs_tasks_on_hosts:
+        names += [host.name for host in facts.hosts.values() if host.reachable]
     updated = {
         name: _updated_host(facts.hosts[name], outcome, facts.hosts[name].packages.offers)
-        for name in (*outcome.reports, *(failure.host for failure in outcome.unreachable))
+        for name in dict.fromkeys(names)
         if name in facts.hosts
     }
     return facts.merged(updated, reported_cluster_state(outcome)) if updated else facts

@@ -36,6 +36,11 @@ class Nodes(Living):
             for node in Living.members(self)
         )
 
+    def _outcome(self, playbook, names, failures):
+        """After each playbook the operator reads all ready nodes, not only those of the step."""
+        ready = (name for name, node in self.machines.items() if node.reachable)
+        return Living._outcome(self, playbook, list(dict.fromkeys((*names, *ready))), failures)
+
     def report(self, machine):
         report = Living.report(self, machine)
         for daemon, unit in zip(report["daemons"], machine.units.values(), strict=True):
