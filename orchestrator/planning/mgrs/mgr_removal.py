@@ -25,6 +25,9 @@ def mgr_steps(context: Context) -> Iterator[AbsentStep]:
     by_priority = sorted(
         mgrs.existing(context), key=lambda placed: _keep_priority(context, placed[1])
     )
+    # A second mgr with the same name goes first. If it stayed, the count of names would be short.
+    first_with_id = {mgr.id: (host, mgr) for host, mgr in reversed(by_priority)}
+    by_priority.sort(key=lambda placed: placed != first_with_id[placed[1].id])
     # A host is `skipped` for the rest of this run if a task has failed there.
     surplus = [(host, mgr) for host, mgr in by_priority[count:] if not host.skipped]
     staying = {mgr.name for host, mgr in by_priority if (host, mgr) not in surplus}

@@ -117,13 +117,14 @@ def test_a_mgr_that_must_leave_its_host_is_removed_first_even_if_it_is_active():
     ]
 
 
-def test_the_key_stays_if_another_mgr_with_the_same_name_does():
+@pytest.mark.parametrize("name", ["a", "b"])
+def test_the_key_stays_if_another_mgr_with_the_same_name_does(name):
     hosts = facts.healthy_cluster().hosts
-    twin = replace(hosts["store-c"], daemons=(*hosts["store-c"].daemons, facts.mgr("b")))
+    twin = replace(hosts["store-c"], daemons=(*hosts["store-c"].daemons, facts.mgr(name)))
 
     (step,) = mgr_removal.mgr_steps(
         facts.planner_context(facts.with_changes(facts.healthy_cluster(), twin))
     )
 
-    assert [(daemon.id, daemon.host) for daemon in step.daemons] == [("b", "store-c")]
+    assert [(daemon.id, daemon.host) for daemon in step.daemons] == [(name, "store-c")]
     assert step.users == ()
