@@ -77,16 +77,25 @@ def edited_paths(live: Mapping[str, Any]) -> list[str]:
 def differences(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str]:
     """Compare the existing object with the desired object. Return the paths that differ.
 
-    An example of a path is `.spec.replicas`. Only fields of the desired object are compared.
+    An example of a path is `.spec.replicas`. Only fields of the desired object are compared, and
+    the whole selector of a Service, because one more label there leaves it without pods.
     """
-    return list(_differences(live, wanted, ""))
+    paths = list(_differences(live, wanted, ""))
+    if wanted.get("kind") == "Service":
+        added = _selector(live).keys() - _selector(wanted).keys()
+        paths += [f".spec.selector.{label}" for label in sorted(added)]
+    return paths
+
+
+def _selector(service: Mapping[str, Any]) -> Mapping[str, str]:
+    return (service.get("spec") or {}).get("selector") or {}
 
 
 def paths_to_update(live: Mapping[str, Any], wanted: Object) -> list[str]:
     """List the paths of the fields that must be updated in the existing object.
 
-    The selector is ignored, because it is immutable. Quantities such as `1Gi` and `1024Mi`
-    count as equal.
+    The selector is ignored where it is immutable: in all kinds but Services. Quantities such as
+    `1Gi` and `1024Mi` count as equal.
 
     The `last-applied` annotation is listed only if it is the sole difference. That happens
     when a field was removed from the desired object.
@@ -94,9 +103,9 @@ def paths_to_update(live: Mapping[str, Any], wanted: Object) -> list[str]:
     annotated = with_last_applied(wanted)
     paths = differences(live, annotated)
     annotation_path = f".metadata.annotations.{APPLIED}"
-    field_paths = [
-        path for path in paths if path != annotation_path and not path.startswith(".spec.selector")
-    ]
+    field_paths = [path for path in paths if path != annotation_path]
+    if wanted["kind"] != "Service":
+        field_paths = [path for path in field_paths if not path.startswith(".spec.selector")]
     if field_paths:
         return field_paths
     normalize = kubernetes_quantities.normalize_resources

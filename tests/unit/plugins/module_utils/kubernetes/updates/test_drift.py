@@ -81,3 +81,17 @@ def test_an_equal_amount_in_another_form_is_no_difference():
     assert drift.paths_to_update(live, limited("2Gi")) == [
         ".spec.template.spec.containers[0].resources.limits.memory"
     ]
+
+
+@pytest.mark.parametrize(
+    ("selector", "paths"),
+    [
+        ({"app": "rgw"}, []),
+        ({"app": "other"}, [".spec.selector.app"]),
+        ({"app": "rgw", "extra": "x"}, [".spec.selector.extra"]),
+    ],
+)
+def test_any_edit_of_a_services_selector_is_repaired(selector, paths):
+    wanted = {"kind": "Service", "metadata": {"name": "s"}, "spec": {"selector": {"app": "rgw"}}}
+    live = drift.with_last_applied(wanted) | {"spec": {"selector": selector}}
+    assert drift.edited_paths(live) == drift.paths_to_update(live, wanted) == paths
