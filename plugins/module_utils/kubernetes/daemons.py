@@ -238,7 +238,8 @@ def _node(snapshot: Snapshot, deployment: Mapping[str, Any], kind: str) -> str:
     Most mons and OSDs are pinned to a node. For other daemons, use the pod's current node.
     """
     pinned = kubernetes_cluster.pinned_node(_pod_spec(deployment))
-    if pinned:
+    # Only a hand pins the daemon of a resource, and perhaps to a node that does not exist.
+    if pinned and kind not in kubernetes_cluster.OF_OBJECTS:
         return pinned
     scheduled_pods = [pod for pod in snapshot.pods_of(deployment) if _pod_node_name(pod)]
     pods_terminating_last = sorted(scheduled_pods, key=_is_terminating)
