@@ -169,7 +169,7 @@ def stopped_stores(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield the object stores that have a stopped pool, or no RGW.
 
     The latter is only a warning, because the pools may be left over from a store that is gone,
-    unless a host has an RGW of that store.
+    unless the hosts have RGWs of that store, and none of them serves.
     """
     cluster, stopped = inputs.cluster, _stopped_pgs_by_pool(inputs)
     pools = [pool for pool in cluster.pools or () if "rgw" in pool.applications]
@@ -185,23 +185,30 @@ def stopped_stores(inputs: CheckInputs) -> Iterator[Problem]:
         if names := [pool.name for pool in zone_pools if pool.name in stopped]:
             text = f"object store {zone} is stopped: so is its pool {names[0]}"
             yield Problem(Severity.CRITICAL, text, ["ceph pg dump_stuck inactive stale"], [zone])
+        elif _has_only_failed_gateways(inputs, zone):
+            text = f"object store {zone} is stopped: none of its RGWs serves"
+            yield Problem(Severity.CRITICAL, text, ["ceph service dump"], [zone])
         elif zone not in served and (has_objects or not served) and are_pools_assigned:
-            text = f"object store {zone} has pools, but no RGW runs for it"
-            severity = (
-                Severity.CRITICAL if _has_only_stopped_gateways(inputs, zone) else Severity.WARNING
-            )
-            yield Problem(severity, text, ["ceph service dump"], [zone])
+            text = f"object store {zone} has pools, but no RGW runs for it; it may be out of use"
+            yield Problem(Severity.WARNING, text, ["ceph service dump"], [zone])
 
 
-def _has_only_stopped_gateways(inputs: CheckInputs, store: str) -> bool:
-    """Return whether the hosts have RGWs of this store, and none of them runs."""
+def _has_only_failed_gateways(inputs: CheckInputs, store: str) -> bool:
+    """Return whether the hosts have RGWs of this store, and each is stopped or does not answer.
+
+    An unreachable host may have one more. In Kubernetes, one daemon stands for several pods.
+    """
+    hosts = inputs.facts.hosts.values()
     gateways = [
         daemon
-        for host in inputs.facts.hosts.values()
+        for host in hosts
         for daemon in host.daemons_of(DaemonType.RGW)
         if daemon.id.startswith(f"{store}.")
     ]
-    return bool(gateways) and not any(daemon.running for daemon in gateways)
+    have_failed = all(
+        not daemon.running or (daemon.not_serving and not daemon.ready_pods) for daemon in gateways
+    )
+    return bool(gateways) and have_failed and all(host.reachable for host in hosts)
 
 
 def _knows_gateways(inputs: CheckInputs) -> bool:

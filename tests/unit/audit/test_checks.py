@@ -425,20 +425,29 @@ def test_a_worn_disk_is_found_through_a_host(disk, severity):
     assert (finding and finding.severity) == severity
 
 
-@pytest.mark.parametrize(("is_of_store", "severity"), [(True, CRITICAL), (False, WARNING)])
-def test_a_store_whose_rgw_is_stopped_on_a_host_is_no_leftover(is_of_store, severity):
+@pytest.mark.parametrize(
+    ("is_of_store", "state", "severity"),
+    [
+        (True, {"active": "inactive"}, CRITICAL),
+        (True, {"not_serving": "it does not answer"}, CRITICAL),
+        (True, {"not_serving": "1 of 2 pods are ready", "ready_pods": 1}, None),
+        (True, {}, None),
+        (False, {"active": "inactive"}, WARNING),
+    ],
+)
+def test_a_store_whose_rgws_have_failed_on_the_hosts_is_stopped(is_of_store, state, severity):
     report = real_healthy_report()
     zone = next(report_hosts.gateways(report))["metadata"]["zone_name"]
     source = source_of(remove_gateways(report))
     name = f"{zone if is_of_store else 'other'}.a"
-    stopped = facts.daemon(DaemonType.RGW, name, active="inactive")
+    stopped = facts.daemon(DaemonType.RGW, name, **state)
 
     result = audit.audit(
         facts.with_extra_daemons(source.facts, stopped), source.cluster, source.forecast
     )
 
     severities = {finding.check.name: finding.severity for finding in result.findings}
-    assert severities["ObjectStoreStopped"] == severity
+    assert severities.get("ObjectStoreStopped") == severity
 
 
 @pytest.mark.parametrize(("down", "advises_lose"), [([], True), ([0], True), ([0, 1], False)])
