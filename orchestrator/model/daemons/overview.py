@@ -132,6 +132,9 @@ def with_counts(
         for kind in (DaemonType.RGW, DaemonType.RBD_MIRROR):
             if counts[kind]["running"] and (by_version := versions.get(kind)):
                 counts[kind]["running"] = sum(by_version.values())
+        # An RGW Deployment that lacks some of its pods still serves with the others.
+        if ready_pods := sum(daemon.ready_pods for _, daemon in facts.daemons(DaemonType.RGW)):
+            counts[DaemonType.RGW]["running"] = ready_pods
     for kind, number in wanted.items():
         counts.setdefault(kind, {})["wanted"] = number
     if FIELD in status and facts.cluster:
