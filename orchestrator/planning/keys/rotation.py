@@ -79,7 +79,11 @@ class Rotation:
             is_reachable = member.hosts and not isinstance(member.blocker, Suspension)
             if is_reachable and not self._awaits_only_unreachable_hosts(member):
                 stored = key_generations.stored_rotation(self.context.view, member.record_name)
-                yield self._step([member], stored.generation)
+                step = self._step([member], stored.generation)
+                if member.group == "admin" and stored.hosts:  # it has changed already
+                    reason = f"generation {stored.generation} for the hosts that were unreachable"
+                    step = replace(step, changes=(replace(step.changes[0], reason=reason),))
+                yield step
         yield from self._restarts_of_excluded_mons()
 
     def _restarts_of_excluded_mons(self) -> Iterator[KeyStep]:
