@@ -1,6 +1,7 @@
 """Tells whether the version of Ceph in an image can run in Kubernetes."""
 
 import re
+import textwrap
 
 from orchestrator.planning.upgrades.known_versions import NEWEST, OLDEST_IN_PODS
 
@@ -16,10 +17,8 @@ def image_error(version_output: str, image: str, *, allow_unsupported: bool) -> 
     """
     match = VERSION.search(version_output)
     if match is None:
-        return (
-            f"no version of Ceph can be read from the image {image}: "
-            f"{version_output[:200] or 'no answer'}"
-        )
+        output = textwrap.shorten(version_output, 600, placeholder=" …")
+        return f"no version of Ceph can be read from the image {image}: {output or 'no answer'}"
     version = tuple(int(part) for part in match.groups())
     text = ".".join(map(str, version))
     if version < OLDEST_IN_PODS:
