@@ -379,6 +379,10 @@ def check(state: State, daemons: Sequence[daemon_description.Daemon]) -> None:
         daemon.unit for daemon in daemons if daemon not in servers and not daemon.is_container
     }
     missing = sorted(unit for unit in packaged if not state.units[unit].loaded)
+    masked = [unit for unit in missing if state.units[unit].properties.get("LoadState") == "masked"]
+    if masked:
+        names = " ".join(masked)
+        raise HostError(f"{names} is masked; end that with `systemctl unmask {names}`")
     if missing:
         names = ", ".join(missing)
         raise HostError(f"systemd knows no {names}: is the daemon's package installed?")
