@@ -223,16 +223,17 @@ def test_a_node_that_dies_during_a_step_keeps_none_of_its_daemons():
     """They would be counted a second time, on the nodes to which their pods have moved."""
     mgr = {"type": "mgr", "id": "a", "fsid": facts.OUR_FSID, "active": "active"}
     mgr |= {"data": True, "keyring": True, "enabled": True}
-    node = {**RAW, "hostname": "", "pods": True}
+    node = {**RAW, "hostname": ""}
     with_mgr = {**node, "daemons": [mgr]}
     reports = {"store-a": host_report(node, VIEW), "store-b": host_report(with_mgr)}
-    before = answers.build_facts(MEMBERS, facts_outcome(reports))
+    nodes = [Member(name=name, pods=True) for name in reports]
+    before = answers.build_facts(nodes, facts_outcome(reports))
     assert before.hosts["store-b"].daemons
 
     after = answers.update_facts(before, facts_outcome({"store-a": host_report(with_mgr, VIEW)}))
 
     assert not after.hosts["store-b"].reachable
-    assert [host.name for host, _ in after.daemons("mgr")] == ["store-a"]
+    assert [host.name for host in after.hosts.values() if host.daemons] == ["store-a"]
 
 
 def mon_host(state, cluster=None):
