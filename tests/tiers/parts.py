@@ -128,6 +128,7 @@ ALONE = {
         mons="messengers mons",
         networks="networks slow_hosts",
         jump="jump_host",
+        twenty_hosts="twenty_hosts",
         stretch="stretch wide_restarts",
         forecasts="wide_moves",
         gentle="gentle",
