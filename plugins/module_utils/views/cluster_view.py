@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import errno
 import time
-from datetime import datetime
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
@@ -27,7 +26,14 @@ from ..cephadm import state as cephadm
 from ..cluster import locks, managed_resources, sampling, stored_requests
 from ..cluster.cephfs import file_view, filesystems
 from ..cluster.mirroring import mirror_view
-from ..cluster.osds import decommission_checks, grown_osds, osd_usage, spare_osds, stoppable
+from ..cluster.osds import (
+    decommission_checks,
+    down_times,
+    grown_osds,
+    osd_usage,
+    spare_osds,
+    stoppable,
+)
 from ..cluster.pool import pools, rados_namespaces
 from ..cluster.rgw import gateway_options, zone_peers
 from ..common.crush_rules import named_steps
@@ -68,6 +74,7 @@ SECRETS = "secrets"
 SAFE_TO_DESTROY = "spare osds"
 REQUEST_STATES = "request states"
 GROWN_OSDS = "grown osds"
+DOWN_SINCE = "osds down since"
 USAGE = "osd usage"
 MANAGED_RESOURCES = "made objects"
 STORED_REQUESTS = "intents"
@@ -190,6 +197,7 @@ def run_queries(  # noqa: PLR0913 - one keyword for each optional question
     questions[MANAGED_RESOURCES] = partial(managed_resources.dump_records, client)
     questions[STORED_REQUESTS] = partial(stored_requests.dump, client)
     questions[OWNED_CONFIG] = partial(large_entries.get, client, owned.KEY)
+    questions[DOWN_SINCE] = lambda: down_times.query(client, answers.get("osd dump"))
     questions["dashboard"] = lambda: config_view.read_dashboard(client, answers.get("mgr dump"))
     questions[SAFE_TO_DESTROY] = lambda: spare_osds.query(
         client, answers.get("osd dump"), answers.get("mgr dump")
@@ -260,7 +268,11 @@ def build_sections(
         if isinstance(object_records, dict)
         else ()
     )
-    answers = {**answers, SECRETS: frozenset((*secret_digests, *secret_option_digests))}
+    answers = {
+        DOWN_SINCE: {},
+        **answers,
+        SECRETS: frozenset((*secret_digests, *secret_option_digests)),
+    }
     sections = {}
     for section, (commands, make) in _SECTIONS.items():
         if all(command in answers for command in commands):
@@ -306,21 +318,19 @@ def _pool_object_counts(pools: Any) -> dict[str, int] | None:  # noqa: ANN401 - 
     return {name: count for name, count in objects.items() if count}
 
 
-def osds(dump: Mapping[str, Any], tree: Mapping[str, Any]) -> list[OsdFacts]:
+def osds(
+    dump: Mapping[str, Any],
+    tree: Mapping[str, Any],
+    stopped_since: Mapping[int, float] | None = None,
+) -> list[OsdFacts]:
     host_and_class_by_id = osd_hosts_and_classes(tree)
     listed = [
         _osd(osd, *host_and_class_by_id.get(int(osd["osd"]), ("", ""))) for osd in dump["osds"]
     ]
-    stamps = {osd["osd"]: osd["down_stamp"] for osd in dump.get("osd_xinfo", ())}
-    return [osd if osd["up"] else _with_down_since(osd, stamps.get(osd["id"])) for osd in listed]
-
-
-def _with_down_since(osd: OsdFacts, stamp: object) -> OsdFacts:
-    try:
-        since = datetime.strptime(str(stamp), "%Y-%m-%dT%H:%M:%S.%f%z").timestamp()
-    except ValueError:
-        return osd  # Ceph writes 0.000000 if it has no time
-    return {**osd, "down_since": since}
+    since = {**down_times.from_stamps(dump), **(stopped_since or {})}
+    return [
+        {**osd, "down_since": since[osd["id"]]} if osd["id"] in since else osd for osd in listed
+    ]
 
 
 def _osd(osd: Mapping[str, Any], host: str, device_class: str) -> OsdFacts:
@@ -511,7 +521,7 @@ _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
     "status": (("status",), require_dict),
     "versions": (("versions",), require_dict),
     "df": (("df",), capacity),
-    "osds": (("osd dump", "osd tree"), osds),
+    "osds": (("osd dump", "osd tree", DOWN_SINCE), osds),
     "safe_to_destroy": ((SAFE_TO_DESTROY,), pass_through),
     "request_states": ((REQUEST_STATES,), pass_through),
     "cephadm": ((CEPHADM,), pass_through),

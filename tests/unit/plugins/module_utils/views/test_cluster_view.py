@@ -419,7 +419,7 @@ def test_a_refused_command_does_not_stop_the_others() -> None:
     answers = {**ANSWERS, "df": ceph_client.CephError(errno.EINVAL, "df: no")}
     client, errors = Client(answers), []
     results = cluster_view.run_queries(client, errors, 5.0, grown=True)
-    assert set(results) == set(ANSWERS) - {"df", "version"}
+    assert set(results) == {*ANSWERS, cluster_view.DOWN_SINCE} - {"df", "version"}
     assert errors == ["df: no"]
 
 
@@ -432,7 +432,7 @@ def test_a_timeout_ends_the_questions() -> None:
     assert client.asked == ["status", "versions", "df"]
     assert errors[0] == "df: no answer"
     assert errors[1] == "osd dump: not asked, the cluster is too slow"
-    assert len(errors) == 22
+    assert len(errors) == 23
 
 
 def test_without_a_connection_the_mons_answer_remains(monkeypatch: pytest.MonkeyPatch) -> None:
