@@ -102,7 +102,8 @@ def summary(rounds: Sequence[Round], others: Mapping[str, float]) -> dict[str, f
 def table(numbers: Mapping[str, float], recorded: Mapping[str, float]) -> str:
     """Return a line for each number, with its record and its distance to the goal."""
     return "\n".join(
-        f"{name:38}{value:13.3f}{_verdict(name, value, recorded)}" for name, value in numbers.items()
+        f"{name:38}{value:13.3f}{_verdict(name, value, recorded)}"
+        for name, value in numbers.items()
     )
 
 

@@ -1,9 +1,10 @@
 """100 real OSDs on 20 hosts get a new memory limit, although one disk and one host are dead.
 
-The tests follow each other. The lab needs about 15 GiB of memory.
+The tests follow each other. The lab needs about 8 GiB of memory.
 """
 
 import json
+import time
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
@@ -14,7 +15,7 @@ import yaml
 from lab import hosts
 from lab.settings import Lab
 from tests.applications import witness
-from tests.e2e.site import EXIT_BLOCKED, Site, assert_succeeded, temporary_lab
+from tests.e2e.site import Site, assert_succeeded, temporary_lab
 from tests.faults.cluster import OPTIONS, client_shell
 from tests.waiting import eventually
 
@@ -22,8 +23,11 @@ pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 
 HOSTS, DISKS = 20, "abcde"
 DEAD_HOST, HOST_OF_DEAD_DISK = "ceph-17", "ceph-9"
-LIMIT = {"osd": {"limits": {"memory": "4Gi"}}}
+LIMIT = {"osd": {"limits": {"memory": "5Gi"}}}
 TWO_SCREENS = 80
+EXIT_FAILED = 1
+CLOCK_MARGIN_SECONDS = 300
+"""An OSD must have been down for so long, or its failure is blamed on the new settings."""
 # Few threads, so that 100 OSDs fit on one machine.
 SMALL_OSDS = {
     "osd_op_queue": "wpq",
@@ -91,8 +95,10 @@ def broken_site() -> Iterator[Site]:
         site.ssh("ceph-1", f"ceph osd pool set {witness.POOL} pg_num 128")
         wait_until_clean(site, HOSTS * len(DISKS))
         ruin_a_disk(site, HOST_OF_DEAD_DISK)
+        ruined_at = time.monotonic()
         hosts.vanish(Lab.at(site.folder), DEAD_HOST)
         wait_until_clean(site, (HOSTS - 1) * len(DISKS) - 1)
+        time.sleep(max(0, ruined_at + CLOCK_MARGIN_SECONDS - time.monotonic()))
         yield site
 
 
@@ -105,13 +111,16 @@ def test_one_run_restarts_all_living_osds_while_a_client_writes(broken_site: Sit
         done = site.orchestrator("run", manifest=edited)
 
     print(done.text, client.acknowledged, client.longest_pause)  # noqa: T201 - for `pytest -s`
-    assert done.code == EXIT_BLOCKED, done.text
+    assert done.code == EXIT_FAILED, done.text  # it has tried to start the dead OSD once
+    assert done.text.count("\nfailed: ") == done.text.count(f"\nfailed: {HOST_OF_DEAD_DISK}: ") == 1
     assert len(done.text.splitlines()) <= TWO_SCREENS
     after = up_since(site)
     assert after.keys() == before.keys()
     assert [osd for osd in before if after[osd] == before[osd]] == []
-    assert memory_limits(site, "ceph-20") == [str(4 << 30)] * len(DISKS)
-    again = site.orchestrator("run", "--allow-partial", "-o", "json", manifest=edited)
+    assert memory_limits(site, "ceph-20") == [str(5 << 30)] * len(DISKS)
+    again = site.orchestrator(
+        "run", "--allow-partial", "--timeout=10", "-o", "json", manifest=edited
+    )
     assert {*json.loads(assert_succeeded(again))["done_except_on"]} == {
         DEAD_HOST,
         HOST_OF_DEAD_DISK,
@@ -128,5 +137,5 @@ def test_the_dead_host_catches_up_when_it_returns(broken_site: Site) -> None:
     )
 
     assert f"done, except on {HOST_OF_DEAD_DISK}\n" in assert_succeeded(done) + done.err
-    assert memory_limits(site, DEAD_HOST) == [str(4 << 30)] * len(DISKS)
+    assert memory_limits(site, DEAD_HOST) == [str(5 << 30)] * len(DISKS)
     assert up_since(site).items() >= before.items()

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.disks import decommissioning
-from orchestrator.model.facts import DaemonType, Device, Host, Osd
+from orchestrator.model.facts import Daemon, DaemonType, Device, Host, Osd
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Reason
 from orchestrator.planning.context import Context
@@ -219,6 +219,18 @@ def _lost_disks(host: Host, moved: set[str]) -> Iterator[Reason]:
                 f"one, or `orchestrator osd remove {daemon.id}`"
             )
             yield Reason(code="OsdDiskMissing", host=host.name, message=text)
+
+
+def still_starting_reason(context: Context, host: Host, daemon: Daemon) -> Reason:
+    """Report an OSD that is out and does not come up. No PG waits for it."""
+    log = supervisor.log_command(host, DaemonType.OSD, daemon.id, context.view.namespace)
+    text = (
+        f"{daemon.name} is down and out, and systemd keeps starting it; `{log}` says why. If the "
+        f"disk is dead, use `orchestrator osd replace {daemon.id}`"
+    )
+    return Reason(
+        code="OsdStarting", host=host.name, message=text, transient=True, spares_others=True
+    )
 
 
 def volumes_unknown_reason(host: Host) -> Reason:

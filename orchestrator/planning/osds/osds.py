@@ -25,6 +25,7 @@ from orchestrator.model.facts import (
     DaemonType,
     Host,
     LvmOsd,
+    Osd,
     OsdLabel,
     Restarts,
 )
@@ -496,7 +497,9 @@ def _needs(
         is_demanded = directive.upgrade_to or directive.redeploy_reason
         if restarts and not is_demanded and context.disk_inventory.selector(host) is None:
             continue  # if the manifest omits the host, restart only for an upgrade or redeployment
-        if osd in outdated_keys:
+        if _is_retried_by_systemd(daemon, known.get(osd), expected) and osd not in outdated_keys:
+            yield Need(osd=osd, blocked=osd_reasons.still_starting_reason(context, host, daemon))
+        elif osd in outdated_keys:
             stops = restarts or osd_keys.needs_ok_to_stop(context, host, osd)
             yield Need(
                 osd=osd, change=osd_keys.change(host, daemon, restarts=stops), restarts=stops
@@ -507,6 +510,13 @@ def _needs(
             is_conf_repair_listed = is_conf_repair_listed or repair.conf_only
             change = _explain_renaming(context, host, daemon, repair.change)
             yield Need(osd=osd, change=change, restarts=restarts)
+
+
+def _is_retried_by_systemd(daemon: Daemon, in_map: Osd | None, expected_hash: str) -> bool:
+    """Return whether the OSD is out and systemd keeps starting it, so that we can add nothing."""
+    is_out = in_map is not None and not in_map.up and not in_map.in_
+    is_set_up = daemon.config_hash == expected_hash and daemon.keyring and not daemon.drifted
+    return is_out and is_set_up and daemon.active == "activating"
 
 
 def _explain_renaming(context: Context, host: Host, daemon: Daemon, change: Change) -> Change:

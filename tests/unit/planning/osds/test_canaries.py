@@ -87,3 +87,24 @@ def test_the_tolerated_osds_are_named():
 def test_only_an_osd_that_ran_before_can_fail_the_trial(down_since, expected):
     """An OSD that was down long before its settings changed does not count as a loss."""
     assert restarts_and_codes(plan_with(0, 1, down_since, **TRIED)) == expected
+
+
+@pytest.mark.parametrize(
+    ("is_in", "state", "is_started"),
+    [
+        (False, {"active": "activating"}, False),
+        (False, {"active": "activating", "record": "old.net"}, True),
+        (False, {"active": "failed"}, True),
+        (True, {"active": "activating"}, True),
+    ],
+)
+def test_an_osd_that_is_out_is_left_to_systemds_retries(is_in, state, is_started):
+    gathered = facts.with_daemon_fields(facts.healthy_cluster(), "store-a", DaemonType.OSD, **state)
+    first, *others = gathered.cluster.osds
+    in_map = (replace(first, up=False, in_=is_in), *others)
+    gathered = facts.with_changes(gathered, cluster=facts.ceph_state(osds=in_map))
+
+    plan = osds.plan_osds(facts.planner_context(gathered))
+
+    assert bool(plan.steps) == is_started
+    assert [reason.spares_others for reason in plan.blocked] == ([] if is_started else [True])
