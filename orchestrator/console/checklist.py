@@ -32,7 +32,7 @@ from orchestrator.reconcile.one_round import Result
 _STARTS = {Action.CREATE, Action.START, Action.PREPARE, Action.ACTIVATE}
 _REDEPLOYS = {Action.REPAIR, Action.UPDATE, Action.UPGRADE, Action.RESTART}
 _SINGLE_HOST_BLOCKERS = {"HostUnreachable", "HostFailed"}
-LARGE_RUN = 150
+LARGE_RUN = 80
 """In a run with more changes than this, the finished ones are summed up instead of listed."""
 _SERVING_WORDS = {DaemonType.MON: "in quorum", DaemonType.MGR: "up", DaemonType.OSD: "up"}
 
