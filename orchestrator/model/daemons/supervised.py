@@ -12,6 +12,11 @@ class Supervised:
         return self.active == "active"
 
     @property
+    def starting(self) -> bool:
+        """Whether systemd is starting it, or waits to try again after a failure."""
+        return self.active == "activating"
+
+    @property
     def failed(self) -> bool:
         """Whether it has ended with an error, and its supervisor does not start it again."""
         return self.active == "failed"

@@ -516,7 +516,7 @@ def _is_retried_by_systemd(daemon: Daemon, in_map: Osd | None, expected_hash: st
     """Return whether the OSD is out and systemd keeps starting it, so that we can add nothing."""
     is_out = in_map is not None and not in_map.up and not in_map.in_
     is_set_up = daemon.config_hash == expected_hash and daemon.keyring and not daemon.drifted
-    return is_out and is_set_up and daemon.active == "activating"
+    return is_out and is_set_up and daemon.starting
 
 
 def _explain_renaming(context: Context, host: Host, daemon: Daemon, change: Change) -> Change:
