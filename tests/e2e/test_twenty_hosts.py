@@ -121,10 +121,8 @@ def test_one_run_restarts_all_living_osds_while_a_client_writes(broken_site: Sit
     again = site.orchestrator(
         "run", "--allow-partial", "--timeout=10", "-o", "json", manifest=edited
     )
-    assert {*json.loads(assert_succeeded(again))["done_except_on"]} == {
-        DEAD_HOST,
-        HOST_OF_DEAD_DISK,
-    }
+    result = json.loads(assert_succeeded(again).splitlines()[-1])
+    assert {*result["done_except_on"]} == {DEAD_HOST, HOST_OF_DEAD_DISK}
     assert up_since(site) == after
 
 
@@ -133,7 +131,7 @@ def test_the_dead_host_catches_up_when_it_returns(broken_site: Site) -> None:
     site.lab("start", DEAD_HOST)
 
     done = site.orchestrator(
-        "run", "--allow-partial", manifest=write_manifest(site, resources=LIMIT)
+        "run", "--allow-partial", "--timeout=45", manifest=write_manifest(site, resources=LIMIT)
     )
 
     assert f"done, except on {HOST_OF_DEAD_DISK}\n" in assert_succeeded(done) + done.err
