@@ -199,7 +199,7 @@ def test_each_restart_on_a_node_sees_its_present_pods_but_lists_all_pods_only_on
     osd["spec"]["template"]["spec"]["containers"][0]["resources"] = {"requests": {"cpu": "40"}}
 
     def obstacle():
-        return next_pods.obstacle(osd, only_scheduling=True)
+        return next_pods.obstacle(osd, has_unknown_edits=True)
 
     assert obstacle() is None
     greedy = {"name": "web", "image": "web", "resources": {"requests": {"cpu": "40"}}}
