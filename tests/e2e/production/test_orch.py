@@ -34,7 +34,8 @@ def test_ceph_orch_lists_and_names_the_way_for_changes(admin):
     assert admin.site.ssh("ceph-1", tables).count(" ago") >= 14
     for words, hint in (("apply mon 5", "spec.mon.count"), ("restart mgr", "orchestrator restart")):
         assert hint in admin.site.ssh("ceph-1", f"! ceph orch {words} 2>&1")
-    url = f"{ceph('mgr services')['prometheus']}metrics"
+    # The mgrs have just restarted, and a module names its address only once it listens.
+    url = eventually(lambda: ceph("mgr services").get("prometheus"), 90, pause=3) + "metrics"
     fetch = f"import urllib.request as r; print(r.urlopen('{url}').read())"
     eventually(
         lambda: "ceph_osd_up" in admin.site.ssh("ceph-1", f'python3 -c "{fetch}" || true'),
