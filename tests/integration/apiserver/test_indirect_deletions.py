@@ -10,6 +10,7 @@ exists. Within `site.running_operator()` the operator runs, with simulated hosts
 """
 
 import operator
+import time
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from functools import partial
@@ -311,6 +312,8 @@ def force_away_and_apply(scene: Scene, *names: str) -> None:
     """Remove the finalizers of deleted CRDs, as people do, and create the CRDs again."""
     for name in names:
         scene.api.patch(CRD, "", name, {"metadata": {"finalizers": None}})
+    # Kubernetes' timestamps count whole seconds, and a new CRD must be younger than its objects.
+    time.sleep(1)
     files = (f"--filename={demo.DEPLOY}/crds/{name}.yaml" for name in names)
     scene.kubectl("create", "--validate=false", *files)  # an old kubectl refuses rules in CEL
     scene.kubectl("wait", "--for=condition=Established", "--timeout=90s", "crd", *names)
