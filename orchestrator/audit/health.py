@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping
 from orchestrator.audit import state
 from orchestrator.audit.findings import CheckInputs, Problem, Severity
 from orchestrator.audit.remedies import ceph_command
+from orchestrator.model.daemons import roster
 from orchestrator.model.facts import Cluster, DaemonType, Filesystem
 from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.shared.wording import join_limited, pluralize
@@ -193,22 +194,33 @@ def stopped_stores(inputs: CheckInputs) -> Iterator[Problem]:
             yield Problem(Severity.WARNING, text, ["ceph service dump"], [zone])
 
 
-def _has_only_failed_gateways(inputs: CheckInputs, store: str) -> bool:
-    """Return whether the hosts have RGWs of this store, and each is stopped or does not answer.
+def _has_only_failed_gateways(inputs: CheckInputs, zone: str) -> bool:
+    """Return whether the hosts have RGWs of this zone, and each is stopped or does not answer.
 
-    An unreachable host may have one more. In Kubernetes, one daemon stands for several pods.
+    One more may serve on an unreachable host, or on a host that the inventory lacks. Ceph knows the
+    zone only of running RGWs. For the others, the name of their object store stands for it.
     """
-    hosts = inputs.facts.hosts.values()
-    gateways = [
-        daemon
-        for host in hosts
-        for daemon in host.daemons_of(DaemonType.RGW)
-        if daemon.id.startswith(f"{store}.")
+    facts = inputs.facts
+    ids = [
+        row.id
+        for row in roster.rows(facts)
+        if row.type is DaemonType.RGW and (row.zone or row.service.removeprefix("rgw.")) == zone
     ]
-    have_failed = all(
-        not daemon.running or (daemon.not_serving and not daemon.ready_pods) for daemon in gateways
-    )
-    return bool(gateways) and have_failed and all(host.reachable for host in hosts)
+    if not ids or not all(host.reachable for host in facts.hosts.values()):
+        return False
+    listed = mapping_at(inputs.cluster.status, "servicemap", "services", "rgw", "daemons").values()
+    registered_ids = {
+        text_at(gateway, "metadata", "id")
+        for gateway in listed
+        if text_at(gateway, "metadata", "zone_name") == zone
+    }
+    # In Kubernetes, one daemon stands for several pods, of which some may be ready.
+    failed_ids = {
+        daemon.id
+        for _, daemon in facts.daemons(DaemonType.RGW)
+        if not daemon.running or (daemon.not_serving and not daemon.ready_pods)
+    }
+    return {*ids, *registered_ids} <= failed_ids
 
 
 def _knows_gateways(inputs: CheckInputs) -> bool:

@@ -450,6 +450,40 @@ def test_a_store_whose_rgws_have_failed_on_the_hosts_is_stopped(is_of_store, sta
     assert severities.get("ObjectStoreStopped") == severity
 
 
+STOPPED, HUNG = {"active": "inactive"}, {"not_serving": "it does not answer"}
+
+
+@pytest.mark.parametrize("foreign_id", ["gw1.rgw0", "gw1", "s3.gw1.kxqzpt"])
+@pytest.mark.parametrize(
+    ("own", "foreign", "severity"),
+    [
+        (STOPPED, {}, None),
+        (STOPPED, None, None),  # the foreign RGW runs on a host that the inventory lacks
+        (STOPPED, HUNG, CRITICAL),
+        (None, HUNG, CRITICAL),
+        ({}, HUNG, None),
+    ],
+)
+def test_an_rgw_counts_for_its_zone_whatever_its_name(foreign_id, own, foreign, severity):
+    report = real_healthy_report()
+    for gateway in report_hosts.gateways(report):
+        gateway["metadata"]["id"], zone = foreign_id, gateway["metadata"]["zone_name"]
+    source = source_of(report)
+    states = {f"{zone}.a": own, foreign_id: foreign}
+    daemons = [
+        facts.daemon(DaemonType.RGW, name, **state)
+        for name, state in states.items()
+        if state is not None
+    ]
+
+    result = audit.audit(
+        facts.with_extra_daemons(source.facts, *daemons), source.cluster, source.forecast
+    )
+
+    severities = {finding.check.name: finding.severity for finding in result.findings}
+    assert severities.get("ObjectStoreStopped") == severity
+
+
 @pytest.mark.parametrize(("down", "advises_lose"), [([], True), ([0], True), ([0, 1], False)])
 def test_a_host_whose_osds_are_down_need_not_be_lost_again(down, advises_lose):
     cluster = source_of(set_osds(synthetic_report(), down, up=0)).cluster
