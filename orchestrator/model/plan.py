@@ -632,7 +632,7 @@ class PvcStep(ObjectStep):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RestartStep(ObjectStep):
-    """Restarts one daemon, because somebody has asked for that."""
+    """Restarts one daemon or a batch of OSDs, because somebody has asked for that."""
 
     phase: Phase = field(default=Phase.REQUESTED_RESTARTS, compare=False)
 

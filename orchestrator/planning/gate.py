@@ -111,22 +111,21 @@ class Gate:
                 return why
         return None
 
-    def osd_needing_ok_to_stop(self, name: str) -> OsdId | None:
-        """Return the daemon's OSD id if it needs an ok-to-stop check before it stops, or else None.
+    def osds_needing_ok_to_stop(self, names: Sequence[str]) -> tuple[OsdId, ...]:
+        """Return the OSDs among these daemons that need an ok-to-stop check to stop together.
 
-        An OSD that is up needs the check while other OSDs are down or PGs lack replicas.
+        Several OSDs that are up always need it. A single one needs it only while other OSDs are
+        down or PGs lack replicas.
         """
         cluster = self.view.cluster
-        kind, _, number = name.partition(".")
-        if kind != DaemonType.OSD or cluster is None:
-            return None
-        osd = OsdId(int(number))
-        down = {other.id for other in cluster.osds if not other.up}
-        policy_requires_check = ok_to_stop.restart_policy(
-            self.spec, len(cluster.osds)
-        ).checks_ok_to_stop
-        lacks_replicas = down or not ok_to_stop.is_whole(cluster)
-        return osd if policy_requires_check and osd not in down and lacks_replicas else None
+        osds = [OsdId(int(name.removeprefix("osd."))) for name in names if name.startswith("osd.")]
+        if not osds or cluster is None:
+            return ()
+        if not ok_to_stop.restart_policy(self.spec, len(cluster.osds)).checks_ok_to_stop:
+            return ()
+        down = {osd.id for osd in cluster.osds if not osd.up}
+        up = tuple(osd for osd in osds if osd not in down)
+        return up if len(up) > 1 or down or not ok_to_stop.is_whole(cluster) else ()
 
     def ok_to_stop_answer(self, osd: OsdId) -> StopAnswer | None:
         """Return Ceph's ok-to-stop answer for this OSD, or None if Ceph was not asked."""
@@ -370,8 +369,8 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
     admitted: list[Step] = []
     delayed: list[Step] = []
     daemons_by_blocker: dict[Reason, list[str]] = {}
-    osd_to_check: OsdId | None = None
-    has_osd_passed_check = False
+    osds_to_check: tuple[OsdId, ...] = ()
+    has_batch_passed_check = False
     for step in plan.steps:
         blockers = _blockers_of_step(step, gate)
         if mons := _mons_changed_by(step):
@@ -382,13 +381,12 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
             if why := gate.blocker_of_monmap(added_mons, removed_mons):
                 blockers |= dict.fromkeys((f"mon.{name}" for name in mons), why)
         follows_delayed = any(_must_follow(step, earlier) for earlier in delayed)
-        # Only one step runs before the facts are read again, so one OSD that may stop is enough.
-        if not (has_osd_passed_check or blockers or follows_delayed):
-            unchecked_osd = _osd_needing_ok_to_stop(step, gate)
-            blockers = _ok_to_stop_blockers(unchecked_osd, gate)
-            has_osd_passed_check = unchecked_osd is not None and not blockers
-            if osd_to_check is None:
-                osd_to_check = unchecked_osd
+        # Only one step runs before the facts are read again, so one batch that may stop is enough.
+        if not (has_batch_passed_check or blockers or follows_delayed):
+            unchecked_osds = _osds_needing_ok_to_stop(step, gate)
+            blockers = _ok_to_stop_blockers(unchecked_osds, gate)
+            has_batch_passed_check = bool(unchecked_osds) and not blockers
+            osds_to_check = osds_to_check or unchecked_osds
         for name, why in blockers.items():
             daemons_by_blocker.setdefault(_with_cancel_advice(why, step), []).append(name)
         if blockers or follows_delayed:
@@ -396,17 +394,17 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
         else:
             admitted.append(step)
 
-    # Have the next fact gathering ask ok-to-stop for that OSD: `restarts.waiting` lists the OSDs to
-    # ask about. A rolling restart takes precedence if it needs an answer itself, or if there are
+    # Have the next fact gathering ask ok-to-stop for that batch: `restarts.waiting` lists the OSDs
+    # to ask about. A rolling restart takes precedence if it needs an answer itself, or if there are
     # steps to run.
     is_rolling_restart_active = (
         plan.restarts and plan.restarts.waiting and (plan.needs_ok_to_stop or admitted)
     )
-    if osd_to_check is not None and not is_rolling_restart_active:
+    if osds_to_check and not is_rolling_restart_active:
         plan = replace(
             plan,
-            restarts=Restarts(waiting=(osd_to_check,)),
-            needs_ok_to_stop=not gate.ok_to_stop_answer(osd_to_check),
+            restarts=Restarts(waiting=osds_to_check, at_once=len(osds_to_check)),
+            needs_ok_to_stop=not gate.ok_to_stop_answer(osds_to_check[0]),
         )
     # If a planner has already reported that the stored requests are unreadable, do not repeat it.
     reported_codes = {why.code for why in plan.blocked if why.code == "RequestUnreadable"}
@@ -470,23 +468,23 @@ def _blockers_of_step(step: Step, gate: Gate) -> dict[str, Reason]:
     return blockers
 
 
-def _osd_needing_ok_to_stop(step: Step, gate: Gate) -> OsdId | None:
-    """Return the first OSD that the step stops and that needs an ok-to-stop check, or None.
+def _osds_needing_ok_to_stop(step: Step, gate: Gate) -> tuple[OsdId, ...]:
+    """Return the OSDs that the step stops and that need an ok-to-stop check.
 
     Rolling restarts are left out, because their batches were checked during fact gathering.
     """
-    names = step.stops if isinstance(step, KeyStep | RestartStep) else ()
-    return next((osd for osd in map(gate.osd_needing_ok_to_stop, names) if osd is not None), None)
+    is_unchecked = isinstance(step, KeyStep | RestartStep)
+    return gate.osds_needing_ok_to_stop(step.stops) if is_unchecked else ()
 
 
-def _ok_to_stop_blockers(osd: OsdId | None, gate: Gate) -> dict[str, Reason]:
-    if osd is None:
+def _ok_to_stop_blockers(osds: Sequence[OsdId], gate: Gate) -> dict[str, Reason]:
+    """Return a blocker for each of these OSDs, unless Ceph lets all of them stop together."""
+    answer = gate.ok_to_stop_answer(osds[0]) if osds else None
+    if answer and answer.ok and {*osds} <= {answer.osd, *answer.osds}:
         return {}
-    answer = gate.ok_to_stop_answer(osd)
-    if answer and answer.ok:
-        return {}
-    why = answer.reason if answer else "Ceph has not said yet whether it may stop"
-    return {f"osd.{osd}": _transient_reason(code="RestartWaits", message=why)}
+    unasked = f"Ceph has not said yet whether {'it' if len(osds) == 1 else 'they'} may stop"
+    why = answer.reason if answer and not answer.ok else unasked
+    return {f"osd.{osd}": _transient_reason(code="RestartWaits", message=why) for osd in osds}
 
 
 def _mons_changed_by(step: Step) -> Sequence[str]:

@@ -6,7 +6,7 @@ before that answer arrives. The manifest can also require healthy placement grou
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from types import MappingProxyType
 from typing import cast
 
@@ -195,6 +195,19 @@ def next_batch(
     )
     forced = (relevant[0].osd,) if has_timed_out else ()
     return Batch(osds=forced, refusals=refused)
+
+
+def proposed_batch(
+    osds: Sequence[OsdId], spec: CephClusterSpec, cluster: Cluster
+) -> tuple[OsdId, ...]:
+    """Choose which of these running OSDs of one host a request or a key rotation restarts next.
+
+    If Ceph has not allowed any yet, return as many as may restart in parallel. The gate then delays
+    their step and has Ceph asked about them. No time limit forces these restarts.
+    """
+    policy = replace(restart_policy(spec, len(cluster.osds)), force_after_seconds=None)
+    allowed = next_batch(osds, cluster.ok_to_stop, policy).osds
+    return allowed or tuple(osds[: max(1, policy.max_parallel)])
 
 
 def _restart_group(

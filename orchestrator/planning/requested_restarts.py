@@ -1,6 +1,7 @@
 """Plans the restarts that a user has requested. The requests are in the mons' config-key store.
 
-These restarts run after all other work, one at a time, each after the previous daemon is back.
+These restarts run after all other work, each after the previous one is complete. The OSDs of one
+host restart together as far as Ceph allows it, and all other daemons one at a time.
 
 `roster.rows` returns one `Row` for each Ceph daemon. `row.serves` says whether the daemon does its
 work, and is None if that is unknown, as on an unreachable host.
@@ -11,7 +12,7 @@ from typing import TypedDict
 
 from orchestrator.model.daemons import roster
 from orchestrator.model.daemons.roster import Row
-from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.plan import Action, Change, Reason, RestartStep
 from orchestrator.model.view import View
 from orchestrator.planning import ok_to_stop
@@ -31,6 +32,7 @@ class RestartVariables(TypedDict):
     """
 
     restart_daemon: str
+    restart_other_osds: list[str]
     restart_asks: bool
 
 
@@ -58,41 +60,64 @@ def in_order(names: Collection[str], facts: Facts) -> list[tuple[Host, Daemon]]:
 
 
 def propose(inputs: Inputs) -> Proposal:
-    """Propose the restart of the next daemon that is requested."""
+    """Propose the restart of the next requested daemon, or of the next batch of OSDs."""
     spec, layout, facts = inputs.spec, inputs.layout, inputs.views.all_in_service
     if not (names := facts.requests.restarts) or facts.cluster is None or layout.admin_host is None:
         return NOTHING
     queue, admin_host = in_order(names, facts), layout.admin_host
-    changes = [
-        Change(
+    changes = {
+        str(daemon.name): Change(
             action=Action.RESTART,
             subject=daemon.subject,
             host=host.name,
             reason="it is requested",
         )
         for host, daemon in queue
-    ]
+    }
     if not queue:
         return NOTHING
     host, daemon = queue[0]
     if why := next(_blockers(host, daemon, facts), ""):
         text = f"{daemon.name} does not restart while {why}. {CANCEL_RESTART}"
         waits = Reason(code=CODE, message=text, transient=True)
-        return Proposal(blocked=(waits,), postponed=tuple(changes))
+        return Proposal(blocked=(waits,), postponed=tuple(changes.values()))
     policy = ok_to_stop.restart_policy(spec, len(facts.cluster.osds))
+    batch = _batch(queue, Gate(spec=spec, view=facts), facts.cluster)
     variables: RestartVariables = {
-        "restart_daemon": str(daemon.name),
+        "restart_daemon": batch[0],
+        "restart_other_osds": batch[1:],
         "restart_asks": policy.checks_ok_to_stop,
     }
     step = RestartStep(
-        changes=(changes[0],),
+        changes=tuple(changes[name] for name in batch),
         fsid=layout.fsid,
         mons=layout.mons,
         admin_host=admin_host,
         roles={"restart": variables},
         hosts={host.name: {}},
     )
-    return Proposal(steps=(step,), postponed=tuple(changes[1:]))
+    later = (change for name, change in changes.items() if name not in batch)
+    return Proposal(steps=(step,), postponed=tuple(later))
+
+
+def _batch(queue: Sequence[tuple[Host, Daemon]], gate: Gate, cluster: Cluster) -> list[str]:
+    """Return the names of the daemons that restart next.
+
+    That is the first of the queue. If it is an OSD that is up, it is a batch of its host's OSDs.
+    """
+    first_host, first = queue[0]
+    up = {f"osd.{osd.id}": osd.id for osd in cluster.osds if osd.up}
+    if first.name not in up:
+        return [str(first.name)]
+    others = [
+        up[daemon.name]
+        for host, daemon in queue[1:]
+        if host.name == first_host.name
+        and daemon.name in up
+        and not (any(_blockers(host, daemon, gate.view)) or gate.blocker(daemon.name))
+    ]
+    osds = ok_to_stop.proposed_batch([up[first.name], *others], gate.spec, cluster)
+    return [f"osd.{osd}" for osd in osds]
 
 
 def why_blocked(gate: Gate, queue: Sequence[tuple[Host, Daemon]]) -> str:
@@ -126,14 +151,12 @@ def _blockers(host: Host, daemon: Daemon, view: View) -> Iterator[str]:
     # A restart would upgrade a pinned daemon too early.
     if directive.is_pinned or directive.upgrade_to:
         yield "it would get another version of Ceph; the upgrade restarts it in its turn"
+    if daemon.type is DaemonType.OSD:  # OSDs have no standbys
+        return
     rows = roster.rows(view)
     own_row = next(row for row in rows if (row.name, row.host) == (daemon.name, host.name))
-    # A daemon that may be serving restarts only if its peers can take over. OSDs have no standbys.
-    if (
-        own_row.serves is not False
-        and own_row.type != DaemonType.OSD
-        and (idle := _idle_peers(own_row, rows))
-    ):
+    # A daemon that may be serving restarts only if its peers can take over.
+    if own_row.serves is not False and (idle := _idle_peers(own_row, rows)):
         yield f"{join_limited(idle)} cannot stand in for it"
 
 

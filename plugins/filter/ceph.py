@@ -217,6 +217,11 @@ def absent_users(entities: Iterable[str]) -> list[dict[str, str]]:
     return [{"entity": str(entity), "state": "absent"} for entity in entities]
 
 
+def named_daemons(names: Iterable[str]) -> list[dict[str, str]]:
+    """Split names such as `osd.3` into the daemon's type and id."""
+    return [{"type": name.partition(".")[0], "id": name.partition(".")[2]} for name in names]
+
+
 def absent_mons(names: Iterable[str]) -> list[dict[str, str]]:
     """Return the `mons` argument that makes the module `ceph_mon` remove the named mons."""
     return [{"name": str(name), "state": "absent"} for name in names]
@@ -381,7 +386,8 @@ class FilterModule:
             *(absent_mons, addressed, letter, lowest_rank_last, mon_host, mon_identity),
             *(mon_members, monmap_arguments, placed_mgrs, placed_mons, present_mons, with_addrs),
             *(booting, classed, crush_location, osd_outcome, osd_work),
-            *(daemon_descriptions, filled, owned_by_nobody, restarted, tcp_ports, unit),
+            *(daemon_descriptions, filled, named_daemons, owned_by_nobody, restarted),
+            *(tcp_ports, unit),
             *(absent_users, for_users, with_keys, with_objects),
             *(certificates, digests, named_secrets, peer_tokens, secret_value, with_secrets),
         ]

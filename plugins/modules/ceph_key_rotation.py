@@ -58,6 +58,12 @@ options:
       - V(begun) waits until it may stop, and V(finished) until it is back.
     type: str
     default: ""
+  other_osds:
+    description: If O(restarted) is an OSD, the names of further OSDs that restart together with it.
+    type: list
+    elements: str
+    default: []
+    version_added: 0.4.0
   osds_need_consent:
     description: Whether an OSD restarts only if C(ceph osd ok-to-stop) allows it.
     type: bool
@@ -129,23 +135,23 @@ _MON_USER = "mon."
 def begin(given: Mapping[str, Any]) -> dict[str, Any]:
     """Create pending keys and return them. `given` has the module's parameters.
 
-    If a daemon will be `restarted`, first wait until it may stop. For an OSD, ask Ceph only if
-    `osds_need_consent` is set. `instances` in the result identifies the daemon's current process,
-    so that `finish` can wait for a new one.
+    If daemons will restart, first wait until they may stop. For OSDs, ask Ceph only if
+    `osds_need_consent` is set. `instances` in the result identifies their current processes, so
+    that `finish` can wait for new ones.
     """
-    daemon = given["restarted"]
-    if daemon and (given["osds_need_consent"] or not daemon.startswith("osd.")):
-        restart_checks.wait_until_stoppable(given, daemon)
+    daemons = restart_checks.batch_of(given["restarted"], given["other_osds"])
+    if daemons and (given["osds_need_consent"] or not daemons[0].startswith("osd.")):
+        restart_checks.wait_until_stoppable(given, daemons)
     with cluster.connect(given) as client:
         if given["cipher"]:
             key_rotation.prefer_type(client, given["cipher"])
-        instances = restart_checks.process_ids(client, daemon) if daemon else set()
+        instances = restart_checks.all_process_ids(client, daemons)
         keys = key_rotation.begin(client, given["group"], given["users"], given["generation"])
         if _must_keep_mon_key(given):
             keys = {_MON_USER: key_rotation.active_key(client, _MON_USER)}
         if given["commit_first"]:  # for daemons that fetch their key from Ceph
             _commit(client, given)
-    return {"new_keys": keys, "instances": sorted(instances)}
+    return {"new_keys": keys, "instances": instances}
 
 
 def send_keys(given: Mapping[str, Any]) -> dict[str, Any]:
@@ -166,12 +172,12 @@ def send_keys(given: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def finish(given: Mapping[str, Any]) -> dict[str, Any]:
-    """Commit the new keys, wait until the restarted daemon is back, and store the progress."""
+    """Commit the new keys, wait until the restarted daemons are back, and store the progress."""
     if given["users"] and not given["commit_first"] and not _must_keep_mon_key(given):
         with cluster.connect(given) as client:
             _commit(client, given)
-    if given["restarted"]:
-        restart_checks.wait_for_new_process(given, given["restarted"], given["instances"])
+    for daemon in restart_checks.batch_of(given["restarted"], given["other_osds"]):
+        restart_checks.wait_for_new_process(given, daemon, given["instances"])
     with cluster.connect(given) as client:
         _record_progress(client, given)
     return {}
@@ -227,6 +233,7 @@ def main() -> None:
             "cipher": {"type": "str", "choices": ["aes", "aes256k", ""], "default": ""},
             "commit_first": {"type": "bool", "default": False},
             "restarted": {"type": "str", "default": ""},
+            "other_osds": names,
             "osds_need_consent": {"type": "bool", "default": True},
             "instances": names,
             "only_hosts": names,

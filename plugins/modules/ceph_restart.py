@@ -23,6 +23,12 @@ options:
     description: Its name, such as C(osd.3).
     type: str
     required: true
+  other_osds:
+    description: If O(daemon) is an OSD, the names of further OSDs that restart together with it.
+    type: list
+    elements: str
+    default: []
+    version_added: 0.4.0
   state:
     description: V(begun) before the restart, V(finished) after it.
     type: str
@@ -77,25 +83,25 @@ from ..module_utils.cluster import cluster, commands, restart_checks, stored_req
 from ..module_utils.shared.wording import CANCEL_RESTART
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Mapping, Sequence
 
 _TYPES_IN_CEPH_MAPS = ("mon.", "mgr.", "osd.")
 
 
-def _begin(params: Mapping[str, Any], daemon: str) -> list[str]:
-    """Wait until a running mon, mgr or OSD may stop. Return the ids of its current process."""
-    if not daemon.startswith(_TYPES_IN_CEPH_MAPS):
+def _begin(params: Mapping[str, Any], daemons: Sequence[str]) -> list[str]:
+    """Wait until a running mon, mgr or batch of OSDs may stop. Return the ids of the processes."""
+    if not daemons[0].startswith(_TYPES_IN_CEPH_MAPS):
         return []
     with cluster.connect(params) as client:
-        before = restart_checks.process_ids(client, daemon)
-        is_requested = f"restart/{daemon}" in stored_requests.read_all(client)
-    if before and (params["osds_need_consent"] or not daemon.startswith("osd.")):
+        before = restart_checks.all_process_ids(client, daemons)
+        is_requested = f"restart/{daemons[0]}" in stored_requests.read_all(client)
+    if before and (params["osds_need_consent"] or not daemons[0].startswith("osd.")):
         try:
-            restart_checks.wait_until_stoppable(params, daemon)
+            restart_checks.wait_until_stoppable(params, daemons)
         except CephError as error:
             hint = f". {CANCEL_RESTART}" if is_requested else ""
             raise CephError(error.errno, f"{error.message}{hint}") from error
-    return sorted(before)
+    return before
 
 
 def _finish(params: Mapping[str, Any], daemon: str) -> None:
@@ -107,15 +113,17 @@ def _finish(params: Mapping[str, Any], daemon: str) -> None:
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    params, daemon = module.params, module.params["daemon"]
+    params = module.params
+    daemons = restart_checks.batch_of(params["daemon"], params["other_osds"])
     if params["state"] == "begun":
         return {
             **commands.result([]),
-            "instances": [] if module.check_mode else _begin(params, daemon),
+            "instances": [] if module.check_mode else _begin(params, daemons),
         }
     if not module.check_mode:
-        _finish(params, daemon)
-    done = [f"ceph config-key rm {stored_requests.PREFIX}restart/{daemon}"]
+        for daemon in daemons:
+            _finish(params, daemon)
+    done = [f"ceph config-key rm {stored_requests.PREFIX}restart/{daemon}" for daemon in daemons]
     return {**commands.result(done), "instances": []}
 
 
@@ -124,6 +132,7 @@ def main() -> None:
         argument_spec={
             **cluster.ARGUMENTS,
             "daemon": {"type": "str", "required": True},
+            "other_osds": {"type": "list", "elements": "str", "default": []},
             "state": {"type": "str", "choices": ["begun", "finished"], "required": True},
             "instances": {"type": "list", "elements": "str", "default": []},
             "osds_need_consent": {"type": "bool", "default": True},

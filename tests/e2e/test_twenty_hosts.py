@@ -126,6 +126,21 @@ def test_one_run_restarts_all_living_osds_while_a_client_writes(broken_site: Sit
     assert up_since(site) == after
 
 
+def test_requested_restarts_take_one_step_for_each_host(broken_site: Site) -> None:
+    site, before = broken_site, up_since(broken_site)
+    hosts_in_turn = ("ceph-4", "ceph-5")
+    osds = [int(osd) for host in hosts_in_turn for osd in site.ceph("osd", "ls-tree", host)]
+    manifest = write_manifest(site, resources=LIMIT)
+
+    with witness.verified_writes(client_shell(site)):
+        done = site.orchestrator("restart", *(f"osd.{osd}" for osd in osds), manifest=manifest)
+
+    assert_succeeded(done)
+    assert done.text.count("\nrestart: restart osd.") == len(hosts_in_turn), done.text
+    after = up_since(site)
+    assert {osd for osd in before if after[osd] != before[osd]} == {*osds}
+
+
 def test_the_dead_host_catches_up_when_it_returns(broken_site: Site) -> None:
     site, before = broken_site, up_since(broken_site)
     site.lab("start", DEAD_HOST)

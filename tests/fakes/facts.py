@@ -208,3 +208,17 @@ def planner_context(facts: Facts, **values: Any) -> Context:
         mons=MONS,
         admin_host=HostName("store-a"),
     )
+
+
+def with_more_osds(facts: Facts, host_name: str, *osd_ids: int) -> Facts:
+    """Return the facts with further running OSDs on one host."""
+    old_host = facts.hosts[HostName(host_name)]
+    new_host = replace(
+        old_host,
+        daemons=(*old_host.daemons, *(osd(osd_id, old_host) for osd_id in osd_ids)),
+        devices=(*old_host.devices, *(osd_disk(f"nvme{osd_id}n1", osd_id) for osd_id in osd_ids)),
+    )
+    template = facts.cluster.osds[0]
+    entries = (replace(template, id=osd_id, uuid=osd_uuid(osd_id)) for osd_id in osd_ids)
+    cluster = replace(facts.cluster, osds=(*facts.cluster.osds, *entries))
+    return with_changes(facts, new_host, cluster=cluster)

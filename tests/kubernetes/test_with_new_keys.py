@@ -66,7 +66,12 @@ def test_all_keys_change_and_no_write_is_lost(ceph_site: Site, record_property) 
     assert digest(secret_value(ceph_site, "rook-ceph-mon", "mon-secret")) != mon_key
     assert "AUTH_INSECURE_SERVICE_KEY_TYPE" not in ceph_site.ceph("health")["checks"]
     assert not old_pods.keys() & pod_uids(ceph_site).keys()
-    assert all(osd["up"] for osd in ceph_site.ceph("osd", "dump")["osds"])
+    osds = {osd["osd"]: osd for osd in ceph_site.ceph("osd", "dump")["osds"]}
+    assert all(osd["up"] for osd in osds.values())
+    for node in ceph_site.ceph("osd", "tree")["nodes"]:
+        if node["type"] == "host":  # its OSDs were down at the same time
+            batch = [osds[osd] for osd in node["children"]]
+            assert max(osd["down_at"] for osd in batch) < min(osd["up_from"] for osd in batch)
 
 
 def test_the_old_csi_users_stay_until_the_manifest_gives_them_up(ceph_site: Site) -> None:

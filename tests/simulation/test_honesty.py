@@ -53,7 +53,7 @@ FAULTS = [
         *("edit_osds host_fails_after_look:2 run", "has cost PG"),
     ),
     (
-        *(f"{GATE}.osd_needing_ok_to_stop", always_returning(None), THREE_HOSTS),
+        *(f"{GATE}.osds_needing_ok_to_stop", always_returning(()), THREE_HOSTS),
         *("restart_osd:0 host_fails:2 waiting_run", "would become inactive"),
     ),
     (

@@ -43,7 +43,7 @@ def restart(  # noqa: PLR0913 - one for each option
     patience: float,
     lock_seconds: float,
 ) -> NoReturn:
-    """Restart daemons one at a time, each only while the cluster can do without it.
+    """Restart daemons in turn, each only while the cluster can do without it.
 
     NAME is a daemon such as osd.3, or a resource's daemons such as rgw.objects. If the command is
     interrupted, the next run or the operator goes on.

@@ -29,7 +29,7 @@ from orchestrator.model.daemons import key_generations, roster
 from orchestrator.model.daemons.directive import Suspension
 from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Cluster
-from orchestrator.model.names import HostName
+from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, KeyStep, Reason
 from orchestrator.model.stored_requests.retirements import HostGoal
@@ -115,10 +115,21 @@ class Rotation:
             and member.group not in delayed_groups
             and not self._is_last_of_its_service(member)
         )
-        for _, batch in groupby(ready, _batch_key):
-            yield self._step(list(batch), self._generation)
+        for _, alike in groupby(ready, _batch_key):
+            for batch in self._batches(list(alike)):
+                yield self._step(batch, self._generation)
         if not self._pending and not self._unfinished:
             yield self._step([], self._generation)
+
+    def _batches(self, alike: Sequence[Member]) -> Iterator[Sequence[Member]]:
+        """Split members with the same `_batch_key`, if they are OSDs that must restart."""
+        if alike[0].group != "osd" or not alike[0].restarts:
+            yield alike
+            return
+        by_id = {OsdId(int(member.name.removeprefix("osd."))): member for member in alike}
+        while by_id:
+            osds = ok_to_stop.proposed_batch(list(by_id), self.context.spec, self.cluster)
+            yield [by_id.pop(osd) for osd in osds]
 
     def blocked(self) -> Iterator[Reason]:
         """Yield why a requested rotation cannot go on, as a whole or for single members."""
@@ -416,16 +427,17 @@ class Rotation:
         their key from Ceph. `keys_osds_need_consent` makes the role ask `ceph osd ok-to-stop`.
         """
         working = [member for member in batch if not member.blocker and not member.is_key_shared]
+        awaited = [
+            member.name for member in working if member.restarts and member.is_return_visible
+        ]
         policy = ok_to_stop.restart_policy(self.context.spec, len(self.cluster.osds))
         return {
             "keys_group": batch[0].group if batch else "",
             "keys_users": [member.name for member in batch if member.has_key],
             "keys_live": [member.name for member in working if member.takes_key_while_running],
             "keys_restarts": [member.name for member in batch if member.restarts or member.blocker],
-            "keys_awaited": next(
-                (member.name for member in working if member.restarts and member.is_return_visible),
-                "",
-            ),
+            "keys_awaited": awaited[0] if awaited else "",
+            "keys_other_osds": awaited[1:],
             "keys_commit_first": any(
                 member.takes_key_while_running and member.restarts for member in batch
             ),
@@ -436,14 +448,9 @@ class Rotation:
 def _batch_key(member: Member) -> object:
     """Return a value for `groupby`. Members with the same value get new keys in one step.
 
-    Daemons that need no restart are grouped by type and host. Each other daemon or user gets
-    its own step.
+    OSDs and MDS daemons are grouped by type and host. Each other daemon or user gets its own step.
     """
-    return (
-        (member.group, member.hosts)
-        if member.takes_key_while_running and not member.restarts
-        else member.name
-    )
+    return (member.group, member.hosts) if member.takes_key_while_running else member.name
 
 
 def _change(member: Member, generation: int) -> Change:

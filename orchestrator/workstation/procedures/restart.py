@@ -43,8 +43,8 @@ def checked_restart_order(
     queue, gate = requested_restarts.in_order(names, facts), Gate(spec=cluster.spec, view=facts)
     if why := requested_restarts.why_blocked(gate, queue):
         raise RefusedError(why)
-    if (osd := gate.osd_needing_ok_to_stop(queue[0][1].name)) is not None:
-        _check_placement_groups(workstation, osd)
+    if osds := gate.osds_needing_ok_to_stop([queue[0][1].name]):
+        _check_placement_groups(workstation, osds[0])
     return [daemon.name for _, daemon in queue]
 
 

@@ -11,7 +11,7 @@ from . import cluster, stored_requests
 from .osds import stoppable
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping
+    from collections.abc import Callable, Iterable, Mapping, Sequence
 
     from ..ceph.ceph_client import CephClient
 
@@ -23,9 +23,10 @@ Of our daemon types, only these appear in the service map.
 """
 
 
-def wait_until_stoppable(parameters: Mapping[str, Any], daemon: str) -> None:
-    """Wait until the daemon may restart. The module's parameter `wait` is the timeout."""
-    _wait(parameters, f"{daemon} may not restart", lambda client: restart_blocker(client, daemon))
+def wait_until_stoppable(parameters: Mapping[str, Any], daemons: Sequence[str]) -> None:
+    """Wait until one daemon, or a batch of OSDs, may restart. `wait` is the timeout."""
+    failure = f"{', '.join(daemons)} may not restart"
+    _wait(parameters, failure, lambda client: restart_blocker(client, daemons))
 
 
 def wait_for_new_process(parameters: Mapping[str, Any], daemon: str, before: Iterable[str]) -> None:
@@ -58,11 +59,20 @@ def _wait(
         raise CephError(errno.EBUSY, f"{failure}: {why}")
 
 
-def restart_blocker(client: CephClient, daemon: str) -> str:
-    """Return why the daemon must not restart now, or "" if it may restart."""
-    kind, __, name = daemon.partition(".")
+def batch_of(daemon: str, other_osds: Sequence[str]) -> list[str]:
+    """Return the daemons that restart together. Raise CephError unless a batch has only OSDs."""
+    daemons = [name for name in (daemon, *other_osds) if name]
+    if other_osds and not all(name.startswith("osd.") for name in daemons):
+        raise CephError(errno.EINVAL, f"only OSDs restart together, not {', '.join(daemons)}")
+    return daemons
+
+
+def restart_blocker(client: CephClient, daemons: Sequence[str]) -> str:
+    """Return why one daemon, or a batch of OSDs, must not restart now, or "" if it may."""
+    kind, __, name = daemons[0].partition(".")
     if kind == "osd":
-        return stoppable.check_osds(client, [int(name)]).reason
+        osds = [int(daemon.partition(".")[2]) for daemon in daemons]
+        return stoppable.check_osds(client, osds).reason
     if kind != "mon":
         return ""
     status = client.command("quorum_status")
@@ -83,6 +93,14 @@ def restart_blocker(client: CephClient, daemon: str) -> str:
     if in_maintenance & quorum:
         return f"the host of mon.{min(in_maintenance & quorum)} is in maintenance"
     return ""  # with one or two mons, no restart can leave a majority
+
+
+def all_process_ids(client: CephClient, daemons: Sequence[str]) -> list[str]:
+    """Return the `process_ids` of all these daemons.
+
+    One list serves a batch of OSDs, because each comes up again in a later epoch than all of these.
+    """
+    return sorted({process for daemon in daemons for process in process_ids(client, daemon)})
 
 
 def process_ids(client: CephClient, daemon: str) -> set[str]:

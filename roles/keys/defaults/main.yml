@@ -22,6 +22,9 @@ keys_restarts: []
 # One daemon of `keys_restarts`. The role waits until it is safe to stop, and after its restart until it is back.
 keys_awaited: ""
 
+# If `keys_awaited` is an OSD, the further OSDs of `keys_restarts` that restart together with it.
+keys_other_osds: []
+
 # Whether an OSD restarts only if `ceph osd ok-to-stop` allows it.
 keys_osds_need_consent: true
 

@@ -44,6 +44,11 @@ argument_specs:
           until it is back.
         type: str
         default: ""
+      keys_other_osds:
+        description: If I(keys_awaited) is an OSD, the further OSDs of I(keys_restarts) that restart together with it.
+        type: list
+        elements: str
+        default: []
       keys_osds_need_consent:
         description: Whether an OSD restarts only if C(ceph osd ok-to-stop) allows it.
         type: bool

@@ -18,6 +18,7 @@
         commit_first: "{{ keys_commit_first }}"
         # The daemon that restarts. This task waits until it may stop, and the last task until it is back.
         restarted: "{{ keys_awaited }}"
+        other_osds: "{{ keys_other_osds }}"
         # Whether an OSD restarts only if `ceph osd ok-to-stop` allows it.
         osds_need_consent: "{{ keys_osds_need_consent }}"
         # The hosts of this play, if other hosts can get the key only later. The rotation then remains unfinished.
@@ -52,6 +53,7 @@
     live: "{{ keys_live }}"
     commit_first: "{{ keys_commit_first }}"
     restarted: "{{ keys_awaited }}"
+    other_osds: "{{ keys_other_osds }}"
     # The ids of the daemon's processes before the restart, by which the module detects that it has restarted.
     instances: "{{ _keys_rotation_start.instances }}"
     only_hosts: "{{ keys_only_hosts }}"

@@ -15,6 +15,11 @@ argument_specs:
         description: The name of the daemon, such as osd.3.
         type: str
         default: ""
+      restart_other_osds:
+        description: If I(restart_daemon) is an OSD, the names of further OSDs of this host that restart together with it.
+        type: list
+        elements: str
+        default: []
       restart_asks:
         description: Whether an OSD restarts only when its placement groups would stay active without it.
         type: bool

@@ -338,7 +338,8 @@ class Living(Machines):
         if variables.playbook in plays:
             return plays[variables.playbook](variables)
         if "restart_daemon" in extra:
-            self._restart(variables.targets[0], extra["restart_daemon"], asks=extra["restart_asks"])
+            daemons = [extra["restart_daemon"], *extra["restart_other_osds"]]
+            self._restart(variables.targets[0], daemons, asks=extra["restart_asks"])
         elif "move_action" in extra:
             self._move(extra)
         else:
@@ -406,7 +407,7 @@ class Living(Machines):
         given = {key.removeprefix("keys_"): value for key, value in variables.extra.items()}
         client, group, generation = self.client, given["group"], given["generation"]
         if given["awaited"]:
-            self._require_stoppable(given["awaited"])
+            self._require_stoppable(given["awaited"], *given["other_osds"])
         key_rotation.begin(client, group, given["users"], generation)
         for units in (self.machines[host].units for host in variables.targets):
             for name in sorted(units.keys() & {*map(self.unit_of, given["restarts"])}):
@@ -449,9 +450,9 @@ class Living(Machines):
             if unit.active != "failed":
                 unit.active = "active" if unit.enabled else "inactive"
 
-    def _require_stoppable(self, daemon):
-        """Fail the task if the product's own check objects to stopping this daemon."""
-        if why := restart_checks.restart_blocker(self.client, daemon):
+    def _require_stoppable(self, *daemons):
+        """Fail the task if the product's own check objects to stopping these daemons together."""
+        if why := restart_checks.restart_blocker(self.client, daemons):
             raise TaskError(why)
 
     def _retire(self, variables):
@@ -470,13 +471,14 @@ class Living(Machines):
             self.act(f"the stop of {key}", partial(machine.stop, key))
             self.act(f"the removal of {key}", partial(machine.forget, key, unit["data"]))
 
-    def _restart(self, host, daemon, *, asks):
-        """Carry out a requested restart. An OSD is checked beforehand only if `asks` is true."""
-        unit = self.machines[host].units[daemon]
-        if unit.active == "active" and (asks or unit.type != "osd"):
-            self._require_stoppable(daemon)
-        self._start_again(unit)
-        stored_requests.remove(self.client, f"restart/{daemon}")
+    def _restart(self, host, daemons, *, asks):
+        """Carry out requested restarts. OSDs are checked beforehand only if `asks` is true."""
+        units = [self.machines[host].units[daemon] for daemon in daemons]
+        if any(unit.active == "active" and (asks or unit.type != "osd") for unit in units):
+            self._require_stoppable(*daemons)
+        for daemon, unit in zip(daemons, units, strict=True):
+            self._start_again(unit)
+            stored_requests.remove(self.client, f"restart/{daemon}")
 
     def _move(self, extra):
         move = throttled_move.Move(self.client, check=False)

@@ -1,4 +1,4 @@
-"""Requested restarts come one at a time, and wait for the daemon's peers.
+"""Requested restarts come in turn, and wait for the daemon's peers.
 
 `plan.changes` happen now, and `plan.postponed` follow. A daemon is pinned to its version during an
 upgrade, and one that is `left_alone` has Rook's label `do-not-reconcile`.
@@ -6,20 +6,23 @@ upgrade, and one that is `left_alone` has Rook's label `do-not-reconcile`.
 
 from dataclasses import replace
 
+import pytest
+
 from orchestrator.model.daemons.directive import Directive
-from orchestrator.model.facts import DaemonType
+from orchestrator.model.facts import DaemonType, StopAnswer
 from orchestrator.reconcile import planner
 from tests.fakes import facts
+from tests.fakes.osds import ok_to_stop_answer
 from tests.fakes.plans import plan_for
 
 HEALTHY = facts.healthy_cluster()
 
 
-def plan_restarts(seen, *names):
+def plan_restarts(seen, *names, **spec):
     """Return the plan of `orchestrator restart`, with a stored request for each named daemon."""
     cluster = replace(seen.cluster, intents={f"restart/{name}": {} for name in names})
     return plan_for(
-        facts.make_spec(mgr={"count": 2}),
+        facts.make_spec(mgr={"count": 2}, **spec),
         replace(seen, cluster=cluster),
         memory=planner.Memory(mode=planner.Restarts()),
     )
@@ -45,3 +48,37 @@ def test_no_daemon_gets_a_version_out_of_turn_or_starts_in_maintenance():
     ):
         planned = plan_restarts(cluster_facts, "osd.0")
         assert (planned.steps, planned.blocked[0].code) == ((), "RestartWaits")
+
+
+REFUSAL = StopAnswer(osd=0, ok=False, reason="pg 1.0 would become inactive")
+ONE_AT_A_TIME = {"storage": {"osdMaxUpdatesInParallel": 1}}
+
+
+@pytest.mark.parametrize(
+    ("answers", "spec", "stopped", "asked"),
+    [
+        (None, {}, [], (0, 3, 4)),
+        ((ok_to_stop_answer(0, 3, 4),), {}, [0, 3, 4], (0, 3, 4)),
+        ((ok_to_stop_answer(0, 1, 4),), {}, [0, 4], (0, 4)),
+        ((ok_to_stop_answer(0),), {}, [0], ()),
+        ((ok_to_stop_answer(1),), {}, [], (0, 3, 4)),
+        ((REFUSAL,), {}, [], (0, 3, 4)),
+        ((REFUSAL,), {"continueUpgradeAfterChecksEvenIfNotHealthy": True}, [], (0, 3, 4)),
+        ((REFUSAL, ok_to_stop_answer(3, 4)), {}, [3, 4], (3, 4)),
+        (None, ONE_AT_A_TIME, [0], ()),
+        (None, {"skipUpgradeChecks": True}, [0], ()),
+    ],
+)
+def test_osds_of_one_host_stop_together_only_as_ceph_allows(answers, spec, stopped, asked):
+    seen = facts.with_more_osds(HEALTHY, "store-a", 3, 4)
+    seen = replace(seen, cluster=replace(seen.cluster, ok_to_stop=answers))
+    names = [f"osd.{osd}" for osd in range(5)]
+
+    planned = plan_restarts(seen, *names, **spec)
+
+    assert [name for step in planned.steps for name in step.stops] == [names[n] for n in stopped]
+    assert sorted(change.subject for change in (*planned.changes, *planned.postponed)) == names
+    assert (planned.restarts.query.osds_to_stop if planned.restarts else ()) == asked
+    for step in planned.steps:
+        variables = step.roles["restart"]
+        assert (variables["restart_daemon"], *variables["restart_other_osds"]) == step.stops

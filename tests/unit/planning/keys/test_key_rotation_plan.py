@@ -17,6 +17,7 @@ from orchestrator.planning import skipped_steps
 from orchestrator.planning.keys import members
 from orchestrator.reconcile import planner
 from tests.fakes import facts
+from tests.fakes.osds import ok_to_stop_answer
 from tests.fakes.plans import plan_for
 
 USERS = ("client.admin", "mgr.a", "mgr.b", "osd.0", "osd.1", "osd.2", "client.app")
@@ -260,6 +261,31 @@ def test_the_pod_of_an_osd_is_replaced_after_its_key_is_committed():
     )
     role_variables = plan_rotation(cluster_facts).steps[0].roles["keys"]
     assert (role_variables["keys_awaited"], role_variables["keys_commit_first"]) == ("osd.0", True)
+
+
+@pytest.mark.parametrize(
+    ("answers", "batches"),
+    [
+        (None, []),
+        ((ok_to_stop_answer(0, 3, 4),), [["osd.0", "osd.3", "osd.4"], ["osd.1"], ["osd.2"]]),
+        ((ok_to_stop_answer(0, 4),), [["osd.0", "osd.4"], ["osd.3"], ["osd.1"], ["osd.2"]]),
+    ],
+)
+def test_the_pods_of_a_nodes_osds_are_replaced_together_as_ceph_allows(answers, batches):
+    seen = facts_with_users(
+        users=(*USERS, "osd.3", "osd.4"), intents=done_except("osd"), ok_to_stop=answers
+    )
+    seen = facts.with_more_osds(seen, "store-a", 3, 4)
+    seen = facts.with_changes(seen, *(replace(host, pods=True) for host in seen.hosts.values()))
+    for name in seen.hosts:
+        seen = facts.with_daemon_fields(seen, name, DaemonType.OSD, running_seconds=9.0)
+
+    plan = plan_rotation(seen)
+
+    variables = [step.roles["keys"] for step in plan.steps]
+    assert [[own["keys_awaited"], *own["keys_other_osds"]] for own in variables] == batches
+    assert [own["keys_restarts"] for own in variables] == batches
+    assert plan.needs_ok_to_stop == (answers is None)
 
 
 def test_the_status_has_the_fields_of_rook():
