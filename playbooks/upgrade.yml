@@ -18,7 +18,7 @@
       run_once: true
       when: upgrade_consent_osds | length > 0
 
-    - name: Stop unless Ceph allows the restart
+    - name: Make sure that Ceph allows the restart
       ansible.builtin.fail:
         msg: "no OSD is restarted: {{ upgrade_daemons | join(', ') }}: {{ _upgrade_ok_to_stop.reason }}"
       when: upgrade_consent_osds | length > 0 and not _upgrade_ok_to_stop.ok

@@ -10,6 +10,9 @@ from orchestrator.model.names import HostName
 NOT_EMPTY, REFUSED, TOO_LATE = "NotEmpty", "Refused", "TooLate"
 """The values of `Cause.code` that the orchestrator handles specially."""
 
+OK_TO_STOP_TASK = "Make sure that Ceph allows the restart"
+"""The task that ends a playbook if its last check of `ceph osd ok-to-stop` says no."""
+
 
 @dataclass(frozen=True, slots=True)
 class Cause:
@@ -95,6 +98,14 @@ class Outcome:
     @property
     def unreachable(self) -> tuple[Failure, ...]:
         return tuple(failure for failure in self.failures if failure.unreachable)
+
+    @property
+    def ok_to_stop_refusal(self) -> str:
+        """Why OSDs could not stop after all, if nothing else has failed. Otherwise it is ""."""
+        is_refused = all(
+            failure.task == OK_TO_STOP_TASK and not failure.unreachable for failure in self.failures
+        )
+        return self.failures[0].message if self.failures and is_refused else ""
 
     @property
     def timed_out(self) -> tuple[HostName, ...]:

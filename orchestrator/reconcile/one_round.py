@@ -32,6 +32,7 @@ from orchestrator.model.names import ClusterKey, Fsid, HostName
 from orchestrator.model.objects import Children, Objects
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.owner import Owner
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import (
     CleanupStep,
     CreationStep,
@@ -224,7 +225,7 @@ def compute_plan(
         outcome = world.ansible.apply(variables.for_package_queries(queries), check=True)
         facts = world.cache.facts[cluster.key] = answers.with_offers(facts, queries, outcome)
         plan = _plan(cluster, world, facts)
-    if plan.needs_ok_to_stop and (all_steps or not plan.first):
+    if plan.needs_ok_to_stop and (all_steps or _are_restarts_next(plan)):
         facts, plan = _replan_after_ok_to_stop(cluster, world, facts, plan)
     if consequences.needs_forecast(plan, facts, all_steps=all_steps):
         cluster_with_forecast = ask(world, consequences.forecast_request(plan))
@@ -232,9 +233,7 @@ def compute_plan(
             facts, plan.map_edits, cluster_with_forecast
         )
         plan = _plan(cluster, world, facts)
-        if (
-            plan.needs_ok_to_stop and not plan.first
-        ):  # the earlier steps are blocked, so restarts are next
+        if plan.needs_ok_to_stop and _are_restarts_next(plan):  # the earlier steps are blocked
             fresh, _ = _replan_after_ok_to_stop(cluster, world, facts, plan)
             # The fresh facts lack the forecast, so add it again for the same edits.
             asked_edits = plan.forecast.asked if plan.forecast else ()
@@ -244,6 +243,11 @@ def compute_plan(
     return start_checks.plan_with_answers(
         facts, plan, plan_again, world.ask_start_obstacles, all_steps=all_steps
     )
+
+
+def _are_restarts_next(plan: Plan) -> bool:
+    """Return whether the plan has no step that comes before a rolling restart of OSDs."""
+    return plan.first is None or plan.first.phase > Phase.OSD_RESTARTS
 
 
 def _replan_after_ok_to_stop(
@@ -486,6 +490,8 @@ def _run_first_step(cluster: CephCluster, world: World, plan: Plan, facts: Facts
         if facts.identity is None and not outcome.canceled:
             world.identities.forget(cluster.key)  # this cluster was not created
         return _end_round_locked_out(cluster, world, plan, step_variables, outcome.foreign_lock)
+    if outcome.ok_to_stop_refusal and not outcome.canceled:
+        return _end_round_refused(cluster, world, plan, outcome.ok_to_stop_refusal)
     if not outcome.ok:
         return _end_failed_round(cluster, world, outcome, step)
     if isinstance(step, OsdStep) and any(host.restarts for host in step.hosts):
@@ -572,6 +578,18 @@ def _end_round_locked_out(
     blocked = (planning.locks.locked_reason(holder), *plan.blocked)
     blocked_plan = replace(plan, steps=(), postponed=(), blocked=blocked)
     return _finish_round(cluster, world, Result(plan=blocked_plan))
+
+
+def _end_round_refused(cluster: CephCluster, world: World, plan: Plan, refusal: str) -> Result:
+    """End the round with a wait, because PGs have changed since Ceph allowed these OSDs to stop.
+
+    That is no fault of their host. The next round gathers facts again, and asks Ceph anew.
+    """
+    world.cache.facts.pop(cluster.key, None)
+    waits = Reason(code="NotOkToStop", message=refusal, transient=True)
+    postponed = (*(change for step in plan.steps for change in step.changes), *plan.postponed)
+    waiting_plan = replace(plan, steps=(), postponed=postponed, blocked=(waits, *plan.blocked))
+    return _finish_round(cluster, world, Result(plan=waiting_plan))
 
 
 def _end_failed_round(

@@ -16,7 +16,15 @@ from orchestrator.ansible.inventories import error_messages
 from orchestrator.ansible.results.differences import secret_changes_summary, task_differences
 from orchestrator.model.facts import Lock
 from orchestrator.model.names import HostName
-from orchestrator.model.outcome import REFUSED, Cause, Difference, Explanation, Failure, Outcome
+from orchestrator.model.outcome import (
+    OK_TO_STOP_TASK,
+    REFUSED,
+    Cause,
+    Difference,
+    Explanation,
+    Failure,
+    Outcome,
+)
 
 FACTS_MODULE = "ceph_host_info"
 WAITING_MODULES = frozenset({"ceph_ready_info", "ceph_systemd_daemon", "ceph_filesystem"})
@@ -215,7 +223,8 @@ class EventCollector:
             changed=bool(result.get("changed")),
             message=failure_message(result) if kind in {"failed", "unreachable"} else "",
             seconds=float(data.get("duration") or 0.0),
-            refused=any(cause.code == REFUSED for cause in _causes(result)),
+            refused=data.get("task") == OK_TO_STOP_TASK
+            or any(cause.code == REFUSED for cause in _causes(result)),
             quorum=tuple(mon["name"] for mon in readiness.get("mons", ()) if mon.get("in_quorum")),
             ready=readiness.get("ready") or dict.fromkeys(readiness.get("serving", ()), ""),
         )
