@@ -198,6 +198,8 @@ class DaemonReconciler:
         self._watch = stuck_pods.Watch(self._api)
         self._next_osd_pods = next_pod.NextPinnedPods(self._api)
         self._ensured_programs: set[str] = set()
+        # By daemon name, the Services that get other ports once that daemon's pods do.
+        self._services_with_new_ports: dict[str, dict[str, Any]] = {}
         self.run = Run()
 
     @cached_property
@@ -238,6 +240,7 @@ class DaemonReconciler:
                 self._ensure_deployment(daemon)
             else:
                 self.run.waiting.append(f"{daemon['type']}.{daemon['id']}")
+        self._change_ports_of_services()
         if osd_status_map:
             self._api.delete("ConfigMap", osd_status_map["metadata"]["name"])
         if not self._check:
@@ -324,7 +327,7 @@ class DaemonReconciler:
         servers = [daemon for daemon in daemons if daemon["type"] == "nfs"]
         for server in servers:
             for body in self._builder.beside(server):
-                self._ensure_object(body)
+                self._ensure_but_keep_ports(body, server)
         sharing = (daemon for daemon in daemons if "object" in daemon and daemon not in servers)
         daemon_by_resource = {
             (daemon["type"], daemon["object"]["name"]): daemon for daemon in sharing
@@ -335,11 +338,30 @@ class DaemonReconciler:
             for body in wanted:
                 # Never update an existing ConfigMap, because users may edit it.
                 if body["kind"] != "ConfigMap" or not self._object_exists(body):
-                    self._ensure_object(body)
+                    self._ensure_but_keep_ports(body, daemon)
             budget = f"{kubernetes_cluster.app(kind)}-{name}"
             has_budget = any(body["kind"] == kubernetes_cluster.BUDGET for body in wanted)
             if not has_budget:
                 self._delete(kubernetes_cluster.BUDGET, budget)
+
+    def _ensure_but_keep_ports(self, body: dict[str, Any], daemon: Mapping[str, Any]) -> None:
+        """Write an object of this daemon. An existing Service keeps its ports for now.
+
+        If the update of the Deployment is refused, its pods go on listening on the old ports. The
+        Service's other fields cannot wait: on OpenShift, an annotation brings the new pods' Secret.
+        """
+        is_service = body["kind"] == "Service"
+        live = self._api.get("Service", body["metadata"]["name"]) if is_service else None
+        if live and _port_pairs(live) != _port_pairs(body):
+            self._services_with_new_ports[f"{daemon['type']}.{daemon['id']}"] = body
+            body = {**body, "spec": {**body["spec"], "ports": live["spec"].get("ports") or []}}
+        self._ensure_object(body)
+
+    def _change_ports_of_services(self) -> None:
+        keep_their_pods = {*self.run.waiting, *(failure.object for failure in self.run.refused)}
+        for name, service in self._services_with_new_ports.items():
+            if name not in keep_their_pods:
+                self._ensure_object(service)
 
     def _delete(self, kind: str, name: str) -> None:
         existed = self._api.get(kind, name) if self._check else self._api.delete(kind, name)
@@ -533,6 +555,12 @@ _PASSWORD_LENGTH = 20
 _VOLUME_SECONDS = 30.0
 _NODE_SECONDS = 10.0
 _VERBS = {"created": "create", "changed": "change"}
+
+
+def _port_pairs(service: Mapping[str, Any]) -> set[tuple[object, object]]:
+    """Return each port of a Service, with the port of the pods to which it leads."""
+    ports = service["spec"].get("ports") or ()
+    return {(port["port"], port.get("targetPort", port["port"])) for port in ports}
 
 
 def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:

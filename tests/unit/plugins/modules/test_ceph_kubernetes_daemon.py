@@ -261,6 +261,30 @@ def test_gateways_are_made_once_and_scaled_without_a_restart(apply_daemons, serv
     assert (pod_templates(server), result["daemons"][0]["restarted"]) == (before, False)
 
 
+@pytest.mark.parametrize(("is_refused", "ports"), [(False, [80, 443]), (True, [80])])
+def test_a_service_gets_new_ports_only_with_its_pods(
+    apply_daemons, server, monkeypatch, is_refused, ports
+):
+    def require_start(_self, _live, _template):
+        if is_refused:
+            raise RuntimeError("insufficient memory")
+
+    apply_daemons(GATEWAYS)
+    monkeypatch.setattr(ceph_kubernetes_daemon.next_pod.NextPods, "require_start", require_start)
+    pair = {"tls.crt": "YQ==", "tls.key": "YQ=="}
+    server.put(
+        {"kind": "Secret", "metadata": {"name": "web"}, "type": "kubernetes.io/tls", "data": pair}
+    )
+    gateway = {**GATEWAYS["object"]["gateway"], "secure_port": 443, "certificate": "web"}
+
+    result = apply_daemons(
+        {**GATEWAYS, "record": "r2", "object": {**GATEWAYS["object"], "gateway": gateway}}
+    )
+
+    assert ("insufficient memory" in result.get("msg", "")) == is_refused
+    assert [port["port"] for port in server.find("Service", STORE)["spec"]["ports"]] == ports
+
+
 def test_a_lost_service_comes_back_and_the_mime_types_are_the_users(apply_daemons, server):
     apply_daemons(GATEWAYS)
     server.find("ConfigMap", f"{STORE}-mime-types")["data"]["mime.types"] = "text/mine mine"
