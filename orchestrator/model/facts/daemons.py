@@ -57,6 +57,7 @@ class Daemon(Supervised, Configured):
     - `left_alone`: the daemon has Rook's `do-not-reconcile` label, so we must not change it
     - `cannot_start`: on a host, why it could not start again although it runs, with the remedy
     - `version`: the Ceph version of the process or the Deployment; empty if unknown
+    - `node_affinity`: the required node selector of a pod that Kubernetes may move to another node
     - `claim`: the PersistentVolumeClaim with the data of a mon or an OSD
 
     For daemons in containers on a host:
@@ -123,6 +124,7 @@ class Daemon(Supervised, Configured):
     growth_error: str = ""
     replace_request: str = ""
     replace_stage: str = ""
+    node_affinity: Mapping[str, Any] = field(default_factory=dict, hash=False)
     claim: str = ""
     problem: str = ""
     store: Store = Store.USUAL

@@ -28,6 +28,8 @@ from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.formats.numbers import is_whole
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.planning.crush import topology
+from orchestrator.planning.placement.pods import node_labels
+from orchestrator.shared import kube_matching
 from orchestrator.shared.wording import join_limited, pluralize
 
 Ask = Callable[[Mapping[str, Any]], Forecast]
@@ -464,16 +466,37 @@ class LossEvaluator:
         for server in self._servers:
             # A daemon whose host is unknown is assumed to be on an unreachable host.
             is_lost = server.host in hosts if server.host else has_unreachable
-            if server.serves and (self._is_rescheduled(server) or not is_lost):
+            if server.serves and (not is_lost or self._is_rescheduled(server, hosts)):
                 yield server
 
-    def _is_rescheduled(self, server: _Server) -> bool:
-        """Return whether Kubernetes would start the daemon again on another node."""
+    def _can_move(self, server: _Server) -> bool:
+        """Return whether Kubernetes chooses the daemon's node."""
         return self._facts.platform.places_daemons and server.type != DaemonType.MON
+
+    def _is_rescheduled(self, server: _Server, lost_hosts: Collection[HostName]) -> bool:
+        """Return whether a node would be left on which Kubernetes may start the daemon again."""
+        if not self._can_move(server):
+            return False
+        affinity = self._node_affinities.get(f"{server.type}.{server.id}")
+        return affinity is None or any(
+            host.reachable and kube_matching.selects_node(affinity, host.name, node_labels(host))
+            for host in self._facts.hosts.values()
+            if host.name not in lost_hosts
+        )
+
+    @cached_property
+    def _node_affinities(self) -> dict[str, Mapping[str, Any]]:
+        """The required nodeAffinity of each daemon that has one, by the daemon's name."""
+        return {
+            daemon.name: daemon.node_affinity
+            for host in self._facts.hosts.values()
+            for daemon in host.daemons
+            if daemon.node_affinity
+        }
 
     def _may_be_lost(self, server: _Server, lost: Sequence[Part]) -> bool:
         """Return whether the daemon may be in a lost bucket, because its place is unknown."""
-        if self._is_rescheduled(server):
+        if self._can_move(server):
             return False
         buckets = (part for part in lost if part.level != "osd")
         return any(server.host is None or server.host in part.possible_hosts for part in buckets)

@@ -15,7 +15,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from ..shared import daemon_types, letters, pending_pods
-from ..shared.well_known import CONFIG_OVERRIDE, MON_ENDPOINTS, MON_SECRET
+from ..shared.well_known import CONFIG_OVERRIDE, MON_ENDPOINTS, MON_SECRET, REQUIRED_AFFINITY
 from . import cluster as kubernetes_cluster
 from . import desired as kubernetes_desired
 from . import identity as kubernetes_identity
@@ -389,6 +389,7 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
         "made_seconds": _deployment_age(snapshot, deployment),
         **({"not_serving": refusal} if refusal else {}),
         **({"claim": claim_of(deployment)} if claim_of(deployment) else {}),
+        **({} if kind in ("mon", "osd") else _required_node_affinity(deployment)),
     }
     if description := kubernetes_cluster.described(deployment, "own"):
         report["described"] = description
@@ -410,6 +411,13 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
         if kind == "rgw":
             report.update(served_gateways.report(deployment, pods, snapshot.services))
     return _mark_if_outdated(report, outdated=outdated)
+
+
+def _required_node_affinity(deployment: Mapping[str, Any]) -> Object:
+    """Return the fact `node_affinity`, or nothing if the pod may run on any node."""
+    affinity = (_pod_spec(deployment).get("affinity") or {}).get("nodeAffinity") or {}
+    required = affinity.get(REQUIRED_AFFINITY)
+    return {"node_affinity": required} if required else {}
 
 
 def _ceph_version(deployment: Mapping[str, Any]) -> str:

@@ -42,6 +42,16 @@ def meets_all(labels: Mapping[str, str], requirements: Sequence[Mapping[str, Any
     )
 
 
+def selects_node(node_selector: Mapping[str, Any], name: str, labels: Mapping[str, str]) -> bool:
+    """Return whether a required node affinity allows this node. An empty one allows all nodes."""
+    return not node_selector or any(
+        any(term.values())
+        and meets_all(labels, term.get("matchExpressions"))
+        and meets_all({"metadata.name": name}, term.get("matchFields"))
+        for term in node_selector.get("nodeSelectorTerms") or ()
+    )
+
+
 def selects(selector: Mapping[str, Any] | None, labels: Mapping[str, str]) -> bool:
     """Return whether a label selector matches. None matches nothing, and {} everything."""
     if selector is None:

@@ -52,12 +52,8 @@ def _required_affinity(pod: Object) -> Object:
 
 
 def _matches(node_selector: Object, node: Object) -> bool:
-    fields = {"metadata.name": node["metadata"]["name"]}
-    return not node_selector or any(
-        any(term.values())
-        and kube_matching.meets_all(pod_spec.labels(node), term.get("matchExpressions"))
-        and kube_matching.meets_all(fields, term.get("matchFields"))
-        for term in node_selector.get("nodeSelectorTerms") or ()
+    return kube_matching.selects_node(
+        node_selector, node["metadata"]["name"], pod_spec.labels(node)
     )
 
 

@@ -262,3 +262,23 @@ def test_no_loss_is_safe_while_pgs_may_lack_their_data(status, doubt, has_places
     forecast = Forecast(losses=(Damage(),)) if has_places else Forecast(error="no crushtool")
     answer, _ = judge.evaluate_loss([judge.find("osd.0")], lambda _question: forecast)
     assert (answer.damage.doubt, answer.survives) == (doubt, not doubt)
+
+
+@pytest.mark.parametrize(
+    ("allowed", "stopped"),
+    [
+        (None, ()),
+        (["store-a", "store-c"], ()),
+        (["store-c"], ("rgw.s3",)),
+        (["store-c", "gone"], ("rgw.s3",)),
+    ],
+)
+def test_a_pod_survives_its_node_only_if_its_placement_allows_another(allowed, stopped):
+    rule = {"key": "kubernetes.io/hostname", "operator": "In", "values": allowed}
+    affinity = {"nodeSelectorTerms": [{"matchExpressions": [rule]}]} if allowed else {}
+    gateway = facts.daemon(DaemonType.RGW, "s3.a", running_seconds=9, node_affinity=affinity)
+    seen = with_store_c(facts_with_racks(), daemons=(facts.mon("c"), gateway))
+    seen = facts.with_changes(seen, *(replace(host, pods=True) for host in seen.hosts.values()))
+
+    assert judge_loss(seen, "host/store-c").gateways == stopped
+    assert judge_loss(seen, "host/store-b").gateways == ()
