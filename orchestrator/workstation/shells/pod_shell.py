@@ -96,20 +96,28 @@ class PodShell:
         """Yield a row for each pod of the daemon. The gateways of a store share one name."""
         pods = self._pods_of(row)
         for pod in pods:
+            node = pod["spec"].get("nodeName")
+            if node and (problem := self._node_problem(pod)):  # the pod's status is outdated
+                yield replace(
+                    row, host=node, state="unknown", serves=False, detail=problem, age_seconds=None
+                )
+                continue
             ready = jmespath.search("status.conditions[?type=='Ready' && status=='True']", pod)
             status = _main_status(pod)
             began = parse_time(status.get("state", {}).get("running", {}).get("startedAt"))
-            if began and row.host:  # without a host the node is down, and the pod's state is stale
+            if "deletionTimestamp" in pod["metadata"]:
+                state = "terminating"
+            elif began:
                 state = "running"
             else:
                 state = text_at(status, "state", "waiting", "reason") or row.state
             yield replace(
                 row,
-                host=pod["spec"].get("nodeName"),
+                host=node,
                 state=state,
                 # Ceph's view covers all pods of one name. With several, each pod's readiness
                 # counts.
-                serves=bool(ready) if len(pods) > 1 else row.serves,
+                serves=bool(ready) and state == "running" if len(pods) > 1 else row.serves,
                 ports=_ports(pod),
                 memory_bytes=self._memory.get(pod["metadata"]["uid"]) or None,
                 age_seconds=int((datetime.now(UTC) - began).total_seconds()) if began else None,

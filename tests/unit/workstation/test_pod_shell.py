@@ -1,5 +1,6 @@
 """Logs and commands in pods need the kubelet of the pod's node."""
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -20,10 +21,19 @@ def make_node(name, ready):
 def osd_pod(node_name):
     """Return a running pod of osd.0 on this node."""
     labels = {"app": "rook-ceph-osd", "ceph_daemon_id": "0", "pod-template-hash": "h"}
+    running = {"name": "osd", "state": {"running": {"startedAt": "2026-01-01T00:00:00Z"}}}
     return {
-        "metadata": {"name": "pod", "generateName": "rook-ceph-osd-0-h-", "labels": labels},
+        "metadata": {
+            "name": "pod",
+            "uid": "u",
+            "generateName": "rook-ceph-osd-0-h-",
+            "labels": labels,
+        },
         "spec": {"nodeName": node_name, "containers": [{"name": "osd"}]},
-        "status": {"containerStatuses": [{"state": {"running": {"startedAt": "2026-01-01"}}}]},
+        "status": {
+            "containerStatuses": [running],
+            "conditions": [{"type": "Ready", "status": "True"}],
+        },
     }
 
 
@@ -36,6 +46,7 @@ def shell_with_pods_on(monkeypatch):
         shell = pod_shell.PodShell(Path("kubeconfig"), "rook-ceph", "rook-ceph")
         vars(shell).update(
             _daemon_pods=[osd_pod(name) for name in node_names],
+            _memory={},
             _nodes=[make_node("up", "True"), make_node("off", "Unknown")],
         )
         return shell
@@ -65,3 +76,14 @@ def test_the_logs_of_the_other_replicas_are_read(shell_with_pods_on):
 def test_the_disks_of_a_node_that_is_off_are_not_asked(shell_with_pods_on):
     with pytest.raises(UnreachableError, match="the node is not ready"):
         shell_with_pods_on("off").on_host("off", ["true"])
+
+
+@pytest.mark.parametrize("lost_node", ["off", "deleted"])
+def test_the_old_pod_on_a_lost_node_is_not_listed_as_running(shell_with_pods_on, lost_node):
+    daemon = replace(OSD, host="up", state="running", serves=True, detail="active", age_seconds=5)
+
+    old, new = shell_with_pods_on(lost_node, "up").add_details([daemon])
+
+    assert (old.host, old.state, old.serves, old.age_seconds) == (lost_node, "unknown", False, None)
+    assert old.detail.startswith(f"its pod is on {lost_node}, and the node")
+    assert (new.host, new.state, new.serves, new.detail) == ("up", "running", True, "active")
