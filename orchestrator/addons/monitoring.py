@@ -24,6 +24,7 @@ from orchestrator.addons import alerts, probe, probe_targets, wanted
 from orchestrator.addons.wanted import Addon, Group
 from orchestrator.kinds.object_stores.rgw import addresses
 from orchestrator.model import addon_requests, certificates, unreadable_secrets
+from orchestrator.model.daemons import roster
 from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.formats import prometheus
@@ -110,12 +111,13 @@ def targets(cluster: CephCluster, facts: Facts, job: str = "ceph") -> list[dict[
     hosts = _scraped(cluster, facts)
     labels = {"cluster": str(facts.cluster.fsid if facts.cluster else "")}
     port = module_options.ports(cluster.spec).get(PROMETHEUS, ("", 0))[1]
-    # Scrape unreachable hosts too: we don't know whether they have a mgr, and it may become active
-    # when the host returns.
+    # A mgr that no reachable host has may be on any other, and become active when that returns.
+    mgr_rows = [row for row in roster.rows(facts) if row.type is DaemonType.MGR]
+    may_hide_mgr = facts.cluster is None or any(row.host is None for row in mgr_rows)
     mgrs = []
     for name, address in hosts.items():
         host = facts.hosts[HostName(name)]
-        if port and (host.daemons_of(DaemonType.MGR) or not host.reachable):
+        if port and (host.daemons_of(DaemonType.MGR) or (may_hide_mgr and not host.reachable)):
             mgrs.append(wanted.endpoint(address, port))
     nodes = (
         {

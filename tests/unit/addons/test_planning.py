@@ -143,9 +143,10 @@ def test_a_silent_host_stays_a_peer():
     assert plan_addons(make_objects(), state).steps == ()
 
 
-def test_a_silent_host_stays_a_target():
+@pytest.mark.parametrize("silent", ["store-b", "store-c"], ids=["with a mgr", "without one"])
+def test_a_silent_host_changes_no_target(silent):
     objects = make_objects("", **{addon_requests.PROMETHEUS_HOSTS: "store-a"})
-    state = facts.with_changes(converged_facts(objects), facts.host("store-b", reachable=False))
+    state = facts.with_changes(converged_facts(objects), facts.host(silent, reachable=False))
     assert plan_addons(objects, state).steps == ()
 
 
