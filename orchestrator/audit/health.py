@@ -13,6 +13,7 @@ from orchestrator.audit.remedies import ceph_command
 from orchestrator.model.daemons import roster
 from orchestrator.model.facts import Cluster, DaemonType, Filesystem
 from orchestrator.model.formats.raw import mapping_at, text_at
+from orchestrator.model.names import pod_gateway_id
 from orchestrator.shared.wording import join_limited, pluralize
 
 _DETAIL = "ceph health detail"
@@ -197,15 +198,10 @@ def stopped_stores(inputs: CheckInputs) -> Iterator[Problem]:
 def _has_only_failed_gateways(inputs: CheckInputs, zone: str) -> bool:
     """Return whether the hosts have RGWs of this zone, and each is stopped or does not answer.
 
-    One more may serve on an unreachable host, or on a host that the inventory lacks. Ceph knows the
-    zone only of running RGWs. For the others, the name of their object store stands for it.
+    One more may serve on an unreachable host, or on a host that the inventory lacks.
     """
     facts = inputs.facts
-    ids = [
-        row.id
-        for row in roster.rows(facts)
-        if row.type is DaemonType.RGW and (row.zone or row.service.removeprefix("rgw.")) == zone
-    ]
+    ids = [row.id for row in roster.rows(facts) if _is_gateway_of(zone, row)]
     if not ids or not all(host.reachable for host in facts.hosts.values()):
         return False
     listed = mapping_at(inputs.cluster.status, "servicemap", "services", "rgw", "daemons").values()
@@ -221,6 +217,16 @@ def _has_only_failed_gateways(inputs: CheckInputs, zone: str) -> bool:
         if not daemon.running or (daemon.not_serving and not daemon.ready_pods)
     }
     return {*ids, *registered_ids} <= failed_ids
+
+
+def _is_gateway_of(zone: str, row: roster.Row) -> bool:
+    """Return whether the daemon is an RGW of this zone.
+
+    Ceph knows the zone only of running RGWs. For the others, their store's name stands for it.
+    """
+    if row.type is not DaemonType.RGW or row.zone:
+        return row.zone == zone
+    return row.service == f"rgw.{zone}" or row.id == pod_gateway_id(zone)
 
 
 def _knows_gateways(inputs: CheckInputs) -> bool:
