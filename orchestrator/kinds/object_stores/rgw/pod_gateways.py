@@ -194,7 +194,7 @@ class PodGateways:
 
     @property
     def _no_pod_yet_reason(self) -> Reason:
-        text = f"object store {self.child.key.name} waits for its first RGW: "
+        text = f"object store {self.child.key.name} has no RGW that serves: "
         text += supervisor.pods_command(self.view.namespace, f"rgw={self.child.key.name}")
         return Reason(code="GatewaysStart", message=text, transient=True)
 
