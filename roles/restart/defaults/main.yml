@@ -4,7 +4,7 @@
 # The name of the daemon, such as osd.3.
 restart_daemon: ""
 
-# If `restart_daemon` is an OSD, the names of further OSDs of this host that restart together with it.
+# If `restart_daemon` is an OSD, further OSDs of this host that restart together with it.
 restart_other_osds: []
 
 # Whether an OSD restarts only when its placement groups would stay active without it.

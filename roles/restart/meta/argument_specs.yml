@@ -16,7 +16,7 @@ argument_specs:
         type: str
         default: ""
       restart_other_osds:
-        description: If I(restart_daemon) is an OSD, the names of further OSDs of this host that restart together with it.
+        description: If I(restart_daemon) is an OSD, further OSDs of this host that restart together with it.
         type: list
         elements: str
         default: []
