@@ -29,6 +29,7 @@ from orchestrator.planning.osds import (
     lockboxes,
     osd_memory,
     osd_moves,
+    osd_reasons,
     osd_removal,
     osd_updates,
     osds,
@@ -137,6 +138,7 @@ def report_notices(inputs: Inputs, context: Context) -> Proposal:
     return Proposal(
         notices=(
             *full_ratios.notices(view.cluster),
+            *osd_reasons.stopped_pg_notices(view.cluster),
             *mgrs.notices(context),
             *leftover_keys.notices(view),
             *passphrases.notices(view),

@@ -63,6 +63,12 @@ def have_all_copies(pgmap: PgMap) -> bool:
     )
 
 
+def count_stopped_pgs(pgmap: PgMap) -> int:
+    """Count the placement groups that serve no client because they lack OSDs."""
+    stopped = {"stale", "down", "incomplete", "peered"}
+    return sum(count for name, count in _pgs_by_state(pgmap) if stopped & {*name.split("+")})
+
+
 def are_pgs_healthy(pgmap: PgMap, pattern: str = "") -> bool:
     """Return whether the state of every placement group matches `pattern`.
 

@@ -10,14 +10,16 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.disks import decommissioning
-from orchestrator.model.facts import Daemon, DaemonType, Device, Host, Osd
+from orchestrator.model.facts import Cluster, Daemon, DaemonType, Device, Host, Osd
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Reason
+from orchestrator.planning import ok_to_stop
 from orchestrator.planning.context import Context
 from orchestrator.planning.crush import crush_line, topology
 from orchestrator.planning.disks import osd_places, unused_disks
 from orchestrator.planning.osds import osd_moves
 from orchestrator.planning.placement import host_rules, placing
+from orchestrator.shared.wording import join_limited, pluralize
 
 PROGRAMS = frozenset({"ceph-osd", "ceph-volume"})
 
@@ -236,3 +238,14 @@ def still_starting_reason(context: Context, host: Host, daemon: Daemon) -> Reaso
 def volumes_unknown_reason(host: Host) -> Reason:
     text = f"it is unknown which OSDs are on its logical volumes: {host.volumes_error}"
     return Reason(code="VolumesNotListed", host=host.name, message=text)
+
+
+def stopped_pg_notices(cluster: Cluster | None) -> Iterator[Reason]:
+    """Yield a notice if OSDs are down and PGs have stopped. It explains steps that wait or fail."""
+    down = [f"osd.{osd.id}" for osd in cluster.osds if not osd.up] if cluster else []
+    if down and (stopped := ok_to_stop.count_stopped_pgs(ok_to_stop.pgmap(cluster))):
+        text = (
+            f"clients cannot use {pluralize(stopped, 'PG')}, and work on their pools waits or "
+            f"fails; these OSDs are down: {join_limited(down)}"
+        )
+        yield Reason(code="PgsNotActive", message=text)
