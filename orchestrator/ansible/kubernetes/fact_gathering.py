@@ -14,7 +14,7 @@ import tempfile
 import threading
 import time
 import weakref
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from multiprocessing.connection import Connection, Pipe
 from pathlib import Path
@@ -36,9 +36,6 @@ It covers the start of the process and the requests to the API server.
 PAUSE_SECONDS = 0.3
 """How often to check for cancellation while the subprocess runs."""
 
-IDLE_SECONDS = 10.0
-"""How long the fork server stays after a query. It needs a third of an idle operator's memory."""
-
 
 class FactsError(OSError):
     """The state of the cluster couldn't be read. The message says why."""
@@ -48,11 +45,17 @@ class FactsServer:
     """The client of the fork server in `facts_server.py`.
 
     It starts the server for a query if none runs, and ends it when it is idle. It is thread-safe.
+
+    The server imports `module` and the `libraries` in advance. It stays for only `idle_seconds`
+    after a query, because it would need a third of an idle operator's memory.
     """
 
-    def __init__(self, folder: Path, module: str) -> None:
+    def __init__(
+        self, folder: Path, module: str, *, libraries: Sequence[str] = (), idle_seconds: float
+    ) -> None:
         program = Path(__file__).with_name("facts_server.py")
-        self._command = [sys.executable, "-P", str(program), str(folder), module]
+        self._command = [sys.executable, "-P", str(program), str(folder), module, *libraries]
+        self.idle_seconds = idle_seconds
         self._lock = threading.Lock()
         self._running: _RunningServer | None = None
         self._idle_timer: threading.Timer | None = None
@@ -71,7 +74,7 @@ class FactsServer:
     def _restart_idle_timer(self) -> None:
         if self._idle_timer:
             self._idle_timer.cancel()
-        self._idle_timer = threading.Timer(IDLE_SECONDS, self._end_idle_server)
+        self._idle_timer = threading.Timer(self.idle_seconds, self._end_idle_server)
         self._idle_timer.daemon = True
         self._idle_timer.start()
 
@@ -113,14 +116,17 @@ def _stop(process: "subprocess.Popen[bytes]", requests: socket.socket) -> None:
         process.kill()
 
 
-_SERVER = FactsServer(content.root() / "plugins", MODULE)
-"""All clusters share one fork server, to save memory."""
+# All clusters share these fork servers, to save memory.
+_PLUGINS = content.root() / "plugins"
+_SERVER = FactsServer(_PLUGINS, MODULE, libraries=("kubernetes", "rados"), idle_seconds=10.0)
+_SERVER_FOR_MONS = FactsServer(_PLUGINS, MODULE, libraries=("rados",), idle_seconds=3.0)
+"""Answers the periodic health checks. They do without Kubernetes' client, whose import is slow."""
 
 
 class FactsReader:
     """Reads the state of one cluster, in a new process each time."""
 
-    def __init__(self, environment: Mapping[str, str], server: FactsServer = _SERVER) -> None:
+    def __init__(self, environment: Mapping[str, str], server: FactsServer | None = None) -> None:
         self._environment, self._server = environment, server
 
     def look(
@@ -131,10 +137,12 @@ class FactsReader:
         This may take long if the mons don't answer. It ends early if `canceled` returns true.
         """
         seconds = 3 * float(parameters.get("timeout") or 10.0) + GRACE_SECONDS
+        # With `stored`, the query brings the mons' addresses and a key along, and asks only Ceph.
+        server = self._server or (_SERVER_FOR_MONS if "stored" in parameters else _SERVER)
         parent_end, child_end = Pipe()
         with parent_end:
             with child_end:
-                self._server.fork(child_end)
+                server.fork(child_end)
             # The forked process first sends its pid, which is also the id of its process group.
             pid = _receive_in_time(parent_end, seconds, canceled)
             try:

@@ -1,8 +1,8 @@
 """A fork server: it imports the query code once, which is slow, and forks for each query.
 
-Usage: `facts_server.py FOLDER MODULE`. Standard input is a socket, over which the server receives
-one connection per query. The server exits when that socket is closed. It stores no data of any
-cluster.
+Usage: `facts_server.py FOLDER MODULE [LIBRARY ...]`. Standard input is a socket, over which the
+server receives one connection per query. The server exits when that socket is closed. It stores no
+data of any cluster.
 """
 
 import gc
@@ -19,9 +19,9 @@ EXIT_SECONDS = 10
 
 
 def main() -> None:
-    folder, module = sys.argv[1:]
+    folder, module, *libraries = sys.argv[1:]
     sys.path.append(folder)
-    for name in (module, "kubernetes", "rados"):
+    for name in (module, *libraries):
         with suppress(Exception):  # a query that needs it reports the error
             import_module(name)
     gc.freeze()

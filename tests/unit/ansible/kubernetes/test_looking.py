@@ -29,8 +29,7 @@ def make_facts_reader(monkeypatch, tmp_path):
     def made(text):
         (tmp_path / "a_look.py").write_text(f"import os, time\ndef answer(asked): {text}")
         monkeypatch.setattr(fact_gathering, "PAUSE_SECONDS", 0.02)
-        monkeypatch.setattr(fact_gathering, "IDLE_SECONDS", 600.0)
-        return FactsReader({}, fact_gathering.FactsServer(tmp_path, "a_look"))
+        return FactsReader({}, fact_gathering.FactsServer(tmp_path, "a_look", idle_seconds=600.0))
 
     return made
 
@@ -81,17 +80,17 @@ def test_a_dead_server_is_replaced(make_facts_reader):
     assert reader.look({})["server"] != server
 
 
-def test_an_idle_server_ends_and_loses_no_query(make_facts_reader, monkeypatch):
+def test_an_idle_server_ends_and_loses_no_query(make_facts_reader):
     """It is told to end while it still starts, and each answer comes after its end."""
     reader = make_facts_reader("time.sleep(0.2); return {'own': os.getpid()}")
-    monkeypatch.setattr(fact_gathering, "IDLE_SECONDS", 0.0)
+    reader._server.idle_seconds = 0.0
     assert len({reader.look({})["own"] for _ in range(2)}) == 2
 
 
-def test_a_server_without_queries_frees_its_memory(make_facts_reader, monkeypatch):
+def test_a_server_without_queries_frees_its_memory(make_facts_reader):
     reader = make_facts_reader(PIDS)
     server = reader.look({})["server"]
-    monkeypatch.setattr(fact_gathering, "IDLE_SECONDS", 0.1)
+    reader._server.idle_seconds = 0.1
     reader.look({})
     wait_until_ended(server)
 
