@@ -274,8 +274,9 @@ def _known_to_ceph(facts: Facts) -> Iterator[Row]:
             prefix = kind.about.entity("")
             for user in (user for user in facts.cluster.auth if user.entity.startswith(prefix)):
                 yield Row(type=kind, id=user.entity.removeprefix(prefix), detail=detail)
+    # The mons list a dead standby for another 30 seconds, and nothing else would show its end.
+    doubtful_mgrs = facts.cluster.mgr.standbys if unreachable else ()
     for kind, serving_by_id in overview.serving_by_maps(facts.cluster).items():
-        yield from (
-            Row(type=kind, id=name, serves=serving_by_id[name], detail=detail)
-            for name in serving_by_id
-        )
+        for name, serves in serving_by_id.items():
+            is_doubtful = kind is DaemonType.MGR and name in doubtful_mgrs
+            yield Row(type=kind, id=name, serves=None if is_doubtful else serves, detail=detail)

@@ -13,6 +13,7 @@ from orchestrator.model.names import HostName
 from orchestrator.model.view import View
 from orchestrator.planning.daemons import deleted_pvcs
 from orchestrator.planning.upgrades import parts
+from orchestrator.shared import daemon_types
 
 # `about.kept` is true for mons, mgrs and OSDs, which the CephCluster itself describes.
 OF_RESOURCES = tuple(str(kind) for kind in DaemonType if not kind.about.kept)
@@ -160,11 +161,10 @@ def _members_without_host(view: View, cluster: Cluster, located: list[Member]) -
         **{f"mgr.{name}": "mgr" for name in (cluster.mgr.active, *cluster.mgr.standbys) if name},
         **{f"osd.{osd.id}": "osd" for osd in cluster.osds},
     }
-    for group in ("mgr", *OF_RESOURCES) if unreachable_hosts(view) else ():
-        prefix = DaemonType(group).about.entity("")
-        names_in_ceph |= {
-            user.entity: group for user in cluster.auth if user.entity.startswith(prefix)
-        }
+    for user in cluster.auth if unreachable_hosts(view) else ():
+        kind, daemon_id = daemon_types.parse_entity(user.entity)
+        if kind.name in ("mgr", *OF_RESOURCES) and kind.entity(daemon_id) == user.entity:
+            names_in_ceph[user.entity] = kind.name
     located_names = {member.name for member in located}
     obstacle = "it is not set up on any reachable host"
     for name, group in names_in_ceph.items():

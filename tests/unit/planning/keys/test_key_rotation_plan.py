@@ -222,6 +222,32 @@ def test_a_host_that_is_off_holds_up_only_the_keys_that_need_it(off, quorum, rot
     assert [reason.host for reason in plan.blocked if reason.spares_others] == [off, off]
 
 
+def test_the_last_mgr_waits_although_the_mons_still_list_its_dead_standby():
+    seen = facts.with_changes(
+        facts_with_users(quorum_names=("a", "c")), facts.unreachable_host("store-b")
+    )
+    assert seen.cluster.mgr.standbys == ("b",)
+    assert "mgr.a" not in change_subjects(plan_rotation(seen, count=1))
+
+
+@pytest.mark.parametrize("kind", [DaemonType.RGW, DaemonType.NFS, DaemonType.RBD_MIRROR])
+def test_the_last_server_waits_while_the_host_of_its_peer_is_off(kind):
+    ids = ("a", "b") if kind is DaemonType.RBD_MIRROR else ("own.a", "own.b")
+    here, away = map(kind.about.entity, ids)
+    seen = facts_with_users(users=(*USERS, here, away))
+    seen = facts.with_extra_daemons(
+        seen, facts.daemon(kind, ids[0], running_seconds=9.0, record="r")
+    )
+    seen = facts.with_changes(seen, facts.unreachable_host("store-d"))
+
+    groups = {key.name: key.group for key in members.in_rotation_order(seen, seen.cluster)}
+    plan = plan_rotation(seen)
+
+    assert (groups[here], groups[away], groups.get("client.app")) == (kind, kind, None)
+    assert here not in change_subjects(plan)
+    assert any(f"{here}: it must restart" in reason.message for reason in plan.blocked)
+
+
 def test_the_keys_of_a_type_are_not_called_new_while_a_daemon_may_be_on_a_host_that_is_off():
     plan = plan_rotation(
         facts.with_changes(
