@@ -202,6 +202,7 @@ def refresh_status(key: ClusterKey, world: World) -> Outcome | None:
         facts, plan = compute_plan(cluster, world, facts)
         plan = planning.locks.block_if_locked(plan, facts)
         condition = status.end_of_pass_condition(plan, None, deleting=cluster.deleting)
+        condition = status.with_last_failure(condition, world.statuses.get(key))
         _write_status(cluster, world, facts, condition, plan.devices)
     return gathering
 

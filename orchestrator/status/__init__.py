@@ -116,6 +116,8 @@ MESSAGES: Mapping[type[Step], str] = {
 DELETING = "Deleting the CephCluster"
 _OUTAGES = frozenset({"NodeDrained", "NotServing"})
 """The codes of blockers and notices that are put at the start of the message of UpToDate."""
+_FAILED_IN_THIS_RUN = frozenset({"StepFailed", "HostFailed"})
+_LAST_FAILURE = "; the last run has failed: "
 _ALARMS = {
     "ClaimDeleted": Cause.VOLUMES_AT_RISK,
     "UnmanagedDaemonDown": Cause.DAEMONS_LEFT_DOWN,
@@ -202,6 +204,19 @@ def end_of_pass_condition(
     return replace(condition, remaining_problem="; ".join(up_to_date_messages)[:LONGEST_TEXT])
 
 
+def with_last_failure(condition: Condition, previous: Mapping[str, Any]) -> Condition:
+    """Add to a condition about pending work why the last run has failed, if it has.
+
+    A refresh of the status runs no step, so it cannot find that cause again.
+    """
+    message = str(previous.get("message", ""))
+    if condition_times.find_condition(previous, "UpToDate").get("reason") != Cause.RUN_FAILED:
+        message = message.partition(_LAST_FAILURE)[2]  # an earlier refresh may have added it
+    if not message or condition.cause is not Cause.CHANGES_PENDING:
+        return condition
+    return replace(condition, message=f"{condition.message}{_LAST_FAILURE}{message}"[:LONGEST_TEXT])
+
+
 def _with_alarm(condition: Condition, plan: Plan, code: str, cause: Cause) -> Condition:
     """Put the plan's notices with this code at the start of the message of UpToDate."""
     alarms = [notice.message for notice in plan.notices if notice.code == code]
@@ -233,7 +248,8 @@ def _pass_condition(plan: Plan, outcome: Outcome | None, *, deleting: bool) -> C
         all_transient = all(reason.transient for reason in plan.blocked)
         if all_transient:
             return _progressing_condition(text[:LONGEST_TEXT], Cause.WAITING)
-        return _error_condition(text, Cause.BLOCKED)
+        has_failed = any(reason.code in _FAILED_IN_THIS_RUN for reason in plan.blocked)
+        return _error_condition(text, Cause.RUN_FAILED if has_failed else Cause.BLOCKED)
     refused = "; ".join(_unused_disk_messages(plan.devices))
     return Condition(
         type="Ready",
