@@ -12,6 +12,8 @@ Only older imports of an external cluster use this Secret.
 """
 CONFIG_OVERRIDE = "rook-config-override"
 DASHBOARD_SECRET = "rook-ceph-dashboard-password"  # noqa: S105 - the name of an object
+DISK_SCAN_APP = "ceph-orchestrator-devices"
+"""The label `app` of the ConfigMaps that cache the disk scan of each node."""
 DETECT_VERSION = "rook-ceph-detect-version"
 """The ConfigMap with the output of `ceph --version` from an image."""
 PDB_STATE = "rook-ceph-pdbstatemap"

@@ -41,7 +41,7 @@ from ..kubernetes.volumes import claim_report as kubernetes_claim_report
 from ..kubernetes.volumes import volume_claims as kubernetes_volume_claims
 from ..mon import monmap
 from ..shared import daemon_types
-from ..shared.well_known import CONFIG_OVERRIDE, MON_ENDPOINTS, PDB_STATE
+from ..shared.well_known import CONFIG_OVERRIDE, DISK_SCAN_APP, MON_ENDPOINTS, PDB_STATE
 from . import cluster_view, in_pod, questions
 
 if TYPE_CHECKING:
@@ -49,7 +49,7 @@ if TYPE_CHECKING:
 
     Object = dict[str, Any]
 
-_DISK_DISCOVERY_APPS = ("ceph-orchestrator-devices", "rook-discover")
+_DISK_DISCOVERY_APPS = (DISK_SCAN_APP, "rook-discover")
 PROGRAMS = ["ceph", "ceph-mon", "ceph-mgr", "ceph-osd", "ceph-volume"]
 
 

@@ -175,6 +175,24 @@ def test_new_objects_and_those_of_others_start_no_pass(manager, news, raw):
     assert advance_to_next_due(manager, 60) is None
 
 
+@pytest.mark.parametrize(
+    ("news", "labels", "due"),
+    [
+        (ChangeType.CHANGED, {"app": "ceph-orchestrator-devices"}, None),
+        (ChangeType.DELETED, {"app": "ceph-orchestrator-devices"}, KEY),  # a user asks for a scan
+        (ChangeType.DELETED, {"app": "rook-ceph-osd", "status": "provisioning"}, None),
+        (ChangeType.DELETED, {"app": "rook-ceph-osd"}, KEY),
+    ],
+)
+def test_what_each_step_for_osds_writes_starts_no_pass(manager, news, labels, due):
+    raw = owned_object()
+    raw["metadata"]["labels"] = labels
+
+    manager._on_owned(news, raw)
+
+    assert advance_to_next_due(manager, NUDGE_SECONDS) == due
+
+
 def mark_as_failed(manager):
     """Put the cluster in the state after a failed reconcile, with a retry in five minutes."""
     manager.queue.add(KEY)
