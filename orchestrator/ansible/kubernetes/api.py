@@ -80,9 +80,6 @@ class Api:
     def secret(self, name: str) -> Object | None:
         return self.connection.get(SECRET, self.namespace, name)
 
-    def delete_config_map(self, name: str) -> None:
-        self.connection.delete(CONFIG_MAP, self.namespace, name)
-
     def put_config_map(self, body: Object) -> None:
         """Create or replace a ConfigMap that only the operator writes."""
         try:

@@ -2,7 +2,7 @@
 
 import json
 import time
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from typing import Any
 
@@ -17,6 +17,7 @@ from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.shared import kube_names, polling
+from orchestrator.shared.well_known import DISK_SCAN_APP
 from orchestrator.stores import StoreError
 
 SCAN_CONFIG_MAP = "ceph-orchestrator-devices-{}"
@@ -237,7 +238,7 @@ class Disks:
     def notes(self) -> dict[HostName, CachedScan]:
         """Read the cached disk scan of each node from its ConfigMap."""
         scans = {}
-        for config_map in self._api().config_maps(f"app={_APP},cluster={self._namespace}"):
+        for config_map in self._api().config_maps(f"app={DISK_SCAN_APP},cluster={self._namespace}"):
             data = config_map.get("data") or {}
             if config_map["metadata"]["name"] != kube_names.object_name(
                 SCAN_CONFIG_MAP, data.get("node", "")
@@ -270,7 +271,7 @@ class Disks:
                 "metadata": {
                     "name": kube_names.object_name(SCAN_CONFIG_MAP, node),
                     "namespace": metadata["namespace"],
-                    "labels": {"app": _APP, "cluster": metadata["namespace"]},
+                    "labels": {"app": DISK_SCAN_APP, "cluster": metadata["namespace"]},
                     "ownerReferences": [ownership.reference(metadata)],
                 },
                 "data": {
@@ -293,10 +294,14 @@ class Disks:
             if state != scan.node_state and not scan.node_state.requires_rescan(state):
                 self.cache_scan(node, state, scan.report)
 
-    def delete_cached_scans(self, names: Iterable[HostName]) -> None:
-        """Delete the cached disk scans of the given nodes, to force a new scan."""
-        for node in names:
-            self._api().delete_config_map(kube_names.object_name(SCAN_CONFIG_MAP, node))
+    def expire_cached_scans(self, names: Collection[HostName]) -> None:
+        """Make the next pass scan these nodes again.
+
+        Their reports stay, because a user's command cannot scan, and would see no disks at all.
+        """
+        for node, scan in self.notes().items() if names else ():
+            if node in names:
+                self.cache_scan(node, NodeState(), scan.report)
 
     def discovery_reports(self) -> dict[str, Discovered]:
         """Return the discovery daemon's report for each node.
@@ -310,9 +315,6 @@ class Disks:
             )
             for config_map in config_maps
         }
-
-
-_APP = "ceph-orchestrator-devices"
 
 
 def _accesses_node_disks(raw: Raw) -> bool:

@@ -228,7 +228,7 @@ class ClusterRunner:
                 with self._scan_in_background(early_scans):
                     outcome = self._run_playbook(variables, pods, check=check)
             if not outcome.ok and not check:
-                self._disks.delete_cached_scans(disk_nodes)
+                self._disks.expire_cached_scans(disk_nodes)
             if outcome.canceled or check:
                 return outcome
             return self._refresh_reports(outcome, variables, states_before_scan)
@@ -282,13 +282,13 @@ class ClusterRunner:
         """Return, by daemon, why a new pod of that daemon could not start.
 
         `question` maps each daemon to check to the names of its edited settings. If Kubernetes
-        cannot be ceph_has_answered, that error is the obstacle of every daemon.
+        cannot be asked, that error is the obstacle of every daemon.
         """
         parameters = {"module": NEXT_PODS, "cluster": self._cluster_object(), "daemons": question}
         try:
             answers_by_daemon = self._looker.look(parameters)["obstacles"]
         except OSError as error:
-            unknown = StartObstacle(message=f"Kubernetes could not be ceph_has_answered: {error}")
+            unknown = StartObstacle(message=f"Kubernetes could not be asked: {error}")
             return dict.fromkeys(question, unknown)
         return {name: StartObstacle(**answer) for name, answer in answers_by_daemon.items()}
 

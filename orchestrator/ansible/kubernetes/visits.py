@@ -76,9 +76,6 @@ class VisitorApi(Api):
     def put_config_map(self, body: Object) -> None:
         self.visit.config_maps[body["metadata"]["name"]] = body
 
-    def delete_config_map(self, name: str) -> None:
-        self.visit.config_maps.pop(name, None)
-
     def _own_selector(self, selector: str) -> str:
         """Prefix the selector's labels as `_relabelled` does: `app=x` becomes `VISIT/app=x`."""
         return re.sub(

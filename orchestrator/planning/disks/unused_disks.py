@@ -59,6 +59,10 @@ def missing_device_notices(
     host: Host, selector: Selector, optional: Collection[str] = ()
 ) -> Iterator[Reason]:
     """Say that the host has no devices at all, or lacks devices that the manifest names."""
+    if not host.devices and host.platform.places_daemons:
+        # A user's command in Kubernetes knows only the disks that the operator has scanned.
+        yield _no_devices_reason(host, "it has no block devices, or they are not scanned yet")
+        return
     if not host.devices:
         yield _no_devices_reason(host, "it has no block devices")
     missing_names = [

@@ -15,16 +15,11 @@ from tests.integration.apiserver.site import Site
 METADATA = {"name": "scan", "labels": {"app": "scan"}}
 
 
-def test_a_config_map_is_created_replaced_and_deleted(site: Site) -> None:
+def test_a_config_map_is_created_and_replaced(site: Site) -> None:
     api = Api(site.connection, site.namespace)
     for data in ({"first": "1"}, {"second": "2"}):
         api.put_config_map({"metadata": METADATA, "data": data})
         assert [listed["data"] for listed in api.config_maps("app=scan")] == [data]
-
-    api.delete_config_map("scan")
-    api.delete_config_map("scan")
-
-    assert api.config_map("scan") is None
 
 
 def test_a_deleted_job_frees_its_name_at_once(site: Site) -> None:
@@ -75,6 +70,5 @@ def test_the_notes_of_a_visitor_stay_in_its_memory(site: Site) -> None:
     visitor.put_config_map({"metadata": METADATA, "data": {"by": "visitor"}})
     assert [listed["data"] for listed in visitor.config_maps("app=scan")] == [{"by": "visitor"}]
     assert visitor.config_maps("app=other") == []
-    visitor.delete_config_map("scan")
 
     assert operator.config_map("scan") == stored

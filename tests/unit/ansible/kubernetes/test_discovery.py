@@ -104,6 +104,19 @@ def test_a_note_is_read_back_with_its_basis():
     assert cached_scan.report == {"devices": ["d"], "osds_lvm": [], "unfinished": []}
 
 
+def test_an_expired_scan_is_repeated_and_still_shows_its_disks():
+    server, state = Server(), NodeState(signature="s")
+    disks = Disks(lambda: server, lambda: CLUSTER, lambda: False)
+    disks.cache_scan(HostName("node-1"), state, {"devices": ["d"]})
+
+    disks.expire_cached_scans(["node-1", "node-2"])
+    disks.update_cached_states({"node-1": state})
+
+    (scan,) = disks.notes().values()
+    assert scan.node_state.requires_rescan(state)
+    assert scan.report["devices"] == ["d"]
+
+
 def test_a_list_of_disks_cannot_pose_as_a_note():
     server = Server()
     disks = Disks(lambda: server, lambda: CLUSTER, lambda: False)
