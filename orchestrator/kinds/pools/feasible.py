@@ -70,8 +70,8 @@ def _check_failure_domains(name: str, spec: PoolSpec, cluster: Cluster) -> tuple
         return (Reason(code="PoolImpossible", message=text),), ()
     if len(domains) < wanted:
         text = (
-            f"pool {name} lacks replicas until there are {needed} of the type "
-            f"{spec.failure_domain}; {available_text}"
+            f"with its size in the manifest, pool {name} lacks replicas until there are {needed} "
+            f"of the type {spec.failure_domain}; {available_text}"
         )
         return (), (Reason(code="PoolUndersized", message=text),)
     return (), ()
