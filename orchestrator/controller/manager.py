@@ -393,10 +393,13 @@ class Manager:
         )
         monitor.start()
         write_event = self.budget_loops[key].write_event
-        PodChecks(
-            managed=managed, connection=self.inputs.connection, write_event=write_event
-        ).start()
         resource_thread = ResourceThread(managed=managed, run_pass=self.inputs.run_resource_pass)
+        PodChecks(
+            managed=managed,
+            connection=self.inputs.connection,
+            write_event=write_event,
+            wake_resources=lambda: resource_thread.wake(frozenset()),  # it need read no OBC
+        ).start()
         self.resource_threads[managed.uid] = resource_thread
         resource_thread.start()
 

@@ -1,6 +1,7 @@
 """Checks a cluster's pods in its own thread, so that no running step delays the result.
 
-It reports Pending pods in the status, and corrects the label `mgr_role`.
+It reports Pending pods in the status, corrects the label `mgr_role`, and notices when a pod of a
+filesystem, an object store or another resource begins or ceases to serve.
 """
 
 import threading
@@ -14,6 +15,7 @@ from orchestrator.controller.announcements import EventWriter
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.object_changes import cluster_view
 from orchestrator.controller.process.logs import log
+from orchestrator.model.daemons import overview
 from orchestrator.model.formats.raw import Raw, text_at
 from orchestrator.shared import pending_pods, wording
 from orchestrator.status import condition_times
@@ -24,18 +26,23 @@ from orchestrator.stores.kubernetes.events import WARNING
 
 SECONDS = 4.0
 _SHOWN_PODS = 5
+_MGR_APP = "rook-ceph-mgr"
+_RESOURCE_APPS = tuple(f"rook-ceph-{kind}" for kind in overview.SETS)
 
 
 @dataclass(slots=True, kw_only=True)
 class PodChecks:
     """Checks the pods of one CephCluster.
 
-    `managed.source.latest` is the current CephCluster object.
+    `managed.source.latest` is the current CephCluster object. `wake_resources` starts a pass over
+    the cluster's resources, which writes their status.
     """
 
     managed: ManagedCluster
     connection: Connection
     write_event: EventWriter
+    wake_resources: Callable[[], None]
+    _ready_before: frozenset[str] | None = None
     _pending_before: frozenset[str] = frozenset()
     _reported: str | None = None
     _confirmed_roles: Mapping[str, str] = field(default_factory=dict)
@@ -47,7 +54,7 @@ class PodChecks:
         with structlog.contextvars.bound_contextvars(cluster=str(self.managed.key)):
             while not self.managed.stopped.wait(SECONDS):
                 _run_logged(self.report_pending_pods)
-                _run_logged(self.correct_mgr_roles)
+                _run_logged(self.check_running_pods)
 
     def report_pending_pods(self) -> None:
         """List in the condition PodsPending the pods that were Pending in two checks in a row."""
@@ -79,13 +86,25 @@ class PodChecks:
             conditions.insert(0, condition_times.add_or_keep_timestamps(entry, before, now))
         return status if conditions == before else {**status, "conditions": conditions}
 
-    def correct_mgr_roles(self) -> None:
+    def check_running_pods(self) -> None:
+        apps = ",".join((_MGR_APP, *_RESOURCE_APPS))
+        pods = self._pods(f",app in ({apps})", "status.phase=Running")
+        self._wake_if_readiness_changed([pod for pod in pods if _label(pod, "app") != _MGR_APP])
+        self._correct_mgr_roles([pod for pod in pods if _label(pod, "app") == _MGR_APP])
+
+    def _wake_if_readiness_changed(self, pods: Sequence[Raw]) -> None:
+        """Have the resources' status written again. No watch reports a pod that stops serving."""
+        ready = frozenset(pod["metadata"]["uid"] for pod in pods if _is_ready(pod))
+        if self._ready_before not in {None, ready}:
+            self.wake_resources()
+        self._ready_before = ready
+
+    def _correct_mgr_roles(self, pods: Sequence[Raw]) -> None:
         """Correct the label `mgr_role` of the mgr pods. Ceph is asked only if labels have changed.
 
         A mgr's sidecar writes the label only when the role changes, so a wrong label would stay.
         And if the cluster has a single mgr, its pod has no sidecar.
         """
-        pods = self._pods(",app=rook-ceph-mgr", "status.phase=Running")
         roles = {pod["metadata"]["uid"]: _label(pod, "mgr_role") for pod in pods}
         if (
             roles == self._confirmed_roles
@@ -116,6 +135,11 @@ def _wrong_roles(pods: Sequence[Raw], active: str) -> dict[str, str]:
         if role != _label(pod, "mgr_role"):
             corrections[pod["metadata"]["name"]] = role
     return corrections
+
+
+def _is_ready(pod: Raw) -> bool:
+    conditions = (pod.get("status") or {}).get("conditions") or ()
+    return any((entry["type"], entry["status"]) == ("Ready", "True") for entry in conditions)
 
 
 def _label(pod: Raw, key: str) -> str:

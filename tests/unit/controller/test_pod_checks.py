@@ -1,4 +1,4 @@
-"""Pending pods are reported, and the label mgr_role is corrected."""
+"""Pending pods are reported, the label mgr_role is corrected, and failing pods are noticed."""
 
 from datetime import UTC, datetime
 from unittest.mock import Mock
@@ -21,7 +21,8 @@ def checks_of(pods, active="a"):
     managed.world.now = lambda: datetime(2026, 1, 1, tzinfo=UTC)
     managed.health.return_value = {"mgr": {"active": active}}
     connection = Mock(list=Mock(return_value=pods))
-    return PodChecks(managed=managed, connection=connection, write_event=Mock()), status
+    callbacks = {"write_event": Mock(), "wake_resources": Mock()}
+    return PodChecks(managed=managed, connection=connection, **callbacks), status
 
 
 def waiting_pod_status(reason):
@@ -53,8 +54,9 @@ def test_the_reason_is_in_the_status_while_the_pod_stays_pending(pod_status, exp
 
 def mgr_pods(**roles):
     """Return a pod for each named mgr, with the given value of the label `mgr_role`."""
+    app = {"app": "rook-ceph-mgr"}
     return [
-        {"metadata": {"name": mgr, "uid": mgr, "labels": {"mgr": mgr, "mgr_role": role}}}
+        {"metadata": {"name": mgr, "uid": mgr, "labels": {**app, "mgr": mgr, "mgr_role": role}}}
         for mgr, role in roles.items()
     ]
 
@@ -70,13 +72,28 @@ def mgr_pods(**roles):
 )
 def test_a_wrong_role_is_corrected_if_ceph_names_the_active_mgr(pods, active, expected):
     checks, _ = checks_of(pods, active)
-    checks.correct_mgr_roles()
+    checks.check_running_pods()
     patches = (call.args[2:] for call in checks.connection.patch.call_args_list)
     assert {name: body["metadata"]["labels"]["mgr_role"] for name, body in patches} == expected
 
 
 def test_ceph_is_not_asked_again_while_the_labels_stay():
     checks, _ = checks_of(mgr_pods(a="active", b="standby"))
-    checks.correct_mgr_roles()
-    checks.correct_mgr_roles()
+    checks.check_running_pods()
+    checks.check_running_pods()
     assert checks.managed.health.call_count == 1
+
+
+@pytest.mark.parametrize("kind", ["rgw", "mds", "nfs", "rbd-mirror", "fs-mirror"])
+def test_resources_are_checked_again_when_a_pod_ceases_or_begins_to_serve(kind):
+    pod = {"metadata": {"name": "a", "uid": "u", "labels": {"app": f"rook-ceph-{kind}"}}}
+    checks, _ = checks_of([pod])
+    wakes = []
+
+    for is_ready in ("True", "True", "False", "False", "True"):
+        pod["status"] = {"conditions": [{"type": "Ready", "status": is_ready}]}
+        checks.check_running_pods()
+        wakes.append(checks.wake_resources.call_count)
+
+    assert wakes == [0, 0, 1, 1, 2]
+    assert f"rook-ceph-{kind}" in checks.connection.list.call_args.kwargs["labels"]
