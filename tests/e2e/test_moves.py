@@ -163,7 +163,7 @@ def test_no_osd_restarts_without_cephs_consent_and_new_ones_are_made(outdated_os
     manifest_path = manifest(outdated_osds, f"ab{letter}")
     done = outdated_osds.orchestrator("run", "--timeout", "1", manifest=manifest_path)
     assert done.code == 3, done.text
-    assert "NotOkToStop: OSDs restarted so far: 0 of 6; osd." in done.err
+    assert "NotOkToStop: OSDs still to restart: 6; osd." in done.err
     assert "would become inactive" in done.err
     after = osd_starts(outdated_osds)
     assert len(after) == len(before) + 1

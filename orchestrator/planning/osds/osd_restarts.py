@@ -152,7 +152,11 @@ def _progress_reason(
 ) -> Reason:
     """Report how many OSDs have restarted, and why the remaining OSDs must wait."""
     messages = join_limited(list(_wait_messages(batch, remaining)), separator="; ")
-    text = f"OSDs restarted so far: {restarts.progress}; {messages}"
+    # A process that has seen no restart does not know how many an earlier one has made.
+    if len(restarts.waiting) < len(restarts.begun):
+        text = f"OSDs restarted so far: {restarts.progress}; {messages}"
+    else:
+        text = f"OSDs still to restart: {len(restarts.waiting)}; {messages}"
     if batch.osds:
         return Reason(code="RestartsFollow", message=text)
     if batch.check_error:

@@ -58,7 +58,7 @@ def test_a_timeout_neither_advises_nor_causes_a_restart_without_consent(spec):
     assert (part.steps, part.restarts.refused) == ((), False)
     assert (reason.code, reason.transient) == ("StopCheckUnanswered", True)
     assert reason.message == (
-        "OSDs restarted so far: 0 of 1; Ceph did not say yet whether osd.0 may be stopped "
+        "OSDs still to restart: 1; Ceph did not say yet whether osd.0 may be stopped "
         "(no answer); check the active mgr with `ceph status`"
     )
 
@@ -359,5 +359,5 @@ def test_an_osd_on_a_dead_host_is_not_counted_and_must_come_back_first():
         facts.planner_context(replace(cluster_facts, restarts=Restarts(begun=(0, 2))))
     )
     assert [reason.message for reason in part.blocked if reason.code == "NotOkToStop"] == [
-        "OSDs restarted so far: 0 of 1; osd.0: PGs would stop; first bring back osd.2"
+        "OSDs still to restart: 1; osd.0: PGs would stop; first bring back osd.2"
     ]
