@@ -15,11 +15,11 @@ from itertools import count
 
 from orchestrator.audit import state, upgrades
 from orchestrator.audit.findings import CheckInputs, Remedy
-from orchestrator.kinds.pools import placement_groups
 from orchestrator.model.applications import redundancy
 from orchestrator.model.daemons import survival
 from orchestrator.model.disks import rule_places
 from orchestrator.model.facts import Cluster, CrushRule, Pool
+from orchestrator.planning.osds import pg_counts
 from orchestrator.planning.upgrades import known_versions, releases
 from orchestrator.shared.wording import format_bytes, pluralize
 
@@ -74,9 +74,7 @@ def _rule_pg_limit_obstacle(pool: Pool, added_replicas: int, inputs: CheckInputs
         osds=tuple(osd for osd in cluster.osds if osd.id in ids),
         pools=tuple(other for other in cluster.pools or () if other.rule == pool.rule),
     )
-    # `excess` has a reason if the limit is passed. Its text begins "with that each OSD would have".
-    excess = placement_groups.Budget(cluster_of_rule).excess("that", added_replicas)
-    return excess[0].message if excess else ""
+    return pg_counts.why_too_many(cluster_of_rule, "that", added_replicas)
 
 
 def _min_size_obstacle(pool: Pool, min_size: int, cluster: Cluster) -> str:

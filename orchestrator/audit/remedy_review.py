@@ -9,10 +9,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 
 from orchestrator.audit.findings import Remedy
-from orchestrator.kinds.pools import placement_groups
 from orchestrator.model.disks.forecast import Forecast
 from orchestrator.model.facts import Cluster
 from orchestrator.planning.moves.what_if import Ask
+from orchestrator.planning.osds import pg_counts
 from orchestrator.shared.wording import format_bytes
 
 
@@ -62,14 +62,15 @@ class RemedyReview:
         return self._allows_cephadm or not command.startswith("ceph orch ")
 
     def _pg_limit_obstacles(self, remedies: Sequence[Remedy]) -> dict[str, str]:
-        budget, obstacles = placement_groups.Budget(self._cluster), {}
+        obstacles = {}
         added = sum(remedy.added_pg_replicas for remedy in self._approved.values())
         for remedy in remedies:
             if remedy.goal in self._approved or not remedy.added_pg_replicas:
                 continue
-            # `excess` has a reason if `mon_max_pg_per_osd` is passed. "that" is a word in its text.
-            if excess := budget.excess("that", added + remedy.added_pg_replicas):
-                obstacles[remedy.goal] = excess[0].message
+            if why := pg_counts.why_too_many(
+                self._cluster, "that", remedy.added_pg_replicas, added
+            ):
+                obstacles[remedy.goal] = why
             else:
                 added += remedy.added_pg_replicas
         return obstacles

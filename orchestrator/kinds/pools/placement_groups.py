@@ -1,9 +1,6 @@
 """Checks pools against `mon_max_pg_per_osd`, and estimates data movement for a new `pg_num`."""
 
-from collections.abc import Mapping
-
 from orchestrator.kinds.pools.spec import PoolSpec
-from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Pool
 from orchestrator.model.formats.numbers import is_whole
 from orchestrator.model.plan import Reason
@@ -20,8 +17,8 @@ class Budget:
     """
 
     def __init__(self, cluster: Cluster) -> None:
-        self._options, self._osd_count, self._pg_replicas = _options_osds_and_replicas(cluster)
-        self._default_limit = cluster.pg_limit or pg_counts.usual_limit(cluster)
+        self._cluster, self._options = cluster, pg_counts.mon_options(cluster)
+        self._reserved = 0
 
     def needed(self, spec: PoolSpec, existing: Pool | None) -> int:
         """Return how many placement group replicas a new or changed pool adds.
@@ -39,7 +36,7 @@ class Budget:
         added_replicas = self.needed(spec, existing)
         excess = self.excess(f"pool {name} (pg_num {self._pg_num(spec, existing)})", added_replicas)
         if not excess:
-            self._pg_replicas += added_replicas
+            self._reserved += added_replicas
         return excess
 
     def excess(self, pools_label: str, added_replicas: int) -> tuple[Reason, ...]:
@@ -48,15 +45,8 @@ class Budget:
         Return a reason if the new total would exceed `mon_max_pg_per_osd`. `pools_label` describes
         the pools in the reason's message, for example "all planned pools".
         """
-        per_osd = (self._pg_replicas + added_replicas) // self._osd_count
-        limit = _int_or_default(self._options.get("mon_max_pg_per_osd"), self._default_limit)
-        if not added_replicas or per_osd <= limit:
-            return ()
-        text = (
-            f"with {pools_label} each OSD would have {per_osd} placement groups, and "
-            f"Ceph refuses more than {limit}. Lower pg_num, add disks, or delete unused pools"
-        )
-        return (Reason(code="TooManyPlacementGroups", message=text),)
+        text = pg_counts.why_too_many(self._cluster, pools_label, added_replicas, self._reserved)
+        return (Reason(code="TooManyPlacementGroups", message=text),) if text else ()
 
     def _pg_num(self, spec: PoolSpec, existing: Pool | None) -> int:
         default = existing.pg_num if existing else self._initial_pg_num(spec)
@@ -68,17 +58,6 @@ class Budget:
         if spec.parameters.get("pg_autoscale_mode", default_mode) == "on":
             return 1
         return _int_or_default(self._options.get("osd_pool_default_pg_num"), DEFAULT_PGS)
-
-
-@derived  # caches the result for each `cluster`
-def _options_osds_and_replicas(cluster: Cluster) -> tuple[Mapping[str, str], int, int]:
-    options = {
-        option.name: option.value
-        for section in ("global", "mon")
-        for option in cluster.config
-        if option.section == section
-    }
-    return options, *pg_counts.osds_and_replicas(cluster)
 
 
 def autoscaled_parameters(spec: PoolSpec, pool: Pool) -> tuple[str, ...]:
