@@ -268,7 +268,7 @@ def test_a_mon_that_missed_the_new_key_restarts_once():
 
 def test_keys_of_daemons_that_others_manage_are_named():
     (notice,) = plan_rotation(facts_with_users(users=(*USERS, "mds.other"))).notices
-    assert notice.message.endswith("that others manage: mds.other")
+    assert notice.message.endswith("that we do not run: mds.other")
 
 
 def test_after_a_failed_step_no_other_key_is_rotated():
