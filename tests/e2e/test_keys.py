@@ -216,10 +216,10 @@ def test_an_osd_whose_key_was_changed_in_ceph_comes_back(cluster: Site) -> None:
     assert_daemons_can_log_in_again(cluster, "osd.0", "osd.1", "osd.2")
 
 
-def test_mds_and_gateways_get_new_keys_and_the_mds_stays_active(cluster: Site) -> None:
-    shell, generation = partial(cluster.ssh, "ceph-1"), next_generation(cluster)
+def filesystem_and_store() -> tuple[dict[str, Any], ...]:
+    """Return a filesystem with two MDS, and an object store with two RGWs."""
     server, gateway = {"activeCount": 1, "activeStandby": True}, {"port": 8000, "instances": 2}
-    more = (
+    return (
         make_manifest(
             "CephFilesystem",
             "files",
@@ -235,6 +235,11 @@ def test_mds_and_gateways_get_new_keys_and_the_mds_stays_active(cluster: Site) -
             gateway=gateway,
         ),
     )
+
+
+def test_mds_and_gateways_get_new_keys_and_the_mds_stays_active(cluster: Site) -> None:
+    shell, generation = partial(cluster.ssh, "ceph-1"), next_generation(cluster)
+    more = filesystem_and_store()
     assert "keys:" not in apply_manifest(cluster, manifest(cluster, generation - 1, *more))
     with witness.verified_writes(shell):
         before, active = keys_by_user(cluster), use.active_mds(shell)["gid"]
@@ -246,6 +251,29 @@ def test_mds_and_gateways_get_new_keys_and_the_mds_stays_active(cluster: Site) -
     daemons = [user for user in before if user.startswith(("mds.", "client.rgw."))]
     assert len(daemons) == 4
     assert_daemons_can_log_in_again(cluster, *daemons)
+
+
+def test_the_last_rgw_waits_for_the_host_of_its_peer_and_both_get_keys(cluster: Site) -> None:
+    more, generation = filesystem_and_store(), next_generation(cluster)
+    apply_manifest(cluster, manifest(cluster, generation - 1, *more))
+    listed = cluster.orchestrator(
+        "daemons", "--type=rgw", "-o", "json", manifest=manifest(cluster, generation - 1, *more)
+    )
+    hosts = {row["id"]: row["host"] for row in json.loads(assert_succeeded(listed))["daemons"]}
+    staying, leaving = sorted(hosts, key=hosts.get)  # Ceph's commands run on the first host
+    pid = partial(cluster.ssh, hosts[staying], "pidof radosgw")
+    before, pid_before = keys_by_user(cluster), pid()
+    cluster.lab("kill", hosts[leaving])
+    eventually(lambda: len(cluster.ceph("quorum_status")["quorum_names"]) == 2, pause=2)
+
+    done = cluster.orchestrator("run", "--timeout=1", manifest=manifest(cluster, generation, *more))
+
+    assert f"client.rgw.{staying}: it must restart" in " ".join(done.text.split())
+    assert pid() == pid_before
+    cluster.lab("start", hosts[leaving])
+    eventually(lambda: len(cluster.ceph("quorum_status")["quorum_names"]) == 3, 300, pause=2)
+    apply_manifest(cluster, manifest(cluster, generation, *more))
+    assert users_with_same_key(cluster, before) == {"client.witness"}
 
 
 def test_a_running_osd_takes_keys_of_other_types(cluster: Site) -> None:

@@ -168,7 +168,8 @@ class Rotation:
         if self._has_old_generation("mon") and "mon" not in self._pending_groups and not too_old:
             yield MON_KEY_STAYS
         if self._generation > key_generations.FIRST and (others := self._unmanaged_users()):
-            text = f"{FIELD} does not cover the keys of daemons that we do not run: {', '.join(others)}"
+            names_text = ", ".join(others)
+            text = f"{FIELD} does not cover the keys of daemons that we do not run: {names_text}"
             yield Reason(code="KeysNotCovered", message=text)
         if self._key_type and not self._pending_groups:
             users_with_other_type = {
