@@ -85,6 +85,8 @@ def begin_maintenance(call: Invocation, propose: Propose, host: HostName) -> NoR
     session = _Session(call, propose)
     session.store()
     final_message = f"{host} is in maintenance, and can be switched off"
+    if not call.target.inventories:  # the node may have all pods of an object store
+        final_message += " once `kubectl drain` has moved its RGWs and other servers"
     reasons = (*session.plan.blocked, *session.plan.notices)
     warnings = Plan(notices=tuple(reason for reason in reasons if reason.code == "NoDaemonLeft"))
     if warnings.notices:
