@@ -12,6 +12,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property, partial
 
+from orchestrator.model import certificates
 from orchestrator.model.daemons import overview, roster, supervisor
 from orchestrator.model.derived import derived, grouped
 from orchestrator.model.disks import decommissioning
@@ -423,7 +424,12 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
 
 def start_blocker(facts: Facts, name: str) -> Reason | None:
     """Return why this running daemon could not start again, or None if no cause is known."""
-    if not (obstacle := facts.start_obstacles.get(name) or _obstacles_on_hosts(facts).get(name)):
+    obstacle = (
+        facts.start_obstacles.get(name)
+        or _obstacles_on_hosts(facts).get(name)
+        or _unusable_certificates(facts).get(name)
+    )
+    if not obstacle:
         return None
     why = f"it could not start again: {obstacle.message}"
     return Reason(code=obstacle.code, message=why, transient=obstacle.transient)
@@ -441,6 +447,22 @@ def _obstacles_on_hosts(facts: Facts) -> Mapping[str, StartObstacle]:
         for host in facts.hosts.values()
         for daemon in host.daemons
         if daemon.cannot_start and not daemon.drifted
+    }
+
+
+@derived
+def _unusable_certificates(facts: Facts) -> Mapping[str, StartObstacle]:
+    """Return the RGWs in Kubernetes whose certificate's Secret has become invalid, by name.
+
+    Their running pods keep the old certificate. New pods would get ready, but serve no HTTPS.
+    """
+    by_secret = certificates.by_secret(facts)
+    return {
+        gateway.name: StartObstacle(
+            message=f"the Secret {gateway.served_secret} {certificate.problem}; replace it"
+        )
+        for _, gateway in facts.daemons(DaemonType.RGW)
+        if (certificate := by_secret.get(gateway.served_secret)) and certificate.problem
     }
 
 

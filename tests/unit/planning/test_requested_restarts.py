@@ -9,7 +9,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator.model.daemons.directive import Directive
-from orchestrator.model.facts import DaemonType, StopAnswer
+from orchestrator.model.facts import Certificate, DaemonType, StopAnswer
 from orchestrator.reconcile import planner
 from tests.fakes import facts
 from tests.fakes.osds import ok_to_stop_answer
@@ -82,3 +82,19 @@ def test_osds_of_one_host_stop_together_only_as_ceph_allows(answers, spec, stopp
     for step in planned.steps:
         variables = step.roles["restart"]
         assert (variables["restart_daemon"], *variables["restart_other_osds"]) == step.stops
+
+
+@pytest.mark.parametrize(
+    ("secret", "problem", "restarts"),
+    [("web", "", True), ("web", "has a key that does not fit", False), ("other", "is bad", True)],
+)
+def test_no_rgw_pod_is_replaced_while_its_certificate_is_unusable(secret, problem, restarts):
+    gateways = replace(facts.gateway_pods("s3", https=443), record="r", served_secret="web")
+    seen = facts.with_extra_daemons(HEALTHY, gateways)
+    with_secret = {"certificates": {secret: Certificate(problem=problem)}}
+    seen = facts.with_changes(seen, replace(seen.hosts["store-a"], **with_secret))
+
+    planned = plan_restarts(seen, gateways.name)
+
+    assert bool(planned.steps) == restarts
+    assert any(f"web {problem}" in reason.message for reason in planned.blocked) != restarts
