@@ -52,6 +52,7 @@ def test_no_daemon_gets_a_version_out_of_turn_or_starts_in_maintenance():
 
 REFUSAL = StopAnswer(osd=0, ok=False, reason="pg 1.0 would become inactive")
 ONE_AT_A_TIME = {"storage": {"osdMaxUpdatesInParallel": 1}}
+SERVED = "web"
 
 
 @pytest.mark.parametrize(
@@ -89,7 +90,7 @@ def test_osds_of_one_host_stop_together_only_as_ceph_allows(answers, spec, stopp
     [("web", "", True), ("web", "has a key that does not fit", False), ("other", "is bad", True)],
 )
 def test_no_rgw_pod_is_replaced_while_its_certificate_is_unusable(secret, problem, restarts):
-    gateways = replace(facts.gateway_pods("s3", https=443), record="r", served_secret="web")
+    gateways = replace(facts.gateway_pods("s3", https=443), record="r", served_secret=SERVED)
     seen = facts.with_extra_daemons(HEALTHY, gateways)
     with_secret = {"certificates": {secret: Certificate(problem=problem)}}
     seen = facts.with_changes(seen, replace(seen.hosts["store-a"], **with_secret))
