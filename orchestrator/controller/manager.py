@@ -474,7 +474,7 @@ class Manager:
         A Deployment is an example of such an object. Added objects are ignored, because the
         operator has just created them itself.
         """
-        if change is ChangeType.ADDED or object_changes.is_own_bookkeeping(change, raw):
+        if change is ChangeType.ADDED or object_changes.is_osd_status_map(raw):
             return
         owner = object_changes.owner_of(raw)
         if owner in self.managed_clusters and owner:

@@ -16,7 +16,7 @@ from enum import StrEnum
 
 from orchestrator.model.formats.raw import Raw, mapping_at, text_at
 from orchestrator.model.names import ClusterKey
-from orchestrator.shared.well_known import DISK_SCAN_APP, DO_NOT_RECONCILE
+from orchestrator.shared.well_known import DO_NOT_RECONCILE
 
 OLDER_SKIP_LABEL = "do_not_reconcile"
 """An older form of the label `ceph.rook.io/do-not-reconcile` (`DO_NOT_RECONCILE`).
@@ -159,16 +159,14 @@ def owned_view(raw: Raw) -> Hashable:
     return (version, bool(meta.get("deletionTimestamp")), _sorted_pairs(mapping_at(meta, "labels")))
 
 
-def is_own_bookkeeping(change: ChangeType, raw: Raw) -> bool:
-    """Return whether each step for OSDs causes this change, even one that achieves nothing.
+def is_osd_status_map(raw: Raw) -> bool:
+    """Return whether this is the ConfigMap that a step for OSDs makes for Rook's tools.
 
-    Such a step rewrites a node's cached disk scan, and deletes the ConfigMap that it has made for
-    Rook's tools. If that started a pass, a refused edit would be tried again without a pause.
+    Each such step deletes it again, even one that achieves nothing. If that started a pass, a
+    refused edit would be tried again without a pause.
     """
     labels = mapping_at(raw, "metadata", "labels")
-    if change is ChangeType.DELETED:
-        return (labels.get("app"), labels.get("status")) == ("rook-ceph-osd", "provisioning")
-    return labels.get("app") == DISK_SCAN_APP
+    return (labels.get("app"), labels.get("status")) == ("rook-ceph-osd", "provisioning")
 
 
 def owner_of(raw: Raw) -> ClusterKey | None:

@@ -178,8 +178,7 @@ def test_new_objects_and_those_of_others_start_no_pass(manager, news, raw):
 @pytest.mark.parametrize(
     ("news", "labels", "due"),
     [
-        (ChangeType.CHANGED, {"app": "ceph-orchestrator-devices"}, None),
-        (ChangeType.DELETED, {"app": "ceph-orchestrator-devices"}, KEY),  # a user asks for a scan
+        (ChangeType.CHANGED, {"app": "rook-ceph-osd", "status": "provisioning"}, None),
         (ChangeType.DELETED, {"app": "rook-ceph-osd", "status": "provisioning"}, None),
         (ChangeType.DELETED, {"app": "rook-ceph-osd"}, KEY),
     ],
