@@ -65,8 +65,9 @@ def propose(inputs: Inputs) -> Proposal:
     if not (names := facts.requests.restarts) or facts.cluster is None or layout.admin_host is None:
         return NOTHING
     queue, admin_host = in_order(names, facts), layout.admin_host
+    # Two hosts may have a mgr of the same name.
     changes = {
-        str(daemon.name): Change(
+        (host.name, str(daemon.name)): Change(
             action=Action.RESTART,
             subject=daemon.subject,
             host=host.name,
@@ -89,15 +90,14 @@ def propose(inputs: Inputs) -> Proposal:
         "restart_asks": policy.checks_ok_to_stop,
     }
     step = RestartStep(
-        changes=tuple(changes[name] for name in batch),
+        changes=tuple(changes.pop((host.name, name)) for name in batch),
         fsid=layout.fsid,
         mons=layout.mons,
         admin_host=admin_host,
         roles={"restart": variables},
         hosts={host.name: {}},
     )
-    later = (change for name, change in changes.items() if name not in batch)
-    return Proposal(steps=(step,), postponed=tuple(later))
+    return Proposal(steps=(step,), postponed=tuple(changes.values()))
 
 
 def _batch(queue: Sequence[tuple[Host, Daemon]], gate: Gate, cluster: Cluster) -> list[str]:

@@ -34,6 +34,14 @@ def test_the_active_mgr_follows_its_standby():
     assert [change.subject for change in planned.postponed] == ["mgr.a", "osd.0"]
 
 
+def test_two_mgrs_of_one_name_each_have_their_own_change():
+    host = HEALTHY.hosts["store-c"]
+    seen = facts.with_changes(HEALTHY, replace(host, daemons=(*host.daemons, facts.mgr("b"))))
+    planned = plan_restarts(seen, "mgr.b")
+    assert [change.host for change in planned.changes] == [*planned.steps[0].hosts] == ["store-b"]
+    assert [change.host for change in planned.postponed] == ["store-c"]
+
+
 def test_only_the_mon_that_is_out_of_quorum_may_restart():
     cluster_facts = replace(HEALTHY, cluster=facts.ceph_state(quorum_names=("a", "b")))
     assert plan_restarts(cluster_facts, "mon.a").steps == ()
