@@ -17,7 +17,7 @@ from orchestrator.controller.object_changes import cluster_view
 from orchestrator.controller.process.logs import log
 from orchestrator.model.daemons import overview
 from orchestrator.model.formats.raw import Raw, text_at
-from orchestrator.shared import pending_pods, wording
+from orchestrator.shared import kube_objects, pending_pods, wording
 from orchestrator.status import condition_times
 from orchestrator.status.condition_times import PODS_PENDING
 from orchestrator.stores import StoreError
@@ -94,7 +94,7 @@ class PodChecks:
 
     def _wake_if_readiness_changed(self, pods: Sequence[Raw]) -> None:
         """Have the resources' status written again. No watch reports a pod that stops serving."""
-        ready = frozenset(pod["metadata"]["uid"] for pod in pods if _is_ready(pod))
+        ready = frozenset(pod["metadata"]["uid"] for pod in pods if kube_objects.is_pod_ready(pod))
         if self._ready_before not in {None, ready}:
             self.wake_resources()
         self._ready_before = ready
@@ -135,11 +135,6 @@ def _wrong_roles(pods: Sequence[Raw], active: str) -> dict[str, str]:
         if role != _label(pod, "mgr_role"):
             corrections[pod["metadata"]["name"]] = role
     return corrections
-
-
-def _is_ready(pod: Raw) -> bool:
-    conditions = (pod.get("status") or {}).get("conditions") or ()
-    return any((entry["type"], entry["status"]) == ("Ready", "True") for entry in conditions)
 
 
 def _label(pod: Raw, key: str) -> str:

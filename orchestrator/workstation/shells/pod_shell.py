@@ -19,6 +19,7 @@ from orchestrator.model.daemons.roster import Process, Row
 from orchestrator.model.formats.raw import Raw, text_at
 from orchestrator.model.formats.times import parse_time
 from orchestrator.model.names import HostName
+from orchestrator.shared import kube_objects
 from orchestrator.stores.kubernetes.connection import connect
 from orchestrator.workstation import shells
 
@@ -102,7 +103,6 @@ class PodShell:
                     row, host=node, state="unknown", serves=False, detail=problem, age_seconds=None
                 )
                 continue
-            ready = jmespath.search("status.conditions[?type=='Ready' && status=='True']", pod)
             status = _main_status(pod)
             began = parse_time(status.get("state", {}).get("running", {}).get("startedAt"))
             if "deletionTimestamp" in pod["metadata"]:
@@ -111,13 +111,14 @@ class PodShell:
                 state = "running"
             else:
                 state = text_at(status, "state", "waiting", "reason") or row.state
+            is_ready = state == "running" and kube_objects.is_pod_ready(pod)
             yield replace(
                 row,
                 host=node,
                 state=state,
                 # Ceph's view covers all pods of one name. With several, each pod's readiness
                 # counts.
-                serves=bool(ready) and state == "running" if len(pods) > 1 else row.serves,
+                serves=is_ready if len(pods) > 1 else row.serves,
                 ports=_ports(pod),
                 memory_bytes=self._memory.get(pod["metadata"]["uid"]) or None,
                 age_seconds=int((datetime.now(UTC) - began).total_seconds()) if began else None,

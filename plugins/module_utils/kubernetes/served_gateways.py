@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ..shared import rgw_frontends
+from ..shared import kube_objects, rgw_frontends
 from .pods import rgw as kubernetes_rgw
 
 if TYPE_CHECKING:
@@ -37,9 +37,7 @@ def report(deployment: Object, pods: Sequence[Object], services: Mapping[str, Ob
 
 
 def _gets_requests(pod: Object) -> bool:
-    conditions = (pod.get("status") or {}).get("conditions") or ()
-    is_ready = any((entry["type"], entry["status"]) == ("Ready", "True") for entry in conditions)
-    return is_ready and "deletionTimestamp" not in pod["metadata"]
+    return kube_objects.is_pod_ready(pod) and "deletionTimestamp" not in pod["metadata"]
 
 
 def _listeners(pod: Object) -> Iterator[tuple[str, int]]:

@@ -41,3 +41,9 @@ def metrics_endpoint(
         "honorLabels": True,
         "relabelings": [{"targetLabel": key, "replacement": value} for key, value in added.items()],
     }
+
+
+def is_pod_ready(pod: Mapping[str, Any]) -> bool:
+    """Return whether the pod has the condition Ready. A terminating pod may still have it."""
+    conditions = (pod.get("status") or {}).get("conditions") or ()
+    return any((entry["type"], entry["status"]) == ("Ready", "True") for entry in conditions)

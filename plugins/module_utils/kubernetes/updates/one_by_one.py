@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import Any
 
-from ...shared import daemon_types
+from ...shared import daemon_types, kube_objects
 from .. import api as kubernetes_api
 from .. import cluster as kubernetes_cluster
 from ..pods import services
@@ -50,8 +50,7 @@ def _has_ready_pods(
 
 def _count_ready_pods(api: kubernetes_api.Api, selector: str) -> int:
     return sum(
-        condition["type"] == "Ready" and condition["status"] == "True"
+        kube_objects.is_pod_ready(pod)
         for pod in api.list("Pod", selector)
         if "deletionTimestamp" not in pod["metadata"]
-        for condition in (pod.get("status") or {}).get("conditions") or ()
     )
