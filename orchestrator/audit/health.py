@@ -14,10 +14,10 @@ from orchestrator.model.daemons import roster
 from orchestrator.model.facts import Cluster, DaemonType, Filesystem
 from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.names import pod_gateway_id
+from orchestrator.planning.ok_to_stop import STOPPED_STATES
 from orchestrator.shared.wording import join_limited, pluralize
 
 _DETAIL = "ceph health detail"
-_STOPPED_STATES = ("down", "incomplete", "stale", "peered")
 # Codes of Ceph's health checks, grouped by what they report.
 _OF_DAMAGE = (
     *("OBJECT_UNFOUND", "PG_DAMAGED", "OSD_SCRUB_ERRORS"),
@@ -74,7 +74,7 @@ def stopped_pools(inputs: CheckInputs) -> Iterator[Problem]:
         text = f"pool {name} is stopped: {stopped[name]} of {pg_nums[name]} PGs have too few OSDs"
         yield Problem(severity, text, commands, [name])
     reported_stopped_pgs, mgr_pgs = (
-        state.count_pgs(cluster, *_STOPPED_STATES),
+        state.count_pgs(cluster, *STOPPED_STATES),
         _count_mgr_pgs(cluster),
     )
     # Ceph counts PG states without naming pools. Show its count if the loop above has named no
@@ -84,7 +84,7 @@ def stopped_pools(inputs: CheckInputs) -> Iterator[Problem]:
         and all(map(state.is_mgr_pool, stopped))
         and reported_stopped_pgs > sum(stopped.values())
     ):
-        words = [word for word in _STOPPED_STATES if state.count_pgs(cluster, word)]
+        words = [word for word in STOPPED_STATES if state.count_pgs(cluster, word)]
         text = f"Ceph reports {pluralize(reported_stopped_pgs, 'PG')} as {' or '.join(words)}"
         has_other_pools = sum(pg_nums.values()) > mgr_pgs
         severity = Severity.CRITICAL if has_other_pools else Severity.WARNING

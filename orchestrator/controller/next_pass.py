@@ -6,8 +6,8 @@ This module does no I/O.
 from dataclasses import dataclass, replace
 from enum import StrEnum
 
-from orchestrator.model.plan import Reason
 from orchestrator.reconcile.one_round import Result
+from orchestrator.status import format_reason
 
 RESYNC_SECONDS = 600.0
 """An up-to-date cluster is reconciled again after this time, even if nothing has changed."""
@@ -56,10 +56,6 @@ def from_result(result: Result) -> PassResult:
     return replace(_classify_result(result), result=result)
 
 
-def _with_host(reason: Reason) -> str:
-    return f"{reason.host}: {reason.message}" if reason.host else reason.message
-
-
 def _classify_result(result: Result) -> PassResult:
     if result.outcome and result.outcome.canceled:
         return PassResult(ending=Ending.CANCELED)
@@ -69,7 +65,7 @@ def _classify_result(result: Result) -> PassResult:
     if result.plan.steps:
         return PassResult(ending=Ending.BLOCKED, requeue_after=TRANSIENT_SECONDS)
     if result.plan.blocked:
-        text = "; ".join(map(_with_host, result.plan.blocked))
+        text = "; ".join(map(format_reason, result.plan.blocked))
         is_transient = all(reason.transient for reason in result.plan.blocked)
         pause = TRANSIENT_SECONDS if is_transient else BLOCKED_SECONDS
         return PassResult(

@@ -29,6 +29,9 @@ The states for creating or moving a placement group are left out. No copy is mis
 node drain can continue.
 """
 
+STOPPED_STATES = ("down", "incomplete", "stale", "peered")
+"""A placement group in one of these states serves no client, because it lacks OSDs."""
+
 SHOWN_STATES = 5
 
 ASKED_AT_ONCE = 500
@@ -64,8 +67,7 @@ def have_all_copies(pgmap: PgMap) -> bool:
 
 
 def count_stopped_pgs(pgmap: PgMap) -> int:
-    """Count the placement groups that serve no client because they lack OSDs."""
-    stopped = {"stale", "down", "incomplete", "peered"}
+    stopped = set(STOPPED_STATES)
     return sum(count for name, count in _pgs_by_state(pgmap) if stopped & {*name.split("+")})
 
 
