@@ -10,11 +10,18 @@ PYTHON ?= /usr/bin/python3
 export LABS ?= 2
 # For `make image`: its name, the program that builds it with more options, the Python of its base, and
 # the platform of the nodes if it is not this machine's, such as linux/amd64.
-IMAGE ?= localhost/ceph-orchestrator:$(shell sed -n 's/^version: //p' galaxy.yml)
+VERSION := $(shell sed -n 's/^version: //p' galaxy.yml)
+IMAGE ?= localhost/ceph-orchestrator:$(VERSION)
 BUILD ?= podman build
 IMAGE_PYTHON ?= 3.11
 IMAGE_PLATFORM ?=
 IMAGE_PROCESSOR = $(or $(word 2,$(subst /, ,$(IMAGE_PLATFORM))),$(shell uname -m))
+# For `make dist`: the program that saves the image, and whether the CSI drivers are fetched with git.
+SAVE ?= podman save
+DRIVERS ?= yes
+WITH_DRIVERS := $(filter yes,$(DRIVERS))
+RELEASE := ceph-orchestrator-$(VERSION)
+IMAGE_TAG = $(lastword $(subst :, ,$(IMAGE)))
 
 # Debian packages for the tools, and for the lab.
 PYTHON_PACKAGES := python3 python3-venv
@@ -50,7 +57,7 @@ TIERS := $(PYTHON) -m tests.tiers
 
 .PHONY: help demo demo-kubernetes demo-down test test-fast test-more test-long lint bench molecule reliability \
   promtool test-oldest test-parts format crds docs reference picture clean clean-cache packages venv kubernetes image chart \
-  can-run-labs $(LINTERS:%=lint-%)
+  dist lint-workflow can-run-labs $(LINTERS:%=lint-%)
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
@@ -92,6 +99,23 @@ image: ## build the operator's image (IMAGE=registry.example/ceph-orchestrator:T
 
 chart: ## fetch the operator of the CSI drivers into the Helm chart; needs kubectl and git
 	kubectl kustomize deploy/csi/operator --output deploy/helm/ceph-orchestrator/csi.yaml
+
+dist: venv ## build a release with checksums into dist/; needs kubectl, git and podman (IMAGE=registry.example/NAME:TAG)
+	@[[ "$(IMAGE)" =~ :[^/:]+$$ ]] || { echo "IMAGE has no tag; write $(IMAGE):$(VERSION)"; exit 2; }
+	rm -rf dist
+	@$(MAKE) image $(if $(WITH_DRIVERS),chart)
+	mv dist/image/own/*.whl dist
+	$(SAVE) --output dist/$(RELEASE)-image.tar $(IMAGE)
+	ansible-galaxy collection build --output-path dist
+	kubectl kustomize $(if $(WITH_DRIVERS),examples/install,deploy) \
+	  | sed 's|image: localhost/ceph-orchestrator:.*|image: $(IMAGE)|' >dist/$(RELEASE).yaml
+	cp --recursive --dereference deploy/helm/ceph-orchestrator dist
+	$(if $(WITH_DRIVERS),,rm -f dist/ceph-orchestrator/csi.yaml)
+	sed --in-place 's|^  repository: .*|  repository: $(IMAGE:%:$(IMAGE_TAG)=%)|; s|^  tag: ""|  tag: "$(IMAGE_TAG)"|' \
+	  dist/ceph-orchestrator/values.yaml
+	tar --create --gzip --owner=0 --group=0 --file dist/$(RELEASE).tgz --directory dist ceph-orchestrator
+	rm -r dist/image dist/pip dist/ceph-orchestrator
+	cd dist && sha256sum ceph* >SHA256SUMS
 
 test: can-run-labs ## run test-fast, the operator with a real API server, and a real cluster with clients
 	@$(MAKE) packages PACKAGES='$(TEST_PACKAGES)'
@@ -210,6 +234,12 @@ image-guest: image-20
 
 image-%: packages
 	@$(PYTHON) -m lab.images $*
+
+lint-workflow: venv
+	@command -v actionlint >/dev/null || { \
+	  micromamba create --quiet --yes --prefix $(CURDIR)/.venv/actionlint --channel conda-forge actionlint; \
+	  ln -sf ../actionlint/bin/actionlint .venv/bin/; }
+	actionlint
 
 lint-ruff: venv
 	ruff check --quiet .
