@@ -3,7 +3,7 @@
   ansible.builtin.import_playbook: version.yml
 
 # This playbook takes no lock, because no plan depends on these config-key entries.
-- name: Store the cluster's last observed state for ceph orch
+- name: Store the cluster's last observed state for ceph orch and for Ceph's telemetry
   hosts: "{{ ceph_admin_host | default('mons[0]') }}"
   gather_facts: false
   become: true
@@ -12,3 +12,4 @@
       ceph_orchestrator.ceph.ceph_orch_backend:
         fsid: "{{ ceph_fsid | default('') }}"
         snapshot: "{{ snapshot_records }}"
+        plain_keys: "{{ snapshot_keys | default({}) }}"

@@ -1,12 +1,12 @@
 """Plans our mgr module that answers `ceph orch` commands.
 
 This file installs the module on the mgr hosts, enables or disables it, and builds the snapshot of
-hosts, daemons and disks that the module shows.
+hosts, daemons and disks that the module shows. In Kubernetes, the module is part of the mgr's pod.
 """
 
 import re
-from collections.abc import Iterator, Sequence
-from dataclasses import asdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import asdict, replace
 from typing import Any
 
 from orchestrator.addons import monitoring, wanted
@@ -15,24 +15,36 @@ from orchestrator.kinds.object_stores.rgw import addresses
 from orchestrator.model import addon_requests
 from orchestrator.model.daemons import overview, roster
 from orchestrator.model.derived import grouped
+from orchestrator.model.disks import device_report
 from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.objects import Objects
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, AddonStep, Change, Layout, Reason
 from orchestrator.model.spec import CephCluster
 from orchestrator.model.stored_requests import StoredRequests
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.view import View
+from orchestrator.planning import location
 from orchestrator.planning.disks import unusable_devices
 from orchestrator.planning.mgrs import failed_modules
-from orchestrator.shared.stored import ORCH_MODULE
+from orchestrator.planning.proposals import Proposal
+from orchestrator.planning.recovery import membership
+from orchestrator.shared.stored import ORCH_MODULE, ORCH_MODULE_FOLDER
 
 NAME = "orch-backend"
-_FOLDER = f"/usr/share/ceph/mgr/{ORCH_MODULE}"
+
+
+def is_requested(annotations: Mapping[str, str]) -> bool:
+    return annotations.get(addon_requests.ORCH_BACKEND) == "true"
 
 
 def _is_requested(cluster: CephCluster) -> bool:
-    return cluster.annotations.get(addon_requests.ORCH_BACKEND) == "true"
+    return is_requested(cluster.annotations)
+
+
+def module_source() -> str:
+    return wanted.source("orch_module.py")
 
 
 def is_on(facts: Facts) -> bool:
@@ -66,8 +78,8 @@ def group(cluster: CephCluster, facts: Facts) -> Group:
     if _is_requested(cluster) and (refused := tuple(_blockers(facts))):
         return Group(names=(NAME,), validation_errors=refused)
     files = {
-        f"{_FOLDER}/module.py": wanted.source("orch_module.py"),
-        f"{_FOLDER}/__init__.py": "from .module import Module\n",
+        f"{ORCH_MODULE_FOLDER}/module.py": module_source(),
+        f"{ORCH_MODULE_FOLDER}/__init__.py": "from .module import Module\n",
     }
     hosts = (host for host in facts.hosts.values() if host.daemons_of(DaemonType.MGR))
     why = f"the files of the mgr module {ORCH_MODULE}"
@@ -78,9 +90,10 @@ def group(cluster: CephCluster, facts: Facts) -> Group:
 
 
 def mgr_restart_role(addons: Sequence[Addon], facts: Facts) -> dict[str, Any]:
-    """Return the role that requests a restart of the mgrs whose module files change, or {}.
+    """Return the role that requests a restart of the mgrs whose module files were missing, or {}.
 
-    A mgr reads its modules only when it starts.
+    A mgr reads its modules only when it starts. A newer module can wait for the next start, because
+    each release only adds to the snapshot.
     """
     hosts = (addon.host for addon in addons if addon.name == NAME and is_on(facts))
     names = [mgr.name for host in hosts for mgr in host.daemons_of(DaemonType.MGR)]
@@ -92,15 +105,15 @@ def mgr_restart_role(addons: Sequence[Addon], facts: Facts) -> dict[str, Any]:
 
 def enable_or_disable_changes(cluster: CephCluster, facts: Facts) -> Iterator[Change]:
     """Yield the change that turns the module on or off, if that is needed."""
-    is_requested = _is_requested(cluster)
+    is_wanted = _is_requested(cluster)
     is_enabled, is_selected = is_on(facts), _backend(facts) == ORCH_MODULE
-    if is_enabled == is_requested and is_selected == is_requested:
+    if is_enabled == is_wanted and is_selected == is_wanted:
         return
-    if is_requested and any(_blockers(facts)):
+    if is_wanted and any(_blockers(facts)):
         return
-    state = "on" if is_requested else "off"
+    state = "on" if is_wanted else "off"
     yield Change(
-        action=Action.ENABLE if is_requested else Action.DISABLE,
+        action=Action.ENABLE if is_wanted else Action.DISABLE,
         subject=Subject(Noun.MGR_MODULE, ORCH_MODULE),
         reason=f"{addon_requests.ORCH_BACKEND} is {state}; all mgrs restart",
     )
@@ -123,14 +136,35 @@ def steps(cluster: CephCluster, layout: Layout, facts: Facts) -> Iterator[AddonS
         )
 
 
-def snapshot(
-    objects: Objects, facts: Facts, devices: Sequence[Decision], stamp: str
-) -> dict[str, Any]:
+def propose_in_pods(cluster: CephCluster, layout: Layout, facts: Facts) -> Proposal:
+    """Propose to turn the module on once all mgr pods have it, and off before they lose it."""
+    if not _is_requested(cluster):
+        disabling = (replace(step, phase=Phase.SETTINGS) for step in steps(cluster, layout, facts))
+        return Proposal(steps=tuple(disabling))
+    available = facts.cluster.mgr_modules.available if facts.cluster else ()
+    is_installed = ORCH_MODULE in available and not any(
+        mgr.stale for _, mgr in facts.daemons(DaemonType.MGR)
+    )
+    if blockers := tuple(_blockers(facts)):
+        return Proposal(blocked=blockers)
+    if is_installed:
+        return Proposal(steps=tuple(steps(cluster, layout, facts)))
+    changes = tuple(enable_or_disable_changes(cluster, facts))
+    text = f"the mgr module {ORCH_MODULE} is turned on when all mgrs have restarted with it"
+    waits = (Reason(code="RestartWaits", message=text, transient=True),)
+    return Proposal(postponed=changes, blocked=waits if changes and facts.cluster else ())
+
+
+def snapshot(objects: Objects, facts: Facts, stamp: str) -> dict[str, Any]:
     """Return the entries for the mons' config-key store that `ceph orch` shows, by name.
 
     `objects` are the manifest's resources, and `stamp` is the time that the entries show as `seen`.
     An unreachable host gets no new entry, so its previous entry remains.
     """
+    # `survey` decides for each disk whether it becomes an OSD.
+    inventory, _ = location.survey(objects.cluster.spec, facts)
+    devices = device_report.drop_redundant_volumes(inventory.devices)
+    facts = membership.members(facts)  # without the hosts of other clusters
     # `roster` gives one row for each daemon or auxiliary process, with its host and its state.
     ceph_daemons = roster.rows(View.of(facts).with_adopted_daemons(objects))
     rows_by_host = grouped(
@@ -168,8 +202,23 @@ def snapshot(
         "seen": stamp,
         "hosts": list(map(str, facts.hosts)),
         "counts": dict(_counts(objects)),
+        "virtual_ips": dict(_virtual_ips(facts)),
+        # In Kubernetes, all RGWs of a store are one Deployment, and so have one row.
+        "running": {
+            f"rgw.{gateway.id.rpartition('.')[0]}": gateway.ready_pods
+            for _, gateway in facts.daemons(DaemonType.RGW)
+            if gateway.ready_pods
+        },
     }
     return {**hosts, "cluster": cluster_entry}
+
+
+def _virtual_ips(facts: Facts) -> Iterator[tuple[str, str]]:
+    """Yield each service that has a virtual IP, such as `nfs.files`, with that address."""
+    for addon in (addon for host in facts.hosts.values() for addon in host.addons):
+        program, _, service = addon.name.partition(".")
+        if program == "keepalived" and (address := addon.hashed_settings.get("address")):
+            yield service, address
 
 
 def _counts(objects: Objects) -> Iterator[tuple[str, int]]:

@@ -56,8 +56,10 @@ def propose(inputs: Inputs) -> Proposal:
     # `exclude` marks those that belong to another cluster as unreachable.
     view, _ = foreign_hosts.exclude(inputs.views.all_in_service)
     ignored = tuple(_ignored_annotation_notices(objects, view))
-    if view.platform.has_services or layout.admin_host is None:
+    if layout.admin_host is None:
         return Proposal(notices=ignored)
+    if view.platform.has_services:
+        return replace(orch_backend.propose_in_pods(objects.cluster, layout, view), notices=ignored)
     groups = list(_groups(objects, view)) if view.cluster else []
     proposal = (
         _proposal_for_current_daemons(layout, groups, objects, view) if view.cluster else NOTHING
@@ -150,9 +152,10 @@ def _ignored_annotation_notices(objects: Objects, facts: Facts) -> Iterator[Reas
     children = ((child.key.kind, child.annotations) for child in objects.children)
     for kind, annotations in (("CephCluster", objects.cluster.annotations), *children):
         for name in (name for name in annotations if name in addon_requests.KINDS):
-            if facts.platform.has_services or kind not in addon_requests.KINDS[name]:
+            place = "" if name == addon_requests.ORCH_BACKEND else " on hosts"
+            if (place and facts.platform.has_services) or kind not in addon_requests.KINDS[name]:
                 text = f"{name} has no effect on this {kind}; it is for a "
-                text += f"{' or '.join(addon_requests.KINDS[name])} on hosts"
+                text += f"{' or '.join(addon_requests.KINDS[name])}{place}"
                 yield Reason(code="AnnotationIgnored", message=text)
 
 
@@ -319,15 +322,13 @@ def _step(work: Sequence[AddonChange], layout: Layout, facts: Facts) -> AddonSte
             variables.setdefault("addons_wanted", []).append(addon.module_input)
         else:
             variables.setdefault("addons_removed", []).append(change.subject.name)
+    were_missing = [addon for change, addon in work if addon and change.action is not Action.UPDATE]
     return AddonStep(
         changes=tuple(change for change, _ in work),
         fsid=layout.fsid,
         mons=layout.mons,
         admin_host=layout.admin_host or HostName(""),
-        # If our mgr module changes, a further role requests a restart of the mgrs.
-        roles={
-            **orch_backend.mgr_restart_role([addon for _, addon in work if addon], facts),
-            "addons": {},
-        },
+        # If our mgr module was missing, a further role requests a restart of the mgrs.
+        roles={**orch_backend.mgr_restart_role(were_missing, facts), "addons": {}},
         hosts=hosts,
     )

@@ -18,6 +18,13 @@ options:
     description: The observed state that the mgr module displays, as config-key entries by name.
     type: dict
     default: {}
+  plain_keys:
+    description:
+      - Further config-key entries that describe the installation, by their whole keys, such as
+        C(rook/version). Their values are stored as plain text.
+    type: dict
+    default: {}
+    version_added: 0.4.0
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 
@@ -117,6 +124,11 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             done.append(f"ceph config-key set {_PREFIX}*")
             if not module.check_mode:
                 _store(client, given["snapshot"])
+        for key, value in given["plain_keys"].items():
+            if client.command("config-key dump", key=key).get(key) != value:
+                done.append(f"ceph config-key set {key}")
+                if not module.check_mode:
+                    client.command("config-key set", key=key, inbuf=str(value).encode())
         if enabled is not None:
             is_enabled = ORCH_MODULE in client.command("mgr dump")["modules"]
             is_selected = _is_backend(client)
@@ -135,6 +147,7 @@ def main() -> None:
             **cluster.ARGUMENTS,
             "enabled": {"type": "bool"},
             "snapshot": {"type": "dict", "default": {}},
+            "plain_keys": {"type": "dict", "default": {}, "no_log": False},
         },
         supports_check_mode=True,
     )

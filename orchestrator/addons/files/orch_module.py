@@ -1,4 +1,7 @@
-"""A mgr module that answers `ceph orch` from what the last run saw. It changes nothing."""
+"""A mgr module that answers `ceph orch`. It changes nothing.
+
+Hosts, disks and daemons are those that the last run saw. Whether a daemon runs is found out now.
+"""
 
 # mypy: ignore-errors
 # ruff: noqa: ANN401 - Ceph's interface grows with each release, so methods take any arguments
@@ -7,6 +10,7 @@ from __future__ import annotations
 
 import errno
 import json
+import socket
 from contextlib import suppress
 from datetime import datetime, timedelta, timezone
 from typing import TYPE_CHECKING, Any
@@ -20,7 +24,7 @@ from ceph.deployment.service_spec import PlacementSpec, ServiceSpec
 import orchestrator as orch  # Ceph's module of that name
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
+    from collections.abc import Callable
 
 _PREFIX = "ceph-orchestrator/snapshot/"
 _TYPES = {"fs-mirror": "cephfs-mirror"}
@@ -64,6 +68,26 @@ class Module(mgr_module.MgrModule, orch.Orchestrator):
         found = {key[len(_PREFIX) :]: json.loads(one) for key, one in json.loads(text).items()}
         return found.pop("cluster", {}), list(found.values())
 
+    def _daemons(self, cluster: dict[str, Any], hosts: list[dict[str, Any]]) -> list[Any]:
+        up = self._up_by_maps()
+        return [
+            _daemon(row, host, _present_state(row, host, _state(host, cluster), up))
+            for host in hosts
+            for row in host["daemons"]
+        ]
+
+    def _up_by_maps(self) -> dict[str, set[str]]:
+        """Return the ids of the daemons that the mons list as up, by type."""
+        quorum = self.mon_command({"prefix": "quorum_status", "format": "json"})[1]
+        mgrs, mds = self.get("mgr_map"), self.get("fs_map")
+        ranks = [one for fs in mds["filesystems"] for one in fs["mdsmap"]["info"].values()]
+        return {
+            "mon": set(json.loads(quorum)["quorum_names"]),
+            "mgr": {mgrs["active_name"], *(one["name"] for one in mgrs["standbys"])},
+            "osd": {str(one["osd"]) for one in self.get("osd_map")["osds"] if one["up"]},
+            "mds": {one["name"] for one in (*ranks, *mds["standbys"])},
+        }
+
     def available(self) -> tuple[bool, str, dict[str, Any]]:
         return True, "", {}
 
@@ -102,14 +126,20 @@ class Module(mgr_module.MgrModule, orch.Orchestrator):
         daemon_id: str | None = None,
         host: str | None = None,
         *_more: Any,
-        **_named: Any,
+        **named: Any,
     ) -> list[Any]:
-        return [
+        daemons = [
             one
-            for one in _daemons(*self._read())
+            for one in self._daemons(*self._read())
             if service_name in (None, one.service_name()) and host in (None, one.hostname)
             if daemon_type in (None, one.daemon_type) and daemon_id in (None, one.daemon_id)
         ]
+        # Ceph's module prometheus serves no metric at all if an RGW's id has two parts, where
+        # cephadm's have three. Unlike `ceph orch ps`, it does not pass `refresh`.
+        for one in daemons if daemon_type == "rgw" and "refresh" not in named else ():
+            if one.daemon_id.count(".") == 1:
+                one.daemon_id = one.daemon_id.replace(".", f".{one.hostname.partition('.')[0]}.")
+        return daemons
 
     @orch.handle_orch_error
     def describe_service(
@@ -122,12 +152,13 @@ class Module(mgr_module.MgrModule, orch.Orchestrator):
         cluster, hosts = self._read()
         counts = cluster.get("counts", {})
         members = {name: [] for name in counts}
-        for daemon in _daemons(cluster, hosts):
+        for daemon in self._daemons(cluster, hosts):
             members.setdefault(daemon.service_name(), []).append(daemon)
+        ports = {name: _ports(daemons) for name, daemons in members.items()}
         if service_type == "nfs":  # the module nfs must know a cluster before the run has ended
             members = {name: members.get(name, []) for name in self._nfs_clusters()}
         return [
-            _service(name, daemons, counts.get(name) or len(daemons))
+            _service(name, daemons, cluster, ports)
             for name, daemons in sorted(members.items())
             if service_name in (None, name) and service_type in (None, name.partition(".")[0])
         ]
@@ -181,33 +212,56 @@ def _device(disk: dict[str, Any], host: dict[str, Any]) -> Any:
     return device
 
 
-def _daemons(cluster: dict[str, Any], hosts: list[dict[str, Any]]) -> Iterator[Any]:
-    for host in hosts:
-        seen, offline = _time(host["seen"]), _state(host, cluster) == "offline"
-        for row in host["daemons"]:
-            state = (
-                "not serving" if row["state"] == "running" and not row["serves"] else row["state"]
-            )
-            state = "host is offline" if offline else state
-            yield orch.DaemonDescription(
-                daemon_type=_TYPES.get(row["type"], row["type"]),
-                daemon_id=row["id"],
-                hostname=host["hostname"],
-                service_name=_TYPES.get(row["service"], row["service"]),
-                status=orch.DaemonDescriptionStatus({"running": 1, "stopped": 0}.get(state, -1)),
-                status_desc=state,
-                is_active=row["detail"] == "active",
-                version=row["version"],
-                ports=[] if row["type"] in ("mon", "mgr", "osd", "mds") else row["ports"],
-                ip=host["address"],
-                memory_usage=row["memory_bytes"],
-                started=seen - timedelta(seconds=row["age_seconds"] or 0),
-                last_refresh=seen,
-            )
+def _present_state(
+    row: dict[str, Any], host: dict[str, Any], host_state: str, up: dict[str, set[str]]
+) -> str:
+    """Return the daemon's state now, as far as Ceph's maps or its port tell."""
+    if row["id"] in up.get(row["type"], ()):
+        return "running"
+    if host_state == "offline":
+        return "host is offline"
+    if row["type"] in up:
+        return "down" if row["state"] == "running" else row["state"]
+    # A gateway of another tool may listen on another address of its host.
+    is_ours = row["type"] in ("rgw", "nfs") and not (row["adopted_by"] or row["cephadm_service"])
+    if is_ours and row["ports"]:
+        try:
+            socket.create_connection((host["address"], row["ports"][0]), timeout=0.5).close()
+        except ConnectionRefusedError:
+            return "stopped"
+        except OSError:
+            pass  # a firewall may be the cause, so the last run knows better
+    return "not serving" if row["state"] == "running" and not row["serves"] else row["state"]
 
 
-def _service(name: str, daemons: list[Any], count: int) -> Any:
+def _daemon(row: dict[str, Any], host: dict[str, Any], state: str) -> Any:
+    seen = _time(host["seen"])
+    return orch.DaemonDescription(
+        daemon_type=_TYPES.get(row["type"], row["type"]),
+        daemon_id=row["id"],
+        hostname=host["hostname"],
+        service_name=_TYPES.get(row["service"], row["service"]),
+        status=orch.DaemonDescriptionStatus({"running": 1, "stopped": 0}.get(state, -1)),
+        status_desc=state,
+        is_active=row["detail"] == "active",
+        version=row["version"],
+        ports=[] if row["type"] in ("mon", "mgr", "osd", "mds") else row["ports"],
+        ip=host["address"],
+        memory_usage=row["memory_bytes"],
+        started=seen - timedelta(seconds=row["age_seconds"] or 0),
+        last_refresh=seen,
+    )
+
+
+def _ports(daemons: list[Any]) -> list[int]:
+    return sorted({port for one in daemons for port in one.ports})
+
+
+def _service(
+    name: str, daemons: list[Any], cluster: dict[str, Any], ports: dict[str, list[int]]
+) -> Any:
     kind, _, owner = name.partition(".")
+    count = cluster.get("counts", {}).get(name) or len(daemons)
     if kind == "osd":
         spec = DriveGroupSpec(unmanaged=True)
     else:
@@ -216,13 +270,20 @@ def _service(name: str, daemons: list[Any], count: int) -> Any:
         spec = ServiceSpec(
             service_type=kind, service_id=(owner or kind) if needs_id else None, placement=placement
         )
-    return orch.ServiceDescription(
+    running = sum(one.status_desc == "running" for one in daemons)
+    service = orch.ServiceDescription(
         spec=spec,
         size=count,
-        running=sum(one.status_desc == "running" for one in daemons),
-        ports=sorted({port for one in daemons for port in one.ports}),
+        running=cluster.get("running", {}).get(name, running),
+        ports=_ports(daemons),
         last_refresh=min((one.last_refresh for one in daemons), default=None),
     )
+    if kind == "ingress":
+        spec.backend_service = owner
+        service.virtual_ip = spec.virtual_ip = cluster.get("virtual_ips", {}).get(owner)
+        if owner.startswith("nfs."):  # there is no proxy, so clients use the servers' own port
+            spec.keepalive_only, service.ports = True, ports.get(owner, [])[:1]
+    return service
 
 
 def _refusal(method: str) -> Callable[..., Any]:

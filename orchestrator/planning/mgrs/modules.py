@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterator, Mapping
 from urllib.parse import urlsplit
 
+from orchestrator.model import addon_requests
 from orchestrator.model.facts import Cluster, DaemonType, Facts, MgrModules
 from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.plan import Action, Change, ModuleSetting, Reason, Service
@@ -13,15 +14,23 @@ from orchestrator.planning.context import Context
 from orchestrator.planning.mgrs import failed_modules
 from orchestrator.planning.options import earlier_values, module_options
 from orchestrator.planning.placement import host_choice
+from orchestrator.shared.stored import ORCH_MODULE
 
 BUILT_IN_OF_ROOK = "rook"
-"""Rook's own mgr module. It talks to an operator in Kubernetes, so it is useless on bare hosts."""
+"""Rook's own mgr module. It needs Rook's operator, and crashes the mgr of Ceph 20.2.2 to 20.2.4."""
+
+_OUR_BACKEND = f'the annotation {addon_requests.ORCH_BACKEND}: "true"'
 
 ROOKS_MODULE = Reason(
     code="RookModuleOn",
     message="the mgr module rook is on, but it only works with Rook's operator: `ceph orch` and "
-    "`ceph nfs export` fail. If you do not need them, turn it off: ceph orch set backend '' && "
-    "ceph mgr module disable rook",
+    "`ceph nfs export` fail. Turn it off: ceph orch set backend '' && ceph mgr module disable "
+    f"rook. Then {_OUR_BACKEND} brings `ceph orch` back",
+)
+ROOKS_MODULE_IGNORED = Reason(
+    code="RookModuleIgnored",
+    message="spec.mgr.modules has rook, which only works with Rook's operator, and stays off. For "
+    f"`ceph orch` and the dashboard's pages on hosts, disks and services, set {_OUR_BACKEND}",
 )
 
 FIELDS: Mapping[str, str] = {"dashboard": "spec.dashboard", "prometheus": "spec.monitoring"}
@@ -193,6 +202,10 @@ def notices(context: Context) -> Iterator[Reason]:
     cluster = context.view.cluster
     if cluster and BUILT_IN_OF_ROOK in cluster.mgr_modules.enabled:
         yield ROOKS_MODULE
+    elif _asks_for_rooks_module(context.spec) and not (
+        cluster and ORCH_MODULE in cluster.mgr_modules.enabled
+    ):
+        yield ROOKS_MODULE_IGNORED
     always_on = cluster.mgr_modules.always_on if cluster else ()
     states = desired_states(context.spec)
     enabled_now = cluster.mgr_modules.enabled if cluster else ()
@@ -208,6 +221,10 @@ def notices(context: Context) -> Iterator[Reason]:
         elif on and _is_not_installed(context.view, name):
             text = f"the mgr has no module named {name}; its package may not be installed"
             yield Reason(code="UnknownMgrModule", message=text)
+
+
+def _asks_for_rooks_module(spec: CephClusterSpec) -> bool:
+    return any(module.enabled for module in spec.mgr.modules if module.name == BUILT_IN_OF_ROOK)
 
 
 def _port_clashes(spec: CephClusterSpec) -> Iterator[Reason]:

@@ -19,6 +19,7 @@ VOLATILE_KEYS = (
     "mgr/progress/",
     "mgr/prometheus/health_history",
     "mgr/telemetry/",
+    "rook/",
 )
 """Config-keys that change often. They are ignored when checking whether a backup is current."""
 
@@ -75,5 +76,9 @@ OBC_USER_PREFIXES = ("obc-", "ceph-user-")
 
 # In the mgr.
 ORCH_MODULE = "ceph_orchestrator"
+ORCH_MODULE_FOLDER = f"/usr/share/ceph/mgr/{ORCH_MODULE}"
 NVMEOF_IMAGE_OPTION = "mgr/cephadm/container_image_nvmeof"
 RBD_STATS_OPTION = "mgr/prometheus/rbd_stats_pools"
+
+SHUTDOWN_KEY = "shutdown/current"
+"""The request that a shutdown stores. It lists what the start must give back."""

@@ -3,13 +3,13 @@
 `admin("ARGS")` runs `orchestrator ARGS`.
 """
 
-import shutil
+import json
 import ssl
 
 import pytest
-from playwright import sync_api
 
-from tests import pem
+from tests import dashboard, pem
+from tests.applications.buckets import BucketClient
 from tests.e2e.production.admin import CORE_HOSTS
 from tests.waiting import eventually
 
@@ -34,11 +34,18 @@ def test_ceph_orch_lists_and_names_the_way_for_changes(admin):
     assert admin.site.ssh("ceph-1", tables).count(" ago") >= 14
     for words, hint in (("apply mon 5", "spec.mon.count"), ("restart mgr", "orchestrator restart")):
         assert hint in admin.site.ssh("ceph-1", f"! ceph orch {words} 2>&1")
+    wait_for_metric(admin, "ceph_osd_up")
+
+
+def wait_for_metric(admin, text):
     # The mgrs have just restarted, and a module names its address only once it listens.
-    url = eventually(lambda: ceph("mgr services").get("prometheus"), 90, pause=3) + "metrics"
+    url = (
+        eventually(lambda: admin.site.ceph("mgr services").get("prometheus"), 90, pause=3)
+        + "metrics"
+    )
     fetch = f"import urllib.request as r; print(r.urlopen('{url}').read())"
     eventually(
-        lambda: "ceph_osd_up" in admin.site.ssh("ceph-1", f'python3 -c "{fetch}" || true'),
+        lambda: text in admin.site.ssh("ceph-1", f'python3 -c "{fetch}" || true'),
         90,
         pause=3,
     )
@@ -70,29 +77,43 @@ def test_the_dashboard_takes_a_renewed_certificate(admin):
 
 
 @pytest.mark.long
-def test_a_browser_shows_hosts_disks_and_services(admin):
+@pytest.mark.usefixtures("store")
+def test_a_browser_shows_hosts_disks_services_and_buckets(admin):
+    alice = json.loads(admin("credentials CephObjectStoreUser/alice -o json"))
+    keys = {"AWS_ACCESS_KEY_ID": alice["access_key"], "AWS_SECRET_ACCESS_KEY": alice["secret_key"]}
+    s3 = {"BUCKET_HOST": admin.address("ceph-4"), "BUCKET_PORT": "8080", "BUCKET_REGION": ""}
+    BucketClient({**s3, **keys}).s3.create_bucket(Bucket="photos")
+    pages = {
+        "hosts": admin.address("ceph-2"),
+        "inventory": "/dev/loop",
+        "services": "count:3",
+        "monitoring/alerts": "Ceph",
+        "rgw/bucket": "photos",
+    }
     url = admin.site.ceph("mgr services")["dashboard"]
-    with sync_api.sync_playwright() as tool:
-        browser = tool.chromium.launch(
-            executable_path=shutil.which("chromium"), args=["--no-proxy-server"]
-        )
-        page = browser.new_page(ignore_https_errors=True)
-        page.set_default_timeout(90_000)
-        page.goto(url)
-        page.fill("#username", "admin")
-        page.fill("#password", "correct-horse-9")
-        page.keyboard.press("Enter")
-        page.wait_for_url(lambda now: "login" not in now)
-        pages = {
-            "hosts": admin.address("ceph-2"),
-            "inventory": "/dev/loop",
-            "services": "count:3",
-            "monitoring/alerts": "Ceph",
-        }
-        for name, text in pages.items():
-            page.goto(f"{url}#/{name}")
-            sync_api.expect(page.locator("table").first).to_contain_text(text, timeout=60_000)
-            page.screenshot(path=admin.folder / f"{name.partition('/')[0]}.png")
+    dashboard.expect_in_tables(url, "correct-horse-9", pages, admin.folder)
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("store")
+def test_a_stopped_gateway_is_not_running(admin):
+    def states():
+        listed = admin.site.ceph("orch ps --daemon-type rgw")
+        return {daemon["hostname"]: daemon["status_desc"] for daemon in listed}
+
+    admin.site.ssh("ceph-4", "systemctl stop 'ceph-radosgw@*'")
+    assert states() == {"ceph-4": "stopped", "ceph-5": "running"}
+    admin("run")
+    assert states() == {"ceph-4": "running", "ceph-5": "running"}
+    wait_for_metric(admin, 'ceph_daemon="rgw.objects.ceph-4.')
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("shares")
+def test_the_module_nfs_knows_the_virtual_ip(admin):
+    admin.annotate("nfs", virtual_address=(address := admin.free_address(101)))
+    admin("run")
+    assert admin.site.ceph("nfs cluster info files")["files"]["virtual_ip"] == address
 
 
 @pytest.mark.long

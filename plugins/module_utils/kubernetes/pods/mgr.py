@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ...shared import daemon_types
+from ...shared import daemon_types, stored
 from .. import cluster as kubernetes_cluster
 from . import pod as kubernetes_pod
 from . import scheduling as kubernetes_scheduling
@@ -47,7 +47,7 @@ def deployment(
     mounted = [*kubernetes_pod.mounts(keyring_secret_name(mgr)), {"name": _DATA, "mountPath": data}]
     has_standby = cluster.count("mgr", 1) >= _MGRS_FOR_A_STANDBY
     host_network = cluster.section("mgr").get("hostNetwork")
-    pod = {
+    pod: Object = {
         **kubernetes_scheduling.add_fast_eviction(kubernetes_scheduling.placement(cluster, "mgr")),
         **kubernetes_pod.network(cluster, host_network),
         **kubernetes_scheduling.priority(cluster, "mgr"),
@@ -71,6 +71,8 @@ def deployment(
             {"name": _DATA, "emptyDir": {}},
         ],
     }
+    if cluster.operator.get("mgrModule"):
+        _add_orch_module(cluster, pod)
     one_per_node = not cluster.section("mgr").get("allowMultiplePerNode")
     built = kubernetes_pod.deployment(
         cluster,
@@ -88,6 +90,25 @@ def deployment(
 
 
 _DATA = "ceph-daemon-data"
+_WRITE_MODULE = (
+    'printf %s "$2" >"$1/module.py" && echo "from .module import Module" >"$1/__init__.py"'
+)
+
+
+def _add_orch_module(cluster: Cluster, pod: Object) -> None:
+    """Give the mgr our module for `ceph orch`. An init container writes it among Ceph's modules."""
+    folder = stored.ORCH_MODULE_FOLDER
+    mount = {"name": "orch-module", "mountPath": folder}
+    writer = {
+        **kubernetes_pod.container(cluster, "write-orch-module", [mount]),
+        "command": ["sh", "-c", _WRITE_MODULE, "sh", folder, cluster.operator["mgrModule"]],
+        "resources": kubernetes_pod.resources(cluster, "mgr"),
+    }
+    pod["initContainers"].append(writer)
+    pod["containers"][0]["volumeMounts"].append({**mount, "readOnly": True})
+    # The dashboard's page on buckets calls radosgw-admin, which must find the mons.
+    pod["containers"][0]["env"].append({"name": "CEPH_ARGS", "value": "-m $(ROOK_CEPH_MON_HOST)"})
+    pod["volumes"].append({"name": mount["name"], "emptyDir": {}})
 
 
 def _prometheus_annotations(cluster: Cluster) -> dict[str, str]:

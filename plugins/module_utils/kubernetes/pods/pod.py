@@ -383,6 +383,8 @@ def _type_specific_settings(cluster: Cluster, kind: str) -> Object:
         settings["several"] = cluster.count("mgr", 1) > 1
         settings["network"] = section.get("hostNetwork")
         settings["dashboard"] = dict(cluster.section("dashboard"))
+        if cluster.operator.get("mgrModule"):
+            settings["orch-backend"] = True
     return settings
 
 

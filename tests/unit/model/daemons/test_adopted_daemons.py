@@ -101,7 +101,7 @@ def test_adopted_and_added_daemons_can_stand_in_for_each_other(cluster):
 
 def test_ceph_orch_lists_them_as_one_service(cluster):
     objects, gathered, service, names = cluster
-    entries = orch_backend.snapshot(objects, gathered, (), "2026-01-01T00:00:00Z")
+    entries = orch_backend.snapshot(objects, gathered, "2026-01-01T00:00:00Z")
     daemons = [daemon for entry in entries.values() for daemon in entry.get("daemons", ())]
     listed = {f"{row['type']}.{row['id']}" for row in daemons if row["service"] == service}
     assert listed == names

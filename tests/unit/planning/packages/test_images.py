@@ -226,7 +226,7 @@ def test_cephadms_gateways_are_peers_and_its_other_services_are_listed():
     )
     assert '_up{host="store-a",daemon="nfs.store-a"} 0\n' in findings.metrics({}, facts)
     assert "nfs.store-a" not in str(
-        orch_backend.snapshot(Objects(cluster=make_ceph_cluster()), facts, (), "")
+        orch_backend.snapshot(Objects(cluster=make_ceph_cluster()), facts, "")
     )
     assert "nobody moves nfs.store-a" in host_requests.maintenance(facts, "store-a").lines[-1]
 
