@@ -2,8 +2,8 @@
 - name: Refuse an Ansible that is too old
   ansible.builtin.import_playbook: version.yml
 
-# This playbook changes nothing, so it needs no lock. The keys are written to a named pipe, and appear in no task
-# result.
+# This playbook changes only the users that it is given, of which no plan knows, so it needs no lock. The keys are
+# written to a named pipe, and appear in no task result.
 - name: Read what applications need to reach the cluster
   hosts: "{{ credentials_host | default('mons[0]') }}"
   gather_facts: false
@@ -11,6 +11,19 @@
   tasks:
     - name: Read the keys, and report a failure
       block:
+        - name: Give the users of a connection their caps
+          ceph_orchestrator.ceph.ceph_auth:
+            fsid: "{{ ceph_fsid | default('') }}"
+            users: "{{ credentials_wanted_users }}"
+          no_log: true
+          when: credentials_wanted_users | default([]) | length > 0
+
+        - name: Create the S3 user of a connection
+          ceph_orchestrator.ceph.ceph_object_user:
+            fsid: "{{ ceph_fsid | default('') }}"
+            users: "{{ credentials_wanted_object_users }}"
+          when: credentials_wanted_object_users | default([]) | length > 0
+
         - name: Read the credentials
           ceph_orchestrator.ceph.ceph_credentials_info:
             fsid: "{{ ceph_fsid | default('') }}"

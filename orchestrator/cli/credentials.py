@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-import os
 import sys
-import tempfile
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NoReturn
 
 import click
 
-from orchestrator.cli.common import ending, options, passwords
+from orchestrator.cli.common import ending, options, passwords, secret_files
 from orchestrator.cli.common.sources import Sources
 from orchestrator.console import credentials as printed
 from orchestrator.console.output import echo
@@ -70,9 +68,9 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
 
     kind, describe_access, resource_name = _parse_kind_and_name(wanted, peer_token=peer_token)
     if target:
-        _check_output_path(target, (*manifest.files(), *inventories))
+        secret_files.check_path(target, (*manifest.files(), *inventories))
     parsed_manifest = reading.manifest(manifest, name, warn=False)
-    child = _find_resource(parsed_manifest.children, kind, resource_name)
+    child = find_resource(parsed_manifest.children, kind, resource_name)
     entered_passwords = passwords.prompt_for_passwords(asked)
     workstation = on_hosts.build_workstation(
         parsed_manifest,
@@ -94,41 +92,10 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
         sys.exit(ending.FAILED)
     text = printed.FORMS[output](found)
     if target:
-        _write(target, f"{text}\n")
+        secret_files.write(target, f"{text}\n")
     else:
         echo(text)
     sys.exit(ending.CONVERGED)
-
-
-def _check_output_path(target: Path, inputs: tuple[Path, ...]) -> None:
-    """Raise a usage error if `--file` points to something that must not be overwritten.
-
-    This applies to symlinks, special files, the manifest and the inventory files.
-    """
-    try:
-        special = target.is_symlink() or (target.exists() and not target.is_file())
-    except OSError as error:
-        raise click.FileError(str(target), error.strerror) from error
-    if special:
-        raise click.UsageError(f"--file {target} is not a regular file")
-    if target.resolve() in {path.resolve() for path in inputs}:
-        raise click.UsageError(f"--file {target} is the manifest or an inventory")
-
-
-def _write(target: Path, text: str) -> None:
-    """Write the file atomically. Only its owner can read it."""
-    try:
-        handle, name = tempfile.mkstemp(dir=target.parent, prefix=f".{target.name}.")
-        try:
-            with os.fdopen(handle, "w", encoding="utf-8") as file:
-                file.write(text)
-                file.flush()
-                os.fsync(handle)
-            Path(name).replace(target)
-        finally:
-            Path(name).unlink(missing_ok=True)
-    except OSError as error:
-        raise click.FileError(str(target), error.strerror) from error
 
 
 def _parse_kind_and_name(argument: str, *, peer_token: bool) -> tuple[Kind, Granting, str]:
@@ -151,7 +118,7 @@ def _parse_kind_and_name(argument: str, *, peer_token: bool) -> tuple[Kind, Gran
     raise click.UsageError(f"{argument!r} has no credentials; use {accepted_forms}")
 
 
-def _find_resource(children: Children, kind: Kind, name: str) -> Child[Any]:
+def find_resource(children: Children, kind: Kind, name: str) -> Child[Any]:
     of_kind = [child for child in children if child.key.kind == kind.name]
     by_full_name = {f"{child.key.namespace}/{child.key.name}": child for child in of_kind}
     matches = [full for full, child in by_full_name.items() if name in {full, child.key.name}]
