@@ -184,16 +184,17 @@ def assign_mon_addresses(
     """Return the mons with their addresses, by name.
 
     On the pod network, create or update each mon's Service, and use its ClusterIP as the address.
-    A mon that already has its node's address keeps it, and gets no Service. A mon without any
+    An external mon, or one with its node's address, gets no Service. A mon without any
     address is left out. `mon_map` has the mons that are stored in the endpoints ConfigMap.
     """
     nodes = api.nodes(cluster.hostname_label)  # the address of each node, by its name
-    assigned = {}
+    assigned, external = {}, kubernetes_mon.external_ids(cluster)
     for mon in mons:
         existing = mon_map.mons.get(mon["name"])
         address = mon["address"] or (existing.address if existing else "")
         node_address = nodes.get(mon["host"], "")
-        if not cluster.host_network and (not address or address != node_address):
+        has_own_address = mon["name"] in external or (address and address == node_address)
+        if not (cluster.host_network or has_own_address):
             address = _ensure_mon_service(cluster, writer, api, mon["name"], address)
         if not address:
             continue
@@ -243,7 +244,9 @@ def _write_identity(parameters: Mapping[str, Any], *, check: bool) -> dict[str, 
     live_endpoints = api.get("ConfigMap", MON_ENDPOINTS) or {}
     current_map = kubernetes_client_conf.read_mon_map(api)
     mons = assign_mon_addresses(cluster, writer, api, parameters["mons"], current_map)
-    wanted_map = replace(current_map, mons=mons, out=())  # only Rook keeps `outOfQuorum` up to date
+    external = tuple(sorted(mons.keys() & set(kubernetes_mon.external_ids(cluster))))
+    # Only Rook keeps `outOfQuorum` up to date.
+    wanted_map = replace(current_map, mons=mons, out=(), external=external)
     endpoints = kubernetes_identity.endpoints_config_map(cluster, wanted_map)
     if (
         wanted_map != current_map

@@ -38,3 +38,9 @@ class Mon(Section):
     stretch_cluster: StretchCluster | None = None
     volume_claim_template: VolumeClaimTemplate | None = None
     zones: tuple[Zone, ...] = ()
+
+    @property
+    def external_ids(self) -> frozenset[str]:
+        """The mons that somebody else manages. As in Rook, a stretch cluster has none."""
+        is_stretched = self.stretch_cluster and self.stretch_cluster.zones
+        return frozenset(() if is_stretched else self.external_mon_ids)

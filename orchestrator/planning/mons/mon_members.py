@@ -7,11 +7,41 @@ from orchestrator.model.facts import Daemon, DaemonType, Facts
 from orchestrator.model.mons import endpoints
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import PlacedMon
+from orchestrator.model.view import View
 from orchestrator.planning.daemons import deleted_pvcs
 from orchestrator.planning.network import addresses
 
 
 def members(facts: Facts) -> tuple[PlacedMon, ...]:
+    """Return the mons that clients are told of: ours, and the external ones that serve."""
+    return (*own(facts), *published_external(facts))
+
+
+def own(facts: Facts) -> tuple[PlacedMon, ...]:
+    """Return the mons in the monmap that we manage."""
+    return tuple(mon for mon in _in_monmap(facts) if mon.name not in external_ids(facts))
+
+
+def external(facts: Facts) -> tuple[PlacedMon, ...]:
+    """Return the mons in the monmap that `spec.mon.externalMonIDs` names."""
+    ids = external_ids(facts)
+    return tuple(mon for mon in _in_monmap(facts) if mon.name in ids) if ids else ()
+
+
+def external_ids(facts: Facts) -> frozenset[str]:
+    return facts.external_mons if isinstance(facts, View) else frozenset()
+
+
+def published_external(facts: Facts) -> tuple[PlacedMon, ...]:
+    """Return the external mons in quorum, as Rook does. They have no host, so no step has them."""
+    return tuple(
+        replace(mon, host=None, has_service_ip=False)
+        for mon in external(facts)
+        if facts.cluster is None or mon.name in facts.cluster.quorum_names
+    )
+
+
+def _in_monmap(facts: Facts) -> tuple[PlacedMon, ...]:
     """Return the mons in the monmap, each with its host.
 
     The host is None if it is unknown. `host.mon_services` says that mons get such IPs.

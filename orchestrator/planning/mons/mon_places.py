@@ -23,9 +23,11 @@ from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.resources import UNLIMITED, DaemonResources
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.mons.endpoints import MSGR1_PORT, MSGR2_PORT, Ports
-from orchestrator.model.plan import PlacedMon, Reason
+from orchestrator.model.plan import Action, Change, PlacedMon, Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.subjects import Subject
 from orchestrator.model.view import View
+from orchestrator.planning import waiting_edits
 from orchestrator.planning.gate import Gate
 from orchestrator.planning.identity.identity import Fresh, Known
 from orchestrator.planning.mons import (
@@ -61,8 +63,10 @@ class Mons:
     - `monmap_changes`: in the order in which they are made
     - `removed`: mons that will be removed from the monmap
     - `readdressed`: mons that get new ports
+    - `postponed`: the changes of ports that the admin's terms hold back
     - `rejected_mon`: a mon that cannot join the quorum, because the other mons reject it
     - `is_new_cluster`: whether the cluster is new, so that its mons have never had a quorum
+    - `external`: the mons in quorum that somebody else manages
     - `limits`: the CPU and memory settings of each mon
     """
 
@@ -71,16 +75,18 @@ class Mons:
     missing: tuple[PlacedMon, ...] = ()
     removed: tuple[PlacedMon, ...] = ()
     readdressed: tuple[PlacedMon, ...] = ()
+    postponed: tuple[Change, ...] = ()
     monmap_changes: tuple[Transition, ...] = ()
     rejected_mon: RejectedMon | None = None
     is_new_cluster: bool = False
+    external: tuple[PlacedMon, ...] = ()
     limits: DaemonResources = UNLIMITED
     blocked: tuple[Reason, ...] = ()
     notices: tuple[Reason, ...] = ()
 
     @property
     def wanted(self) -> tuple[PlacedMon, ...]:
-        return (*self.existing, *self.recreated, *self.missing)
+        return (*self.existing, *self.recreated, *self.missing, *self.external)
 
     @property
     def admin_candidates(self) -> tuple[PlacedMon, ...]:
@@ -105,13 +111,11 @@ def locate(spec: CephClusterSpec, view: View, identity: Known | Fresh) -> Mons:
 
 def locate_in_existing_cluster(spec: CephClusterSpec, view: View) -> Mons:
     """Return the mons in the monmap, and with a quorum also the changes that the manifest needs."""
-    places, members = Places(spec=spec, facts=view), mon_members.members(view)
+    places, members = Places(spec=spec, facts=view), mon_members.own(view)
     with_zones = tuple(mon_spreading.with_zone(places.zones, view, mon) for mon in members)
-    return _mark_mons_without_data(
-        spec,
-        view,
-        _plan_monmap_changes(places, with_zones) if view.cluster else Mons(existing=with_zones),
-    )
+    mons = _plan_monmap_changes(places, with_zones) if view.cluster else Mons(existing=with_zones)
+    mons = replace(mons, external=mon_members.published_external(view))
+    return _mark_mons_without_data(spec, view, mons)
 
 
 def _mark_mons_without_data(spec: CephClusterSpec, view: View, mons: Mons) -> Mons:
@@ -142,7 +146,7 @@ def _mons_of_new_cluster(places: Places) -> Mons:
         return Mons(blocked=(places.ambiguous_network_reason,))
     count = places.spec.mon.count
     planned: list[PlacedMon] = []
-    for name in host_choice.next_daemon_ids(count, ()):
+    for name in _unused_ids(places.spec, count, ()):
         mon = places.place(name, planned)
         if mon is None:
             why = places.exclusion_reasons(planned, ())
@@ -226,8 +230,13 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
     )
     faults = evaluator.faults(members)
     faults = {**faults, **mon_spreading.misplaced(places.zones, members, faults)}
-    monmap = Monmap(members=members, quorum=_expected_quorum(facts, members, faults), faults=faults)
-    unused_names = iter(host_choice.next_daemon_ids(2 * MOST_MONS, _used_ids(facts, members)))
+    monmap = Monmap(
+        members=members,
+        quorum=_expected_quorum(facts, members, faults),
+        faults=faults,
+        external=mon_members.external(facts),
+    )
+    unused_names = iter(_unused_ids(spec, 2 * MOST_MONS, _used_ids(facts, members)))
     unjoined = _unjoined_mons(facts, members)
     outcomes = tuple(
         transitions(
@@ -245,6 +254,7 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
         _with_wanted_ports(spec, mon)
         if _may_change_ports(monmap, mon)
         and not gate.blocker(f"mon.{mon.name}")
+        and not waiting_edits.blocker(facts, port_change(_with_wanted_ports(spec, mon)))
         and not mon_pvcs.forbids_new_pod(facts, mon.name)
         else mon
         for mon in staying
@@ -269,6 +279,12 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
         readdressed=tuple(mon for mon in with_new_ports if mon not in staying),
         missing=tuple(mon for mon in added if mon.name not in removed),
         removed=tuple(mon for mon in members if mon.name in removed),
+        postponed=tuple(
+            port_change(wanted)
+            for mon in staying
+            if (wanted := _with_wanted_ports(spec, mon)) != mon and mon.host
+            if waiting_edits.blocker(facts, port_change(wanted))
+        ),
         monmap_changes=moves,
         rejected_mon=rejected_mon,
         blocked=(
@@ -307,6 +323,11 @@ def _with_wanted_ports(spec: CephClusterSpec, mon: PlacedMon) -> PlacedMon:
     if spec.network.connections.only_msgr2:
         v1 = 0
     return replace(mon, ports=Ports(v2=MSGR2_PORT + offset, v1=v1))
+
+
+def port_change(mon: PlacedMon) -> Change:
+    subject, reason = Subject(DaemonType.MON, mon.name), f"its addresses become {mon.addrs}"
+    return Change(action=Action.UPDATE, subject=subject, host=mon.host, reason=reason)
 
 
 def _quorum_wait_reasons(
@@ -356,6 +377,7 @@ def _place_next_mon(
     If the new mon replaces a mon with a wrong address, it may use the host of that old mon.
     """
     occupying_mons = [mon for mon in monmap.members if not _frees_its_host(places, monmap, mon)]
+    occupying_mons += monmap.external
     for name, host in unjoined_mons:
         if placed := places.place(name, occupying_mons, places.members, host, monmap.faults):
             return placed
@@ -390,6 +412,13 @@ def _expected_quorum(
     present = set(facts.cluster.quorum_names if facts.cluster else ())
     repairable = {mon.name for mon in members if mon_members.can_be_repaired(facts, mon)}
     return frozenset(present | (repairable - set(faults)))
+
+
+def _unused_ids(spec: CephClusterSpec, count: int, used: Collection[str]) -> list[str]:
+    """Return ids for new mons. An external mon keeps its id, even before it has joined."""
+    external = spec.mon.external_ids
+    ids = host_choice.next_daemon_ids(count + len(external), used)
+    return [mon_id for mon_id in ids if mon_id not in external][:count]
 
 
 def _used_ids(facts: Facts, members: Sequence[PlacedMon]) -> tuple[str, ...]:

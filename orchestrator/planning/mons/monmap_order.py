@@ -21,12 +21,18 @@ SHOWN = 3
 class Monmap:
     """The members of the monmap, and which of them are in quorum.
 
-    `faults` says why a member must be replaced.
+    `faults` says why a member must be replaced. The `external` mons are not among `members`. They
+    are never added or removed, but each has a vote.
     """
 
     members: tuple[PlacedMon, ...]
     quorum: frozenset[str]
     faults: Mapping[str, str]
+    external: tuple[PlacedMon, ...] = ()
+
+    @property
+    def voters(self) -> tuple[PlacedMon, ...]:
+        return (*self.members, *self.external)
 
     @property
     def healthy_members(self) -> tuple[PlacedMon, ...]:
@@ -39,8 +45,8 @@ class Monmap:
         return tuple(mon.name for mon in self.healthy_members if mon.name not in self.quorum)
 
     def has_majority(self) -> bool:
-        mons_in_quorum = sum(mon.name in self.quorum for mon in self.members)
-        return 2 * mons_in_quorum > len(self.members)
+        mons_in_quorum = sum(mon.name in self.quorum for mon in self.voters)
+        return 2 * mons_in_quorum > len(self.voters)
 
     def with_member(self, mon: PlacedMon) -> "Monmap":
         return replace(self, members=(*self.members, mon), quorum=self.quorum | {mon.name})
@@ -107,7 +113,7 @@ def _next_transition(monmap: Monmap, count: int, place: Place) -> Transition | R
 
 
 def _addition(monmap: Monmap, count: int, place: Place) -> Transition | Reason | None:
-    if len(monmap.members) == 1 and count == 1:
+    if len(monmap.voters) == 1 and count == 1:
         return _single_mon_reason(monmap)
     if monmap.out_of_quorum:
         return out_of_quorum_reason(monmap, "no mon is added")
@@ -119,7 +125,7 @@ def _addition(monmap: Monmap, count: int, place: Place) -> Transition | Reason |
 
 
 def _removal(monmap: Monmap, count: int) -> Transition | Reason:
-    if len(monmap.members) == PAIR:
+    if len(monmap.voters) == PAIR:
         text = (
             f"2 mons exist and spec.mon.count is {count}; 2 mons are never reduced to 1: a removal "
             "that fails halfway leaves no majority"
@@ -127,7 +133,7 @@ def _removal(monmap: Monmap, count: int) -> Transition | Reason:
         return Reason(code="MonSurplus", message=text)
     to_remove = _mon_to_remove(monmap)
     remaining = monmap.without(to_remove)
-    others = {mon.name for mon in remaining.members}
+    others = {mon.name for mon in remaining.voters}
     # A mon in quorum is removed only if all others are in quorum too. The faults are cleared for
     # the messages, so that they also name faulty mons that are out of quorum.
     if to_remove.name in monmap.quorum and not others <= monmap.quorum:
@@ -180,6 +186,7 @@ def _no_replacement_reason(monmap: Monmap) -> Reason:
 
 
 def out_of_quorum_reason(monmap: Monmap, consequence: str) -> Reason:
-    names = ", ".join(f"mon.{name}" for name in monmap.out_of_quorum)
+    external = (mon.name for mon in monmap.external if mon.name not in monmap.quorum)
+    names = ", ".join(f"mon.{name}" for name in (*monmap.out_of_quorum, *external))
     text = f"{consequence} while {names} is out of quorum: bring it back, or let it be replaced"
     return Reason(code="MonOutOfQuorum", message=text, transient=True)

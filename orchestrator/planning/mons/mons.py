@@ -44,7 +44,7 @@ from orchestrator.planning.mons import (
     mon_removal_steps,
     mon_stores,
 )
-from orchestrator.planning.mons.mon_places import Mons
+from orchestrator.planning.mons.mon_places import Mons, port_change
 from orchestrator.planning.mons.monmap_order import Remove, Transition
 from orchestrator.planning.options import full_ratios, option_values, resources
 from orchestrator.planning.options.config_hashes import hash_with_settings
@@ -366,8 +366,7 @@ def _format_address(mon: PlacedMon) -> str:
 def _port_change_steps(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
     """Yield one step for each mon whose ports must change to match the manifest."""
     for mon in mons.readdressed:
-        change = _change(Action.UPDATE, mon, f"its addresses become {mon.addrs}")
-        yield replace(_step(facts, fsid, mons, mon, change), readdressed=(mon.name,))
+        yield replace(_step(facts, fsid, mons, mon, port_change(mon)), readdressed=(mon.name,))
 
 
 def _change(action: Action, mon: PlacedMon, reason: str) -> Change:

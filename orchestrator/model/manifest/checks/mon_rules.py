@@ -69,7 +69,7 @@ def check_multiple_per_node(spec: CephClusterSpec) -> Iterator[Finding]:
 
 def warn_even_count(spec: CephClusterSpec) -> Iterator[Finding]:
     count = spec.mon.count
-    if count % 2 == 0:
+    if count % 2 == 0 and not spec.mon.external_ids:
         yield Finding(
             ("mon", "count"),
             f"is even: {count} mons survive no more failures than {count - 1}",
@@ -88,3 +88,13 @@ def warn_invalid_timeouts(spec: CephClusterSpec) -> Iterator[Finding]:
                 'write it as "10m", or "0" for never',
                 check.timeout,
             )
+
+
+def warn_ignored_external_mons(spec: CephClusterSpec) -> Iterator[Finding]:
+    if spec.mon.external_mon_ids and not spec.mon.external_ids:
+        yield Finding(
+            ("mon", "externalMonIDs"),
+            "has no effect in a stretch cluster, as in Rook: such a mon is removed from the monmap",
+            "let the arbiter zone hold it",
+            list(spec.mon.external_mon_ids),
+        )
