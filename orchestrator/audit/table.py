@@ -339,7 +339,7 @@ CHECKS = (
         looks_for="OSDs have a `min_alloc_size` of 64 KiB or more.",
         danger="Small objects and chunks waste capacity.",
         remedy="Create these OSDs again, one failure domain at a time. New ones use 4 KiB.",
-        field="none; `orchestrator osd replace` does it",
+        field="none; `orchestrator osd rebuild` does it",
         find=disks.large_allocation_unit,
     ),
     Check(

@@ -55,7 +55,8 @@ def _osds_with_elastic_shared_blobs(inputs: CheckInputs) -> Iterator[Problem]:
         text = (
             f"Ceph 19.2.0 to 19.2.3 has created {state.list_osds(faulty)}. Unless "
             f"{osd_faults.OPTION} was off then, such an OSD {fault.effect}, also after an "
-            f"upgrade, until it is created again ({fault.source})"
+            f"upgrade, until it is created again ({fault.source}); `orchestrator osd rebuild` "
+            "does that with the ids that you give it"
         )
         severity = Severity.HINT if is_feature_off else Severity.WARNING
         yield Problem(severity, text, [], state.osd_names(faulty))

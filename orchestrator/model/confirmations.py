@@ -18,6 +18,19 @@ LOSE_NAMES = "ceph-orchestrator/lose-names"
 It applies to an object store's certificate and to the dashboard's.
 """
 
+FEWER_REPLICAS = "ceph-orchestrator/rebuild-with-fewer-replicas"
+"""The annotation that lets `storage.migration` rebuild an OSD whose data has no other place."""
+
+
+def allows_fewer_replicas(annotations: Mapping[str, str]) -> bool:
+    return annotations.get(FEWER_REPLICAS) == "true"
+
+
+def mistakes(annotations: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
+    """Yield the name of each wrong annotation, what is wrong, and the remedy."""
+    if annotations.get(FEWER_REPLICAS, "false") not in {"true", "false"}:
+        yield FEWER_REPLICAS, "must be true or false", 'write "true", with the quotes'
+
 
 def droppable_certificate_names(annotations: Mapping[str, str]) -> frozenset[str]:
     return frozenset(word.lower() for word in _annotation_words(annotations, LOSE_NAMES))

@@ -42,6 +42,11 @@ options:
     description: The source of the Python program that a Job runs if its OSD is encrypted.
     type: str
     default: ""
+  succession_program:
+    description: The source of the Python program that gives a new OSD the id of a destroyed one.
+    type: str
+    default: ""
+    version_added: 0.4.0
 attributes:
   diff_mode:
     description: The result names the objects.
@@ -94,6 +99,7 @@ class PvcReconciler:
         self._api = kubernetes_api.Api(self._cluster.namespace)
         self._fsid, self._program, self._check = parameters["fsid"], parameters["program"], check
         self._encryption_program = parameters["encryption_program"]
+        self._succession_program = parameters["succession_program"]
         self.actions: list[str] = []
 
     def prepare(self, request: Mapping[str, Any]) -> None:
@@ -114,6 +120,8 @@ class PvcReconciler:
         names = {role: pvc["metadata"]["name"] for role, pvc in claims.items()}
         if not self._jobs(kubernetes_claim_job.name(names["data"])):
             job, data = {**request["job"], "volumes": names}, claims["data"]
+            if "succession" in job:
+                job["succession"] = {**job["succession"], "program": self._succession_program}
             if kubernetes_osd_encryption.needs_secret(job) and not self._key_secret(names["data"]):
                 self._create(kubernetes_osd_encryption.empty_secret(self._cluster, names["data"]))
             # The Job runs a Python program, whose source is passed to this module as an option.
@@ -251,6 +259,7 @@ def main() -> None:
             "orders": {"type": "list", "elements": "dict", "required": True},
             "program": {"type": "str", "default": ""},
             "encryption_program": {"type": "str", "default": ""},
+            "succession_program": {"type": "str", "default": ""},
         },
         supports_check_mode=True,
     )

@@ -32,6 +32,13 @@ options:
     description: Whether to wipe the data device too, and not only the database and the WAL.
     type: bool
     default: false
+  device:
+    description:
+      - Wipe only what the OSD has on this disk, partition or logical volume.
+      - The module fails if the disk also has logical volumes that belong to no OSD.
+    type: str
+    default: ""
+    version_added: 0.4.0
 attributes:
   check_mode:
     description: Shows what would be wiped.
@@ -72,8 +79,8 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.common import managed_file, program
 from ..module_utils.common.managed_file import HostError
-from ..module_utils.disk import device_lock, devices, lvm_list, sanitize
-from ..module_utils.osd import osd_partitions, osd_prepare, prepare_volumes
+from ..module_utils.disk import blank, device_lock, devices, lvm_list, sanitize
+from ..module_utils.osd import osd_partitions, osd_prepare, osd_volumes, prepare_volumes
 from ..module_utils.shared import lvm_layout
 from ..module_utils.systemd import systemctl
 
@@ -109,7 +116,12 @@ def devices_to_wipe(disks: Sequence[devices.Device], given: WipeArguments) -> li
         for disk in disks
         if disk.osd and disk.osd["uuid"] == given["uuid"] and not disk.holders
         if given["data"] or disk.osd["id"] < 0
+        if _is_chosen(disk.path, given)
     ]
+
+
+def _is_chosen(path: str, given: WipeArguments) -> bool:
+    return not given["device"] or blank.resolve(path) == blank.resolve(given["device"])
 
 
 def encrypted_partitions(
@@ -138,6 +150,26 @@ def _partition_links(volumes: Mapping[str, Sequence[str]], uuid: str) -> set[str
         for tag in tags
         if tag.startswith(_DEVICE_TAGS)
     }
+
+
+def volumes_on_device(
+    volumes: Mapping[str, Sequence[str]], given: WipeArguments
+) -> dict[str, Sequence[str]]:
+    """Return those of `volumes` that are on the given device, or that are this device.
+
+    Raise HostError if one of them belongs to no OSD. A plan does not see inactive volumes.
+    """
+    device = blank.resolve(given["device"])
+    group = osd_volumes.find_group(device) if volumes else None
+    on_device = {
+        name: tags
+        for name, tags in volumes.items()
+        if (group and name.startswith(f"{group.name}/")) or blank.resolve(f"/dev/{name}") == device
+    }
+    for name, tags in on_device.items():
+        if not any(tag.startswith("ceph.osd_fsid=") for tag in tags):
+            raise HostError(f"{given['device']} also holds the volume {name}, so it is left alone")
+    return on_device
 
 
 def _require_stopped(path: str) -> None:
@@ -169,9 +201,13 @@ def _wipe(given: WipeArguments, *, check: bool) -> tuple[list[str], dict[str, st
     tags_by_volume = (
         prepare_volumes.read_volume_tags() if lvm_list.may_hold_osds(all_devices) else {}
     )
-    volume_paths = volumes_to_wipe(tags_by_volume, given)
+    if given["device"]:
+        volume_paths = volumes_to_wipe(volumes_on_device(tags_by_volume, given), given)
+    else:
+        volume_paths = volumes_to_wipe(tags_by_volume, given)
     links = _partition_links(tags_by_volume, given["uuid"])
     partitions = encrypted_partitions(all_devices, links, given["uuid"])
+    partitions = {path: partitions[path] for path in partitions if _is_chosen(path, given)}
     refusals = osd_partitions.unproven_partitions(links, all_devices, given["uuid"])
     zapped = [*partitions, *volume_paths]
     if check:
@@ -208,6 +244,7 @@ def main() -> None:
             "fsid": {"type": "str", "required": True},
             "uuid": {"type": "str", "required": True},
             "data": {"type": "bool", "default": False},
+            "device": {"type": "str", "default": ""},
         },
         supports_check_mode=True,
     )

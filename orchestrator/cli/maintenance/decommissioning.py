@@ -45,6 +45,7 @@ from orchestrator.workstation import on_hosts
 from orchestrator.workstation.procedures import maintenance, requests
 
 Propose = Callable[[Facts], RequestChange]
+ProposeForSpec = Callable[[CephClusterSpec, Facts], RequestChange]
 _STORED = (
     "the request is stored in the cluster; `orchestrator run`, `run --watch` or the "
     "operator continues it, and `orchestrator plan` shows the progress"
@@ -52,6 +53,11 @@ _STORED = (
 
 
 def carry_out(call: Invocation, propose: Propose) -> NoReturn:
+    """Carry out a request that does not depend on the manifest."""
+    carry_out_for_spec(call, lambda _spec, facts: propose(facts))
+
+
+def carry_out_for_spec(call: Invocation, propose: ProposeForSpec) -> NoReturn:
     """Carry out a user's request, such as an OSD drain, and exit.
 
     Show what will happen and ask for confirmation. Then store the request in the mons and
@@ -82,7 +88,7 @@ def begin_maintenance(call: Invocation, propose: Propose, host: HostName) -> NoR
     The protections are `noout` on the host's CRUSH bucket and, in Kubernetes, the
     PodDisruptionBudgets that guard the other nodes.
     """
-    session = _Session(call, propose)
+    session = _Session(call, lambda _spec, facts: propose(facts))
     session.store()
     final_message = f"{host} is in maintenance, and can be switched off"
     if not call.target.inventories:  # the node may have all pods of an object store
@@ -116,7 +122,7 @@ class _Session:
     be once the request is stored. `step` stores the request, or is None if nothing must be stored.
     """
 
-    def __init__(self, call: Invocation, propose: Propose) -> None:
+    def __init__(self, call: Invocation, propose: ProposeForSpec) -> None:
         self._call = call
         self._waited_for: tuple[Reason, ...] = ()
         self._view = reading.progress_view(call.output)
@@ -140,9 +146,8 @@ class _Session:
             for notice in self.plan.notices
             if notice.code == "DataHasNoRoom"
         )
-        call.say(
-            escaping.lines((*self._proposal.lines, *forecasts.lines(self.plan.forecast), *warnings))
-        )
+        forecast = forecasts.lines(self.plan.forecast) if self._proposal.shows_forecast else ()
+        call.say(escaping.lines((*self._proposal.lines, *forecast, *warnings)))
 
     def _plan_and_facts(self) -> tuple[Plan, Facts]:
         plan, outcome = self.workstation.plan()
@@ -229,10 +234,10 @@ class _Session:
         )
 
 
-def _proposal(propose: Propose, spec: CephClusterSpec, facts: Facts) -> RequestChange:
+def _proposal(propose: ProposeForSpec, spec: CephClusterSpec, facts: Facts) -> RequestChange:
     facts = cluster_hosts.drop_unrelated_hosts(facts)
     try:
-        return succession.validate_replacement(spec, facts, propose(facts))
+        return succession.validate_replacement(spec, facts, propose(spec, facts))
     except NotFoundError as error:
         ending.stop(ending.USAGE, f"Error: {error}")
     except RefusedError as error:

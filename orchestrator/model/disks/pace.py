@@ -6,13 +6,13 @@ hours in which backfill may start.
 
 import difflib
 import re
-import zoneinfo
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
 from orchestrator.model.disks.forecast import Move, time_text
 from orchestrator.model.facts import Cluster
+from orchestrator.model.formats import hours
 from orchestrator.model.formats.raw import value_at
 from orchestrator.model.stored_requests.requests import StoredMove
 from orchestrator.shared.wording import format_bytes, join_limited, pluralize
@@ -21,9 +21,7 @@ SHARE, HOURS = "ceph-orchestrator/move-share", "ceph-orchestrator/move-hours"
 STATUS_FIELD = "recoveryBytesPerSecond"
 _USUAL_SHARE = "5%"  # as Ceph's target_max_misplaced_ratio
 _PERCENT = re.compile(r"(100|[0-9]{1,2}(?:\.[0-9]{1,3})?) ?%")
-_CLOCK = "([01][0-9]|2[0-3]):([0-5][0-9])"
-_TIME_SPAN = re.compile(rf"{_CLOCK}-{_CLOCK}(?: (\S+))?")
-_MINUTES_PER_DAY = 24 * 60
+_DAILY = re.compile(r"[0-9:]{5}-[0-9:]{5}( \S+)?")  # the form that the module on the host reads
 _WEIGHT_OF_LATEST_RATE = 0.2
 _MIN_MEANINGFUL_RATE = 1 << 16
 """Lower rates are ignored: new pools and restarts recover just a few tiny objects."""
@@ -39,10 +37,10 @@ class Pace:
     @property
     def part_of_day(self) -> float:
         """The share of a day, above 0 and at most 1, in which backfill may start."""
-        if not (span := _TIME_SPAN.fullmatch(self.hours)):
+        try:
+            return hours.parse(self.hours).part_of_day
+        except hours.HoursError:
             return 1.0
-        minutes = (int(span[3]) - int(span[1])) * 60 + int(span[4]) - int(span[2])
-        return minutes % _MINUTES_PER_DAY / _MINUTES_PER_DAY or 1.0
 
     def __str__(self) -> str:
         text = f"{self.share * 100:g}% of the objects at a time"
@@ -53,8 +51,8 @@ def wanted_pace(annotations: Mapping[str, str]) -> Pace | None:
     """Return the pace that the annotations ask for, or None if they do not throttle backfill."""
     if not annotations.keys() & {SHARE, HOURS}:
         return None
-    hours = annotations.get(HOURS, "").removesuffix(" UTC")
-    return Pace(_share(annotations.get(SHARE, _USUAL_SHARE)), hours)
+    span = annotations.get(HOURS, "").removesuffix(" UTC")
+    return Pace(_share(annotations.get(SHARE, _USUAL_SHARE)), span)
 
 
 def _share(text: str) -> float:
@@ -71,11 +69,17 @@ def mistakes(annotations: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
                 'write it as "5%"',
             )
         elif name == HOURS:
-            span = _TIME_SPAN.fullmatch(value.removesuffix(" UTC"))
-            if not span:
-                yield name, "must be two times of day", 'write it as "22:00-06:00 Europe/Berlin"'
-            elif span[5] and span[5] not in zoneinfo.available_timezones():
-                yield name, "names no time zone", "write one such as Europe/Berlin, or none for UTC"
+            try:
+                hours.parse(value)
+            except hours.HoursError as error:
+                yield name, str(error), error.remedy
+            else:
+                if not _DAILY.fullmatch(value):
+                    yield (
+                        name,
+                        "must be two times of day",
+                        'write it as "22:00-06:00", without days',
+                    )
         elif name != SHARE:
             for suggestion in difflib.get_close_matches(name, (SHARE, HOURS), n=1, cutoff=0.9):
                 yield name, "is not known", f"write {suggestion}"

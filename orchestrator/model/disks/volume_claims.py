@@ -1,5 +1,6 @@
 """The facts about the PersistentVolumeClaims of OSDs and mons."""
 
+import uuid
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
@@ -116,8 +117,16 @@ def osd_uuids(claims: Iterable[VolumeClaim] | None) -> frozenset[str]:
     """Return the uuids of the OSDs on PersistentVolumeClaims.
 
     A new OSD takes the Kubernetes `uid` of its claim as its uuid. So the result also
-    contains the `uid` of each OSD claim.
+    contains the `uid` of each OSD claim, and the uuid that each OSD would get from a rebuild.
     """
     osd_pvcs = [pvc for pvc in claims or () if pvc.device_set]
-    made = (pvc.osd.uuid for pvc in osd_pvcs if pvc.osd)
-    return frozenset((*made, *(pvc.uid for pvc in osd_pvcs)))
+    made = [pvc.osd.uuid for pvc in osd_pvcs if pvc.osd]
+    return frozenset((*made, *map(next_uuid, made), *(pvc.uid for pvc in osd_pvcs)))
+
+
+def next_uuid(osd_uuid: str) -> str:
+    """Return the uuid of the OSD that follows this one on the same PVCs.
+
+    It is the same in each plan, so a second Job recognises what an interrupted one has written.
+    """
+    return str(uuid.uuid5(uuid.NAMESPACE_OID, osd_uuid))

@@ -16,6 +16,7 @@ from collections.abc import Iterable, Mapping
 from functools import cached_property
 from typing import Any
 
+from orchestrator.model.descriptions import Applied
 from orchestrator.model.formats.raw import Raw, text_at
 from orchestrator.model.stored_requests import records, requests, retirements
 from orchestrator.model.stored_requests.retirements import HostRequest, OsdRequest, Request
@@ -33,16 +34,21 @@ class StoredRequests:
     # Requests, which are open until they are carried out or canceled.
     osds = Prefix(retirements.OSD_PREFIX, OsdRequest.parse)  # by "ID/UUID"
     hosts = Prefix(retirements.HOST_PREFIX, HostRequest.parse)
+    rebuild = Key(retirements.REBUILD_KEY, retirements.RebuildRequest.parse)
     restarts = Prefix("restart/", requests.RestartRequest.parse)  # by daemon
     reboots = Prefix("reboot/", requests.RebootRequest.parse)  # by host
     move = Key(stored.MOVE_STATE_KEY, requests.StoredMove.parse)
     move_request = Key(stored.MOVE_REQUEST, requests.MoveRequest.parse)
     upgrade_pause = Key("upgrade/pause", requests.UpgradePause.parse)
+    shutdown = Key(stored.SHUTDOWN_KEY, requests.Shutdown.parse)
     autoscaler_hold = Key(stored.AUTOSCALER_KEY, requests.AutoscalerHold.parse)
 
     # Records of what was done or found.
     cephx_keys = Prefix("keys/", records.KeyRecord.parse)  # by "GROUP" or "GROUP/USER"
     upgrade_times = Prefix("upgrade/times/", records.UpgradeTimes.parse)  # by "VERSION/TYPE"
+    confirmed_fields = Key("fields/confirmed", records.parse_field_names)
+    applied = Prefix("applied/", Applied.parse)  # by the label of an object
+    approved = Prefix("approved/", records.Approved.parse)  # by the label of an object
     last_reboot = Key("reboots/last", records.LastReboot.parse)
     last_backup = Key("backup/last", records.LastBackup.parse)
     adoption = Key("adoption/cluster", records.AdoptionRecord.parse)

@@ -282,6 +282,28 @@ class MirroringRecord:
         return self.is_stored
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Approved:
+    """The changes that the plan `plan` may make, while their object has this `version`."""
+
+    plan: str = ""
+    version: str = ""
+    signatures: tuple[str, ...] = ()
+
+    @classmethod
+    def parse(cls, document: Raw) -> Self:
+        return cls(
+            plan=text_at(document, "plan"),
+            version=text_at(document, "version"),
+            signatures=items_at(document, "signatures", str),
+        )
+
+
+def parse_field_names(document: Raw) -> tuple[str, ...]:
+    """Return the manifest fields that may act. See `new_fields.py`."""
+    return items_at(document, "fields", str)
+
+
 def _integer(document: Raw, name: str) -> int | None:
     value = document.get(name)
     return value if isinstance(value, int) else None

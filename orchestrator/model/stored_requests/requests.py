@@ -113,3 +113,14 @@ class AutoscalerHold:
     @classmethod
     def parse(cls, _document: Raw) -> Self:
         return cls()
+
+
+@dataclass(frozen=True, slots=True)
+class Shutdown:
+    """The note that the cluster is shut down. `note` says by whom, and when."""
+
+    note: str
+
+    @classmethod
+    def parse(cls, document: Raw) -> Self:
+        return cls(text_at(document, "note"))

@@ -7,7 +7,7 @@ is read from Ceph and from the hosts.
 from collections.abc import Mapping
 from dataclasses import dataclass
 from enum import StrEnum
-from typing import Any, TypeVar
+from typing import Any, Literal, TypeVar
 
 from pydantic import TypeAdapter, ValidationError
 
@@ -17,6 +17,7 @@ from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.subjects import Subject
 
 OSD_PREFIX, HOST_PREFIX = "osd/", "host/"
+REBUILD_KEY = "rebuild/current"
 
 
 class OsdGoal(StrEnum):
@@ -43,6 +44,7 @@ class Source(StrEnum):
     HOST_DRAIN = "host drain"
     ANNOTATION = "annotation"
     NODE_GONE = "node gone"
+    REBUILD = "rebuild"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -58,6 +60,7 @@ class OsdRequest:
     - `size`: the size of the data device in bytes; 0 if the device was not found
     - `database`: whether the OSD's database may be on a separate device
     - `database_mb`: the size of the database
+    - `claim`, `device_set`: the data PVC and its device set, if the OSD is on PVCs
     - `force`: do not wait until all copies of the data exist again
     - `zap`: whether the user asked to wipe the OSD's devices
     - `wiped`: whether the devices were wiped
@@ -76,6 +79,8 @@ class OsdRequest:
     size: int = 0
     database: bool = False
     database_mb: int = 0
+    claim: str = ""
+    device_set: str = ""
     force: bool = False
     zap: bool = False
     wiped: bool = False
@@ -87,7 +92,8 @@ class OsdRequest:
 
     @property
     def document(self) -> dict[str, Any]:
-        return dict(_OSD.dump_python(self, mode="json"))
+        unused = set() if self.claim else {"claim", "device_set"}
+        return dict(_OSD.dump_python(self, mode="json", exclude=unused))
 
     @property
     def key(self) -> str:
@@ -106,9 +112,10 @@ class OsdRequest:
         """Whether devices of the OSD must still be wiped.
 
         A replacement wipes a separate database volume even without `zap`, because the new OSD
-        needs that space.
+        needs that space. PVCs are wiped by the Job that creates the new OSD on them.
         """
-        return not self.wiped and (self.zap or (self.database and self.goal is OsdGoal.REPLACE))
+        frees_database = self.database and self.goal is OsdGoal.REPLACE
+        return not (self.wiped or self.claim) and (self.zap or frees_database)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -149,10 +156,39 @@ class HostRequest:
         return f"{HOST_PREFIX}{self.host}"
 
 
-Request = OsdRequest | HostRequest
-R = TypeVar("R", OsdRequest, HostRequest)
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RebuildRequest:
+    """A request to rebuild OSDs one after the other. Each gets an `OsdRequest` in its turn.
+
+    - `uuids`: the OSDs, in order. One is done when Ceph no longer has its uuid.
+    - `force`: an OSD whose data has no other place is rebuilt although replicas are then missing
+    - `paused`: no further OSD begins, also if it is the manifest that asks for the rebuild
+    """
+
+    goal: Literal["rebuild"] = "rebuild"
+    uuids: tuple[str, ...] = ()
+    force: bool = False
+    paused: bool = False
+
+    @staticmethod
+    def parse(document: Raw) -> "RebuildRequest":
+        """Return the request. One that cannot be read may be a pause, and so counts as one."""
+        return _validated(_REBUILD, document) or RebuildRequest(paused=True)
+
+    @property
+    def document(self) -> dict[str, Any]:
+        return dict(_REBUILD.dump_python(self, mode="json"))
+
+    @property
+    def key(self) -> str:
+        return REBUILD_KEY
+
+
+Request = OsdRequest | HostRequest | RebuildRequest
+R = TypeVar("R", OsdRequest, HostRequest, RebuildRequest)
 
 _OSD, _HOST = TypeAdapter(OsdRequest), TypeAdapter(HostRequest)
+_REBUILD = TypeAdapter(RebuildRequest)
 
 
 def _validated(adapter: TypeAdapter[R], document: Raw) -> R | None:

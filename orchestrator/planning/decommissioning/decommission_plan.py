@@ -17,6 +17,7 @@ from orchestrator.planning.decommissioning import (
     kubernetes_requests,
     leaving_osd,
     osd_steps,
+    rebuilds,
     work,
 )
 from orchestrator.planning.inputs import Inputs, needs_admin_host
@@ -42,7 +43,10 @@ def propose(inputs: Inputs, context: Context) -> Proposal:
     requested_osds, disks = leaving_osd.find_all(facts), inputs.outlook.devices
     # The ids of destroyed OSDs that the planned new OSDs will get.
     reused_ids = {osd for disk in disks if disk.wanted for osd in disk.wanted.osd_ids}
-    request_changes = kubernetes_requests.work(spec, facts, cluster, requested_osds)
+    request_changes = (
+        *kubernetes_requests.work(spec, facts, cluster, requested_osds),
+        *rebuilds.cancellations(rebuilds.Rebuild(spec=spec, view=facts, cluster=cluster)),
+    )
     steps_storing_requests = tuple(work.steps(layout, request_changes))
     notices = (
         *kubernetes_requests.notices(spec, facts, cluster, requested_osds),

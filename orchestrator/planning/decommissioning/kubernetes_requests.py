@@ -194,8 +194,8 @@ def notices(
     for host, daemon in leaving_osd.osd_units(facts):
         if daemon.replace_request and daemon.claim:
             text = (
-                f"{daemon.name} is not replaced, because it is on a PVC; use `orchestrator osd "
-                f"remove {daemon.id}`, and then delete the PVC {daemon.claim}"
+                f"{daemon.name} is on the PVC {daemon.claim}, where the annotation {ANNOTATION} "
+                f"has no effect; use `orchestrator osd replace {daemon.id}`"
             )
             yield Reason(code="ReplacementNotConfirmed", host=host.name, message=text)
         elif daemon.replace_request and daemon.replace_request != _confirmation(daemon):

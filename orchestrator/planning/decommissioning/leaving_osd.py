@@ -159,10 +159,12 @@ class LeavingOsd:
     def awaits_disk(self) -> bool:
         """Whether the OSD is being replaced, and only the new disk is still missing.
 
-        The OSD on the new disk will reuse the old OSD's id.
+        The OSD on the new disk will reuse the old OSD's id. For new PVCs nobody has to act.
         """
         request = self.request
         if request.goal is not OsdGoal.REPLACE or request.done or request.needs_wipe:
+            return False
+        if request.claim:
             return False
         return self.old_osd is None and self.successor is None
 

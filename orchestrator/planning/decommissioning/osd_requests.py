@@ -14,6 +14,7 @@ from dataclasses import replace
 
 from orchestrator.model.disks import decommissioning
 from orchestrator.model.disks.decommissioning import DESTROYED
+from orchestrator.model.disks.volume_claims import VolumeClaim
 from orchestrator.model.facts import Cluster, Facts, Host, Osd
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.stored_requests.retirements import OsdGoal, OsdRequest, Source
@@ -46,9 +47,13 @@ def decommission(
     cluster = require_cluster(facts)
     leaving_osds = [_find(facts, cluster, osd_id, goal) for osd_id in ids]
     requests = [_updated_request(osd.request, goal, zap=zap, force=force) for osd in leaving_osds]
-    if zap or goal is OsdGoal.REPLACE:
-        for osd in leaving_osds:
-            _refuse_if_on_pvc(facts, osd.request)
+    requests = [_with_pvc(facts, request) for request in requests]
+    for request in requests:
+        if request.claim and zap and goal is OsdGoal.REMOVE:
+            raise RefusedError(
+                f"{request.name} is on the PVC {request.claim}, which is not wiped here; use "
+                f"`orchestrator osd remove {request.id}`, and then delete the PVC"
+            )
     existing_osds = [osd.old_osd for osd in leaving_osds if osd.old_osd]
     if not force:
         _require_enough_failure_domains(cluster, existing_osds, goal)
@@ -58,16 +63,15 @@ def decommission(
     )
 
 
-def pvc_of(facts: Facts, uuid: str) -> str:
-    return next((pvc.name for pvc in facts.claims or () if pvc.osd and pvc.osd.uuid == uuid), "")
+def pvc_of(facts: Facts, uuid: str) -> VolumeClaim | None:
+    return next((pvc for pvc in facts.claims or () if pvc.osd and pvc.osd.uuid == uuid), None)
 
 
-def _refuse_if_on_pvc(facts: Facts, request: OsdRequest) -> None:
+def _with_pvc(facts: Facts, request: OsdRequest) -> OsdRequest:
+    """Return the request with the OSD's PVC, if it has one. Its volume is no disk of the node."""
     if pvc := pvc_of(facts, request.uuid):
-        raise RefusedError(
-            f"{request.name} is on the PVC {pvc}, which cannot be wiped or replaced here; use "
-            f"`orchestrator osd remove {request.id}`, and then delete the PVC"
-        )
+        return replace(request, claim=pvc.name, device_set=pvc.device_set, disks={}, database=False)
+    return request
 
 
 def _find(facts: Facts, cluster: Cluster, osd_id: OsdId, goal: OsdGoal) -> LeavingOsd:
@@ -116,7 +120,12 @@ def _require_possible(osd: LeavingOsd, goal: OsdGoal) -> LeavingOsd:
             f"`kubectl -n {osd.facts.namespace} annotate deployment "
             f"rook-ceph-osd-{request.id} {REPLACE_OSD}-`"
         )
-    if goal is OsdGoal.REPLACE and osd.host is None:
+    if goal is OsdGoal.KEEP and request.source is Source.REBUILD and request.destroys:
+        raise RefusedError(
+            f"{request.name} is being rebuilt, and would begin again; use "
+            "`orchestrator osd rebuild --cancel`"
+        )
+    if goal is OsdGoal.REPLACE and osd.host is None and not request.claim:
         raise RefusedError(
             f"the new disk for {request.name} must be in {request.host or 'its host'}, which is "
             f"unreachable; bring the host back, or use `orchestrator osd remove {request.id}`"
@@ -172,7 +181,7 @@ def new_request(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
     else:  # if the data disk is gone, any logical volume of the host may be the database
         is_disk_gone = not data_disks and osd.uuid != DESTROYED
         has_lvm_database = is_disk_gone and any(disk.type == "lvm" for disk in host.devices)
-    return OsdRequest(
+    request = OsdRequest(
         id=osd.id,
         uuid=osd.uuid,
         goal=OsdGoal.KEEP,
@@ -186,6 +195,7 @@ def new_request(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
         database=has_lvm_database or bool(retired_disks.database_devices(host, osd.uuid)),
         database_mb=_database_bytes(osd, tree) >> 20,
     )
+    return _with_pvc(facts, request)
 
 
 def _database_bytes(osd: Osd, tree: Tree) -> int:
@@ -216,12 +226,15 @@ def host_of(facts: Facts, osd: Osd) -> Host | None:
 
 def _lines(request: OsdRequest, osd: LeavingOsd) -> Iterator[str]:
     """Yield the lines that describe a request to the user: a heading, and numbered stages."""
-    pvc = pvc_of(osd.facts, request.uuid)
-    disks = f"PVC {pvc}" if pvc else ", ".join(request.disks) or "its disk is not found"
+    disks = (
+        f"PVC {request.claim}"
+        if request.claim
+        else ", ".join(request.disks) or "its disk is not found"
+    )
     yield f"{request.goal} {request.name} on {request.host or 'no host'} ({disks}):"
     stages = (
         *(_drain_stage_texts(request) if osd.old_osd else ()),
-        *_final_stage_texts(request, pvc),
+        *_final_stage_texts(request),
     )
     yield from (f"  {number}. {text}" for number, text in enumerate(stages, start=1))
 
@@ -236,7 +249,7 @@ def _drain_stage_texts(request: OsdRequest) -> Iterator[str]:
         yield "stop it"
 
 
-def _final_stage_texts(request: OsdRequest, pvc: str) -> Iterator[str]:
+def _final_stage_texts(request: OsdRequest) -> Iterator[str]:
     if request.goal is OsdGoal.DRAIN:
         yield "keep it, empty and out"
         return
@@ -251,10 +264,13 @@ def _final_stage_texts(request: OsdRequest, pvc: str) -> Iterator[str]:
         yield "DELETE its database; your own volume or partition stays. The data disk is not wiped"
     else:
         yield "wipe nothing"
-    if replaced:
+    if replaced and request.claim:
+        new_pvcs = f"new PVCs of {request.device_set}; the old ones stay until you delete them"
+        yield f"create {request.name} on {'the same PVCs' if request.zap else new_pvcs}"
+    elif replaced:
         same = ", which may be the wiped one" if request.zap else ""
         yield f"create {request.name} on the next blank disk that the manifest selects here{same}"
-    elif pvc:
+    elif request.claim:
         yield "keep its PVCs until you delete them"
     else:
         yield f"leave the disk unused until `orchestrator osd forget {request.id}`"

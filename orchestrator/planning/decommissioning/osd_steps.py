@@ -21,7 +21,7 @@ from orchestrator.model.disks import edits
 from orchestrator.model.disks.forecast import Edit
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Action, DecommissionStep, Layout, Reason, WipeStep
-from orchestrator.model.stored_requests.retirements import OsdGoal, OsdRequest
+from orchestrator.model.stored_requests.retirements import OsdGoal, OsdRequest, Source
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.daemons import deleted_pvcs
 from orchestrator.planning.decommissioning import leaving_osd, movement, room, work
@@ -109,7 +109,7 @@ def _destruction(osd: LeavingOsd) -> DecommissionChange:
     """Return the change that checks the OSD once more, stops it, and destroys or purges it."""
     request = osd.request
     why = "all data is available without it" if request.force else "it is safe to destroy"
-    follow_up = "its id waits for a new disk" if request.goal is OsdGoal.REPLACE else "is purged"
+    follow_up = "keeps its id for the new OSD" if request.goal is OsdGoal.REPLACE else "is purged"
     stop = _deployment(osd, "stopped") if _keeps_deployment(osd) else _unit_removal(request.id)
     return DecommissionChange(
         Action.DESTROY,
@@ -126,10 +126,11 @@ def _destruction(osd: LeavingOsd) -> DecommissionChange:
 def _keeps_deployment(osd: LeavingOsd) -> bool:
     """Return whether the OSD's Deployment stays after the OSD is destroyed.
 
-    Return True for a replacement in Kubernetes. As in Rook, the Deployment shows the
+    Return True for the replacement of a disk in Kubernetes. As in Rook, the Deployment shows the
     progress until the new disk is there.
     """
-    return osd.facts.platform.has_api_server and osd.request.goal is OsdGoal.REPLACE
+    is_disk_replaced = osd.request.goal is OsdGoal.REPLACE and not osd.request.claim
+    return osd.facts.platform.has_api_server and is_disk_replaced
 
 
 def _deployment(osd: LeavingOsd, stage: ReplacementStage) -> OnHost:
@@ -214,7 +215,8 @@ def _wipe(osd: LeavingOsd) -> Iterator[DecommissionChange]:
     if request.destroys and request.needs_wipe and osd.old_osd is None and osd.host:
         what, why = "database", "the new OSD needs its space on the metadata device"
         if request.zap:
-            what, why = "devices", f"--zap was given: {', '.join(request.disks) or 'if found'}"
+            cause = "it is rebuilt" if request.source is Source.REBUILD else "--zap was given"
+            what, why = "devices", f"{cause}: {', '.join(request.disks) or 'if found'}"
         why = "; ".join((why, *retired_disks.partition_warnings(osd.host, request.uuid)))
         wipe: WipedOsd = {"key": request.key, "uuid": request.uuid, "data": request.zap}
         yield DecommissionChange(

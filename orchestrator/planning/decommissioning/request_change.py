@@ -10,8 +10,15 @@ from orchestrator.model.disks import decommissioning
 from orchestrator.model.disks.decisions import Decision
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.plan import Action, DecommissionStep, Plan
-from orchestrator.model.stored_requests.retirements import HostGoal, OsdGoal, OsdRequest, Request
+from orchestrator.model.stored_requests.retirements import (
+    HostGoal,
+    OsdGoal,
+    OsdRequest,
+    RebuildRequest,
+    Request,
+)
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning import shutdown
 from orchestrator.planning.decommissioning import leaving_osd, osd_steps, work
 from orchestrator.planning.decommissioning.leaving_osd import LeavingOsd
 from orchestrator.planning.decommissioning.work import DecommissionChange
@@ -33,11 +40,13 @@ class RequestChange:
     Such a command stores or deletes requests in the cluster, for example "remove osd.3".
 
     - `lines`: text that explains the changes to the user
+    - `shows_forecast`: whether the plan's forecast is about all of this change
     """
 
     lines: tuple[str, ...]
     to_store: tuple[Request, ...] = ()
     to_delete: tuple[Request, ...] = ()
+    shows_forecast: bool = True
 
     def predict_facts(self, facts: Facts) -> Facts:
         """Return the facts as they will be once this change is stored."""
@@ -73,6 +82,7 @@ class RequestChange:
         existing_requests = (
             *decommissioning.osd_requests(facts),
             *decommissioning.host_requests(facts),
+            facts.requests.rebuild,
         )
         new = [request for request in self.to_store if request not in existing_requests]
         osds = [
@@ -141,14 +151,17 @@ def _is_new_disk(decision: Decision, request: OsdRequest) -> bool:
 
 def _request_change(action: Action, verb: RetirementAction, request: Request) -> DecommissionChange:
     task: RetirementOrder = {"key": request.key, "action": verb, "request": request.document}
-    name = request.name if isinstance(request, OsdRequest) else request.host
+    host = None if isinstance(request, RebuildRequest) else request.host
+    name = request.name if isinstance(request, OsdRequest) else host or "OSDs"
     subject = Subject(Noun.PART, f"request for {name}")
-    return DecommissionChange(action, subject, request.host, request.goal, {"orders": task})
+    return DecommissionChange(action, subject, host, request.goal, {"orders": task})
 
 
 def require_cluster(facts: Facts) -> Cluster:
     """Return `facts.cluster`, or raise RefusedError if its OSDs or requests are unknown."""
     cluster = facts.cluster
+    if cluster is None and (note := shutdown.note({}, facts)):
+        raise RefusedError(shutdown.reason(note).message)
     if cluster is None:
         raise RefusedError("the mons do not answer; `orchestrator plan` says why")
     if not cluster.requests.are_known or "osds" in cluster.failed_queries:

@@ -18,7 +18,7 @@ from orchestrator.planning.decommissioning.request_change import (
     RequestChange,
     require_cluster,
 )
-from orchestrator.planning.disks import metadata, retired_disks
+from orchestrator.planning.disks import after_wipe, metadata, retired_disks
 from orchestrator.planning.disks.disk_inventory import DiskInventory
 from orchestrator.planning.disks.osd_settings import OsdSettings
 from orchestrator.planning.disks.selectors import Request, device_names, find_device
@@ -38,12 +38,32 @@ def validate_replacement(
     requests = [request for request in proposal.to_store if isinstance(request, OsdRequest)]
     spec = host_names.resolve_in_spec(spec, facts)
     notes: list[str] = []
+    for request in requests:
+        if request.goal is OsdGoal.REPLACE and (why := pvc_blocker(spec, facts, request)):
+            raise RefusedError(f"no new {request.name} could follow: {why}")
     for successor in successors(spec, facts, requests):
         name = successor.request.name
         if why := next(successor.blockers(), ""):
             raise RefusedError(f"no new {name} could follow: {why}")
         notes += (f"note on the new {name}: {text}" for text in successor.notes())
     return replace(proposal, lines=(*proposal.lines, *notes))
+
+
+def pvc_blocker(spec: CephClusterSpec, facts: Facts, request: OsdRequest) -> str:
+    """Return why an OSD on PVCs could get no successor, or "" if it can or is on a disk."""
+    claim = next((pvc for pvc in facts.claims or () if pvc.name == request.claim), None)
+    device_sets = {device_set.name for device_set in spec.storage.storage_class_device_sets}
+    if request.claim and request.device_set not in device_sets:
+        return (
+            f"the manifest has no device set {request.device_set}. Add it, or use "
+            f"`orchestrator osd remove {request.id}`"
+        )
+    if request.zap and claim and claim.osd and not claim.osd.plain:
+        return (
+            f"Rook has put LVM or encryption on the PVC {claim.name}, which cannot be wiped here. "
+            f"`orchestrator osd replace {request.id}` gives it a new PVC"
+        )
+    return ""
 
 
 def successors(
@@ -62,7 +82,8 @@ def successors(
     )
     for request in requests:
         host = facts.hosts.get(request.host)
-        if request.goal is OsdGoal.REPLACE and request.uuid in alive and host and host.reachable:
+        is_replaced = request.goal is OsdGoal.REPLACE and request.uuid in alive
+        if is_replaced and host and host.reachable and not request.claim:
             yield Successor(disk_inventory=inventory, host=host, request=request)
 
 
@@ -160,7 +181,9 @@ class Successor:
         """
         selector = self.disk_inventory.selector(self.host)
         disks = retired_disks.data_devices(self.host, self.request.uuid)
-        lasting = (disk for disk in disks if disk.type != "crypt" and not _is_generated(disk))
+        lasting = (
+            disk for disk in disks if disk.type != "crypt" and not after_wipe.is_generated(disk)
+        )
         return [(disk, asked) for disk in lasting if selector and (asked := selector.request(disk))]
 
     @cached_property
@@ -187,18 +210,7 @@ class Successor:
     @cached_property
     def _devices_after_wipe(self) -> Tree:
         """The host's devices after the old database and WAL are wiped."""
-        deleted = {disk.name for disk in self._databases if _is_generated(disk)}
-        devices = (
-            _blank(disk) if disk in self._databases else _without_volumes(disk, deleted)
-            for disk in self.host.devices
-            if disk.name not in deleted
-        )
-        return Tree(host=replace(self.host, devices=tuple(devices)))
-
-
-def _is_generated(disk: Device) -> bool:
-    """Return whether the device is a logical volume that was created for an OSD, not by a user."""
-    return any(map(lvm_layout.is_generated, device_names(disk)))
+        return Tree(host=after_wipe.host_without_content(self.host, self._databases))
 
 
 def _name(disk: Device) -> str:
@@ -209,13 +221,3 @@ def _name(disk: Device) -> str:
         if disk.type == "lvm"
         else logical_volumes.name_after_wipe(disk)
     )
-
-
-def _blank(disk: Device) -> Device:
-    return replace(disk, osd=None, filesystem="", signatures=(), children=(), holders=())
-
-
-def _without_volumes(disk: Device, deleted: set[str]) -> Device:
-    """Return the device without the `deleted` volumes. It is blank if they were its only ones."""
-    left = tuple(name for name in disk.children if name not in deleted)
-    return _blank(disk) if disk.children and not left else replace(disk, children=left)

@@ -211,6 +211,8 @@ def _awaits_disk(request: OsdRequest, cluster: Cluster, host: Host) -> bool:
     """
     if request.goal is not OsdGoal.REPLACE or request.done or request.host != host.name:
         return False
+    if request.claim:
+        return False
     osd = next((osd for osd in cluster.osds if osd.id == request.id), None)
     if osd is None or osd.uuid in {request.uuid, DESTROYED}:
         return True

@@ -48,7 +48,7 @@ def propose(inputs: Inputs) -> Proposal:
         return Proposal(blocked=(UNANSWERED,), blocks_all_steps=True)
     # `requests` is what we keep in the mons' config-key store. `adoption` is the saved state.
     must_record = cluster and not is_state_unknown and not cluster.requests.adoption
-    located_mons = {mon.id for _, mon in facts.daemons(DaemonType.MON)}
+    located_mons = {mon.id for _, mon in facts.daemons(DaemonType.MON)} | facts.external_mons
     if must_record and cluster and not located_mons.issuperset(cluster.quorum_names):
         # A mon in quorum was found on no host, perhaps because its host is missing from the
         # inventory. Block the plan, because it would replace this healthy mon.

@@ -3,7 +3,9 @@
 from collections.abc import Iterator
 
 from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.names import DaemonName
 from orchestrator.model.plan import Reason
+from orchestrator.model.view import View
 from orchestrator.shared.wording import join_limited
 
 
@@ -14,6 +16,7 @@ def missing_daemons(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
     missing mon. Later, `orchestrator release` would not restore the host of the old mon.
     """
     located = {daemon.name for host in facts.hosts.values() for daemon in host.daemons}
+    located |= {DaemonName(f"mon.{mon_id}") for mon_id in View.of(facts).external_mons}
     known = (
         *(f"mon.{mon.name}" for mon in cluster.mons),
         *(f"mgr.{name}" for name in (cluster.mgr.active, *cluster.mgr.standbys) if name),

@@ -60,6 +60,41 @@ def blocking_reasons(
     return tuple(_reason(fsid, signs, enabled_mons) for fsid, signs in signs_by_fsid.items())
 
 
+def sign_of_life(fsid: Fsid, facts: Facts) -> str:
+    """Return why the cluster with this fsid may still exist, or "" if only its disks are left."""
+    if facts.identity and facts.identity.fsid == fsid:
+        return "this is the cluster that the manifest has described so far"
+    for host in facts.hosts.values():
+        if not host.reachable:
+            return f"{host.name} does not answer, and may still belong to that cluster"
+        if trace := next(_traces(fsid, host), ""):
+            return f"{host.name} still knows that cluster ({trace}); remove that if nobody needs it"
+        if host.platform.has_api_server and host.fsids_in_kubernetes is None:
+            return "the other Ceph clusters in Kubernetes could not be listed"
+        if fsid in (host.fsids_in_kubernetes or ()):
+            return "that cluster still exists in another namespace"
+    return ""
+
+
+def only_on_disks(facts: Facts) -> set[Fsid]:
+    """Return the fsids of the clusters of which nothing is left but OSD disks."""
+    fsids = {sign.fsid for host in facts.hosts.values() for sign in _signs(host)}
+    return {fsid for fsid in fsids if not sign_of_life(fsid, facts)}
+
+
+def _traces(fsid: Fsid, host: Host) -> Iterator[str]:
+    """Yield what the host has of this cluster, apart from disks. An unknown fsid may be its."""
+    if host.conf.fsid == fsid:
+        yield "/etc/ceph/ceph.conf"
+    yield from (daemon.name for daemon in host.daemons if daemon.fsid == fsid)
+    yield from (f"the data of {old.type}.{old.id}" for old in host.put_aside if old.fsid == fsid)
+    yield from (other.path for other in host.other_clusters if other.fsid in {fsid, ""})
+    yield from (mon.path for mon in host.other_mons if mon.fsid in {fsid, ""})
+    yield from (
+        f"ceph-mon on port {port.port}" for port in host.mon_ports if port.program == "ceph-mon"
+    )
+
+
 def find_containerized_cluster(host: Host) -> OtherCluster | None:
     """Return the cluster that ceph-ansible runs in containers on this host, or None.
 

@@ -17,6 +17,7 @@ from dataclasses import dataclass, replace
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.resources import UNLIMITED, DaemonResources
 from orchestrator.model.deltas import Description
+from orchestrator.model.derived import grouped
 from orchestrator.model.disks.decisions import Decision, WantedDevice
 from orchestrator.model.facts import (
     NO_RESTARTS,
@@ -34,6 +35,7 @@ from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, OsdClass, OsdHost, OsdStep, PvcStep, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning import gate, waiting_edits
 from orchestrator.planning.context import Context
 from orchestrator.planning.crush import crush_line, topology
 from orchestrator.planning.crush.crush_names import crush_name
@@ -160,7 +162,13 @@ def plan_osds(context: Context) -> OsdPlan:
     needs = list(pvc_osds.needs(context, osds_on_pvcs))
     pending_restarts = {need.wanted.osd.id: need.change for need in needs if need.restarts}
     pending_restarts |= {osd: change for work in works for osd, change in work.restarts.items()}
-    waiting = sorted(pending_restarts)
+    # The batches are chosen among the OSDs that the admin's terms let restart now.
+    held = {
+        osd: why
+        for osd, change in sorted(pending_restarts.items())
+        if (why := waiting_edits.blocker(context.view, change))
+    }
+    waiting = sorted(pending_restarts.keys() - held.keys())
 
     def expected_hash(host: Host, daemon: Daemon) -> str:
         if daemon.osd_uuid in osds_on_pvcs:
@@ -184,12 +192,18 @@ def plan_osds(context: Context) -> OsdPlan:
         pvc_steps=(*pvc_steps.steps(context, groups), *pvc_keys.steps(context, groups)),
         steps=tuple(_steps(context, works, needs, restart_round)),
         postponed=tuple(
-            pending_restarts[osd] for osd in waiting if osd not in restart_round.batch.osds
+            pending_restarts[osd]
+            for osd in (*waiting, *held)
+            if osd not in restart_round.batch.osds
         ),
         blocked=(
             *osd_reasons.blocking_reasons(context),
             *(reason for work in works for reason in work.blocked),
             *restart_round.blocked,
+            *(
+                gate.delay_reason([f"osd.{osd}" for osd in osds], why)
+                for why, osds in grouped(held, held.__getitem__).items()
+            ),
             *postponed_edits.suspended_daemon_reasons(
                 context.view, DaemonType.OSD, hash_if_selected
             ),

@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from orchestrator.model.disks.decommissioning import DESTROYED
 from orchestrator.model.disks.volume_claims import (
     DATA,
     ClaimedOsd,
@@ -17,6 +18,7 @@ from orchestrator.model.disks.volume_claims import (
 from orchestrator.model.mons.mon_zones import TOPOLOGY_LABELS
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.spec.storage import StorageClassDeviceSet
+from orchestrator.model.stored_requests.retirements import OsdGoal
 from orchestrator.planning.context import Context
 from orchestrator.planning.crush import topology
 from orchestrator.planning.crush.crush_names import crush_name
@@ -30,6 +32,8 @@ class Group:
     - `osd`: the OSD on the claims; None until a Job has created the OSD
     - `foreign_fsid`: the fsid of another cluster, if the claims hold data of that cluster
     - `surplus`: the claims have no OSD and get none, because the set has enough without them
+    - `destroyed_osd`: the OSD that `osd replace --zap` has destroyed here; a Job wipes its remains
+    - `is_replaced`: `osd` is destroyed and new claims get its id, so these do not count for the set
     """
 
     device_set: str
@@ -39,6 +43,8 @@ class Group:
     osd: ClaimedOsd | None = None
     foreign_fsid: str = ""
     surplus: bool = False
+    destroyed_osd: ClaimedOsd | None = None
+    is_replaced: bool = False
 
     @property
     def holds_osd_data(self) -> bool:
@@ -87,7 +93,7 @@ def _mark_surplus(groups: Sequence[Group]) -> Iterator[Group]:
 
     groups_per_set: Counter[str] = Counter()
     for group in sorted(groups, key=keep_order):
-        groups_per_set[group.device_set] += 1
+        groups_per_set[group.device_set] += not group.is_replaced
         count = group.device_set_spec.count if group.device_set_spec else 0
         yield replace(
             group, surplus=not group.holds_osd_data and groups_per_set[group.device_set] > count
@@ -104,7 +110,7 @@ def _group(context: Context, name: str, index: int, claims: Mapping[str, VolumeC
     osd = None
     if data_claim and not foreign:
         osd = data_claim.osd or _new_osd(context, data_claim, wanted)
-    return Group(
+    group = Group(
         device_set=name,
         index=index,
         claims=claims,
@@ -112,6 +118,35 @@ def _group(context: Context, name: str, index: int, claims: Mapping[str, VolumeC
         osd=osd,
         foreign_fsid=foreign,
     )
+    return _with_replacement(context, group, osd) if osd and is_purged(context, osd) else group
+
+
+def _with_replacement(context: Context, group: Group, old: ClaimedOsd) -> Group:
+    """Return the group of an OSD that Ceph no longer has, with the effect of its replacement."""
+    requests = context.disk_inventory.requests
+    request = next((request for request in requests if request.uuid == old.uuid), None)
+    if request is None or request.goal is not OsdGoal.REPLACE:
+        return group
+    if not request.zap or request.done:
+        return replace(group, is_replaced=True)
+    new = _new_osd(context, group.claims[DATA], group.device_set_spec)
+    if new is None or new.uuid == old.uuid:
+        return replace(group, osd=None, destroyed_osd=old)
+    # It keeps its place in the CRUSH map, wherever its Job has run.
+    place = {name: getattr(old, name) for name in ("node", "location", "portable", "affinity")}
+    return replace(group, osd=replace(new, **place))
+
+
+def ids_for_new_claims(context: Context, device_set: str, groups: Sequence[Group]) -> list[OsdId]:
+    """Return the ids of this set's replaced OSDs that still wait for a new OSD on other claims."""
+    known = context.known_osds or {}
+    rebuilt = {group.destroyed_osd.id for group in groups if group.destroyed_osd}
+    return [
+        request.id
+        for request in context.disk_inventory.requests
+        if request.goal is OsdGoal.REPLACE and request.device_set == device_set and not request.done
+        if request.id in known and known[request.id].uuid == DESTROYED and request.id not in rebuilt
+    ]
 
 
 def _new_osd(

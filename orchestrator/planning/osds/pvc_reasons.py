@@ -116,7 +116,9 @@ def _unused(context: Context, groups: Sequence[Group]) -> Iterator[str]:
     delete = f"kubectl -n {context.view.namespace} delete pvc"
     for group in groups:
         command = f"`{delete} {group.names}`"
-        if group.osd and pvc_groups.is_purged(context, group.osd):
+        if group.osd and group.is_replaced:
+            yield f"osd.{group.osd.id} was replaced, and {command} removes its old PVCs"
+        elif group.osd and pvc_groups.is_purged(context, group.osd):
             yield (
                 f"Ceph no longer has osd.{group.osd.id}, but its PVCs stay and count for "
                 f"{group.device_set}; {command} removes them"
@@ -142,16 +144,7 @@ def _unused(context: Context, groups: Sequence[Group]) -> Iterator[str]:
 def _differences(context: Context, groups: Sequence[Group]) -> Iterator[str]:
     yield from _surplus(context, groups)
     for group in groups:
-        osd, wanted = group.osd, group.device_set_spec
-        if osd is None or wanted is None:
-            continue
-        wanted_roles = set(claim_templates.by_role(wanted))  # data, metadata, wal
-        if osd.portable != wanted.portable or set(osd.volumes) != wanted_roles:
-            yield f"osd.{osd.id} stays as it is: only new OSDs get `portable` and other PVCs"
-        # `key_store` says where the encryption key is. It is set only if we encrypted the OSD.
-        if osd.plain and bool(osd.key_store) != wanted.encrypted:
-            state = "encrypted" if osd.key_store else "without encryption"
-            yield f"osd.{osd.id} stays {state}: only new OSDs follow `encrypted`"
+        yield from _osd_differences(group)
     for claim, template in pvc_steps.claims_with_templates(context, groups):
         if 0 < claim_templates.size(template) < claim.requested:
             yield f"the PVC {claim.name} is larger than its template, and cannot shrink"
@@ -177,3 +170,17 @@ def _surplus(context: Context, groups: Sequence[Group]) -> Iterator[str]:
                 f"and the manifest asks for {count}; "
                 "all stay until `orchestrator osd remove` takes them out"
             )
+
+
+def _osd_differences(group: Group) -> Iterator[str]:
+    osd, wanted = group.osd, group.device_set_spec
+    if osd is None or wanted is None or group.is_replaced:
+        return
+    if osd.portable != wanted.portable:
+        yield f"osd.{osd.id} stays as it is: only OSDs on new PVCs follow `portable`"
+    if set(osd.volumes) != set(claim_templates.by_role(wanted)):  # data, metadata, wal
+        yield f"osd.{osd.id} keeps its PVCs until `orchestrator osd rebuild`"
+    # `key_store` says where the encryption key is. It is set only if we encrypted the OSD.
+    if osd.plain and bool(osd.key_store) != wanted.encrypted:
+        state = "encrypted" if osd.key_store else "without encryption"
+        yield f"osd.{osd.id} stays {state} until it is rebuilt, as by spec.storage.migration"

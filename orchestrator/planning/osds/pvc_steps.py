@@ -10,13 +10,21 @@ was removed from the manifest. A group is `surplus` if its set has enough OSDs w
 they are unknown. A Job's `record` is the hash of its settings.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict
 from typing import Any
 
 from orchestrator.model.disks import claim_templates, key_stores
-from orchestrator.model.disks.volume_claims import DATA, JobState, PrepareJob, Rotation, VolumeClaim
+from orchestrator.model.disks.volume_claims import (
+    DATA,
+    JobState,
+    PrepareJob,
+    Rotation,
+    VolumeClaim,
+    next_uuid,
+)
 from orchestrator.model.facts import DaemonType
+from orchestrator.model.names import OsdId
 from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, PvcStep
 from orchestrator.model.spec.kube import VolumeClaimTemplate
@@ -26,10 +34,13 @@ from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import pvc_tasks
 from orchestrator.planning.daemons.pvc_tasks import ClaimChanges
 from orchestrator.planning.options.config_hashes import config_hash
-from orchestrator.planning.osds import pvc_settings
+from orchestrator.planning.osds import pvc_groups, pvc_settings
 from orchestrator.planning.osds.pvc_groups import Group
 from orchestrator.planning.placement import device_sets
 from orchestrator.shared import wording
+
+FreeIds = Mapping[str, Iterator[OsdId]]
+"""By device set, the ids of replaced OSDs. Each new OSD takes the next one."""
 
 
 def steps(context: Context, groups: Sequence[Group]) -> Iterator[PvcStep]:
@@ -40,10 +51,14 @@ def steps(context: Context, groups: Sequence[Group]) -> Iterator[PvcStep]:
     if context.view.claims is None:
         return
     changes = list(_mon_pvc_annotations(context))
+    free_ids = {
+        device_set.name: iter(pvc_groups.ids_for_new_claims(context, device_set.name, groups))
+        for device_set in _device_sets(context)
+    }
     for group in groups:
-        changes += _group_changes(context, group)
+        changes += _group_changes(context, group, free_ids)
     for device_set in _device_sets(context):
-        changes += _new_groups(context, device_set, groups)
+        changes += _new_groups(context, device_set, groups, free_ids)
     yield from pvc_tasks.step(Phase.OSDS, changes, context.fsid, context.admin_host)
     yield from pvc_tasks.step(
         Phase.OSDS, _growth(context, groups), context.fsid, context.admin_host
@@ -62,19 +77,20 @@ def _device_sets(context: Context) -> tuple[StorageClassDeviceSet, ...]:
 
 
 def _new_groups(
-    context: Context, device_set: StorageClassDeviceSet, groups: Sequence[Group]
+    context: Context, device_set: StorageClassDeviceSet, groups: Sequence[Group], free_ids: FreeIds
 ) -> Iterator[ClaimChanges]:
     """Yield the PVCs and the Job for each OSD that the device set lacks to reach its `count`."""
-    indexes = [group.index for group in groups if group.device_set == device_set.name]
-    first = max(indexes, default=-1) + 1
-    for index in range(first, first + device_set.count - len(indexes)):
+    of_set = [group for group in groups if group.device_set == device_set.name]
+    first = max((group.index for group in of_set), default=-1) + 1
+    present = sum(not group.is_replaced for group in of_set)
+    for index in range(first, first + device_set.count - present):
         group = Group(
             device_set=device_set.name, index=index, claims={}, device_set_spec=device_set
         )
-        yield _preparation(context, device_set, group)
+        yield _preparation(context, device_set, group, free_ids)
 
 
-def _group_changes(context: Context, group: Group) -> Iterator[ClaimChanges]:
+def _group_changes(context: Context, group: Group, free_ids: FreeIds) -> Iterator[ClaimChanges]:
     """Yield the changes for existing PVCs: annotate them, delete what is outdated, start a Job."""
     if group.osd and not group.deleting:
         yield from _osd_pvc_annotations(group)
@@ -82,11 +98,10 @@ def _group_changes(context: Context, group: Group) -> Iterator[ClaimChanges]:
         yield job_removal(group.job, why)
     outdated = outdated_claims(group)
     yield from map(pvc_tasks.unbound_pvc_deletion, outdated)
-    needs_job = not (
-        group.holds_osd_data or group.job or group.deleting or group.surplus or outdated
-    )
+    is_taken = group.holds_osd_data and not group.destroyed_osd
+    needs_job = not (is_taken or group.job or group.deleting or group.surplus or outdated)
     if needs_job and group.device_set_spec and group.device_set_spec in _device_sets(context):
-        yield _preparation(context, group.device_set_spec, group)
+        yield _preparation(context, group.device_set_spec, group, free_ids)
 
 
 def outdated_claims(group: Group) -> list[VolumeClaim]:
@@ -137,7 +152,9 @@ def rotation_removal(rotation: Rotation, why: str) -> ClaimChanges:
     return (change,), {"action": "remove_rotation", "name": rotation.name}
 
 
-def _preparation(context: Context, device_set: StorageClassDeviceSet, group: Group) -> ClaimChanges:
+def _preparation(
+    context: Context, device_set: StorageClassDeviceSet, group: Group, free_ids: FreeIds
+) -> ClaimChanges:
     """Return the changes that create the missing PVCs, and the Job that prepares their OSD."""
     templates, name = claim_templates.by_role(device_set), f"{device_set.name}/{group.index}"
     changes = [
@@ -150,6 +167,12 @@ def _preparation(context: Context, device_set: StorageClassDeviceSet, group: Gro
         if role not in group.claims
     ]
     why = f"the device set has count {device_set.count}; its volumes must be blank"
+    succession: dict[str, object] = {}
+    if old := group.destroyed_osd:
+        why = f"the remains of osd.{old.id} are wiped, and the new OSD gets its id"
+        succession = {"id": old.id, "wiped_uuid": old.uuid, "uuid": next_uuid(old.uuid)}
+    elif (free_id := next(free_ids[device_set.name], None)) is not None:
+        why, succession = f"it becomes osd.{free_id}; its volumes must be blank", {"id": free_id}
     if device_set.encrypted:
         store = key_stores.describe(key_stores.from_spec(context.spec))
         why += f"; encrypted, with the key in {store}"
@@ -164,6 +187,7 @@ def _preparation(context: Context, device_set: StorageClassDeviceSet, group: Gro
         "job": {
             **pvc_settings.for_job(context.spec, device_set),
             "record": _job_config_hash(context, device_set),
+            **({"succession": succession} if succession else {}),
         },
     }
     return tuple(changes), role_input
@@ -173,7 +197,8 @@ def _osd_pvc_annotations(group: Group) -> Iterator[ClaimChanges]:
     """Yield the changes that record on a new OSD's PVCs which cluster and OSD they belong to."""
     # `claim.fsid` is empty until it is annotated.
     for claim in group.used_pvcs:
-        if group.osd and not claim.fsid:
+        names_old_osd = claim.osd and group.osd and claim.osd.uuid != group.osd.uuid
+        if group.osd and (not claim.fsid or names_old_osd):
             osd_record = {**asdict(group.osd), "settings": {}} if claim.role == DATA else {}
             yield _annotate(claim, f"osd.{group.osd.id}", osd_record)
 

@@ -62,10 +62,19 @@ class WipedOsd(_Wipe):
     key: str
 
 
+class ForeignOsd(TypedDict):
+    """An OSD of the other cluster `fsid`, which is wiped off one `device`."""
+
+    fsid: str
+    uuid: str
+    device: str
+
+
 class WipeArguments(_Wipe):
     """The arguments of `ceph_osd_wipe`."""
 
     fsid: str
+    device: str
 
 
 class SanitizeOptions(TypedDict):

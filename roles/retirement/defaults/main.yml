@@ -16,3 +16,6 @@ retirement_orders: []
 
 # Destroyed OSDs of this host to wipe, each with key, uuid and data.
 retirement_wiped: []
+
+# OSDs of other clusters to wipe off a device of this host, each with fsid, uuid and device.
+retirement_foreign: []

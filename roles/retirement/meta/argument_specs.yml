@@ -45,3 +45,8 @@ argument_specs:
         type: list
         elements: dict
         default: []
+      retirement_foreign:
+        description: OSDs of other clusters to wipe off a device of this host, each with fsid, uuid and device.
+        type: list
+        elements: dict
+        default: []

@@ -12,3 +12,12 @@
     # `filled` makes one command for each wiped OSD: mark its request as wiped.
     orders: "{{ retirement_wiped | ceph_orchestrator.ceph.filled(_retirement_wiped_template) }}"
   delegate_to: "{{ _cluster_admin_host }}"
+  when: retirement_wiped | length > 0
+
+- name: Wipe the OSDs of other clusters
+  ceph_orchestrator.ceph.ceph_osd_wipe:
+    fsid: "{{ item.fsid }}"
+    uuid: "{{ item.uuid }}"
+    device: "{{ item.device }}"
+    data: true
+  loop: "{{ retirement_foreign }}"

@@ -144,7 +144,11 @@ class DecommissionCommand:
         new_osd = self._checks.osds.get(self._request.get("id"))
         if new_osd and new_osd["up"] and not self._old_osd and not self._request["done"]:
             self._set_weight()
-            self._set_request_field("done")
+            # A finished request names the old disk, but a rebuild leaves none.
+            if self._request["source"] == "rebuild" and not self._request.get("claim"):
+                self.forget()
+            else:
+                self._set_request_field("done")
 
     def set_noout(self) -> None:
         """Set `noout` on the CRUSH bucket of a host in maintenance, if the flag is missing.

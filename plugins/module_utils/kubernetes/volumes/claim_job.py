@@ -51,8 +51,11 @@ def job(
     - `volumes`: the name of each of its PVCs, by the PVC's role, such as `data`
     - `record`: a hash of its settings, which is stored in an annotation
     - `key_store`: where the Job stores the encryption key; empty if the OSD is not encrypted
+    - `succession`: only if it replaces a destroyed OSD. It has that OSD's `id` and the `program`
+      that takes the id. On the same PVCs, it also has the old `wiped_uuid` and the new `uuid`.
     """
-    claim_name, uid = claim["metadata"]["name"], claim["metadata"]["uid"]
+    succession = request.get("succession") or {}
+    claim_name, uid = claim["metadata"]["name"], succession.get("uuid") or claim["metadata"]["uid"]
     labels = {
         **kubernetes_cluster.labels_or_annotations(cluster, "labels", _MANIFEST_KEY),
         "app": APP,
@@ -68,8 +71,11 @@ def job(
     metadata = cluster.metadata(name(claim_name), labels, annotations)
     osd_arguments = [f"--fsid={fsid}", f"--uuid={uid}", f"--device-class={request['device_class']}"]
     pod = _pod(cluster, request, program, osd_arguments)
+    first_steps = [_succession_container(pod, succession)] if succession else []
     if request.get("key_store"):
         pod = _with_encryption(cluster, pod, request, program, osd_arguments)
+    if first_steps:
+        pod["initContainers"] = [*first_steps, *pod.get("initContainers", ())]
     return {
         "apiVersion": "batch/v1",
         "kind": "Job",
@@ -115,6 +121,18 @@ def _pod(
             {"name": admin_keyring_secret, "secret": {"secretName": admin_keyring_secret}},
             *map(kubernetes_volume_claims.volume, sorted(claims.values())),
         ],
+    }
+
+
+def _succession_container(pod: Object, succession: Mapping[str, Any]) -> Object:
+    """Return the init container that wipes the destroyed OSD, and gives its id to the new one."""
+    (provision,) = pod["containers"]
+    old_osd = [f"--id={succession['id']}", f"--wiped-uuid={succession.get('wiped_uuid', '')}"]
+    return {
+        **provision,
+        "name": "succeed-destroyed-osd",
+        "command": ["python3", "-c", succession["program"]],
+        "args": [*provision["args"], *old_osd],
     }
 
 

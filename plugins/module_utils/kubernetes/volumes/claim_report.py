@@ -199,6 +199,12 @@ def _progress(job: Object, status: Object) -> Object:
         return _result(ended)
     if state.get("running"):
         return {"state": "running"}
+    for init_container in status.get("initContainerStatuses") or ():
+        init_state = init_container.get("state") or {}
+        if (init_state.get("terminated") or {}).get("exitCode"):
+            return _result(init_state["terminated"])
+        if init_state.get("running"):
+            return {"state": "running"}
     if any((job.get("status") or {}).get(ending) for ending in ("failed", "succeeded")):
         return {"state": "failed", "message": "its pod is gone"}
     return {"state": "waiting", "message": next(_blockers(status, state), "it has no pod")}

@@ -90,7 +90,7 @@ def test_another_provider_or_no_encryption_restarts_nothing():
 
     assert (part.pvc_steps, part.steps, part.restarts.waiting) == ((), (), ())
     assert notice_messages(part) == [
-        "osd.3 stays encrypted: only new OSDs follow `encrypted`",
+        "osd.3 stays encrypted until it is rebuilt, as by spec.storage.migration",
         "the key of osd.3 stays in Vault: only new OSDs follow security.kms",
     ]
 

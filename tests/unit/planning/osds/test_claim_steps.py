@@ -259,10 +259,17 @@ def test_a_deletion_clears_no_disk_behind_a_claim():
     assert [any(disk in line for line in cleared) for disk in ("sdb", "sdc")] == [True, False]
 
 
-@pytest.mark.parametrize(("goal", "zap"), [(OsdGoal.REPLACE, False), (OsdGoal.REMOVE, True)])
-def test_an_osd_on_a_claim_is_not_replaced_or_wiped(goal, zap):
+def test_the_pvc_of_a_removed_osd_is_not_wiped():
     with pytest.raises(RefusedError, match=f"osd.3 is on the PVC {CLAIM_NAME}"):
-        osd_requests.decommission(facts_with_running_osd(intents={}), [3], goal, zap=zap)
+        osd_requests.decommission(facts_with_running_osd(intents={}), [3], OsdGoal.REMOVE, zap=True)
+
+
+def test_the_replacement_of_an_osd_remembers_its_pvc():
+    change = osd_requests.decommission(facts_with_running_osd(intents={}), [3], OsdGoal.REPLACE)
+
+    assert [(request.claim, request.needs_wipe) for request in change.to_store] == [
+        (CLAIM_NAME, False)
+    ]
 
 
 def test_the_removal_of_an_osd_names_its_claim_and_no_disk():

@@ -40,10 +40,8 @@ def test_a_disk_is_found_by_its_uuid_and_not_by_its_id(wipe_data, also_wiped):
         SimpleNamespace(path=path, osd={"id": osd, "uuid": uuid}, holders=())
         for path, osd, uuid in (("db", -1, "a"), ("data", 2, "a"), ("successor", 2, "b"))
     ]
-    assert ceph_osd_wipe.devices_to_wipe(host_devices, {"uuid": "a", "data": wipe_data}) == [
-        "db",
-        *also_wiped,
-    ]
+    given = {"uuid": "a", "data": wipe_data, "device": None}
+    assert ceph_osd_wipe.devices_to_wipe(host_devices, given) == ["db", *also_wiped]
 
 
 def cryptsetup(*words):
