@@ -312,6 +312,10 @@ host:
       description: Whether an unfinished recovery has created its first mon on this host.
       type: bool
       sample: false
+    shutdown:
+      description: Who has shut the cluster down and when, if that holds this host's daemons.
+      type: str
+      sample: ""
     crash_dumps:
       description: The number of crash reports, whether the cluster has received them or not.
       type: int
@@ -701,6 +705,7 @@ from ..module_utils.host import (
     file_paths,
     firewall,
     found_addons,
+    held_units,
     listeners,
     other_clusters,
     shared_files,
@@ -844,6 +849,7 @@ def _machine_facts(errors: list[str]) -> dict[str, Any]:
         "admin_keyring": ceph_install.ADMIN_KEYRING.is_file(),
         "put_aside": found_daemons.removed_with_kept_data(),
         "recovering": file_paths.RECOVERY.exists(),
+        "shutdown": str(held_units.read().get("note", "")),
         "crash_dumps": len(file_paths.crash_dumps()),
         "memory_bytes": os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE"),
         "processors": os.cpu_count() or 0,

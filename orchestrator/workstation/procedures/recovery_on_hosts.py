@@ -18,7 +18,7 @@ from orchestrator.model.objects import Objects
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.owner import Owner
 from orchestrator.model.plan import Reason
-from orchestrator.planning import locks
+from orchestrator.planning import locks, shutdown
 from orchestrator.planning.recovery import census, membership, on_hosts
 from orchestrator.planning.recovery.choice import RefusedError
 from orchestrator.reconcile.one_round import Result
@@ -48,6 +48,8 @@ class Recover:
     def propose(self) -> Recovery:
         """Scan the hosts, and return the plan. Raises RefusedError if the cluster is not known."""
         workstation, backup, facts = self.workstation, self.backup, self._facts()
+        if not facts.cluster and (note := shutdown.note({}, facts)):
+            raise RefusedError(shutdown.reason(note).message)
         fsid = membership.fsid(facts)
         if isinstance(fsid, Reason):
             raise RefusedError(fsid.message)

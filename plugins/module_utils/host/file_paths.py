@@ -17,6 +17,8 @@ RECORDS = "/var/lib/ceph-orchestrator"
 """The folder for our own state files on a host."""
 RECOVERY = Path(RECORDS, "recovery")
 """The state file of an unfinished recovery."""
+SHUTDOWN = Path(RECORDS, "shutdown")
+"""While this file exists, the units that it lists do not start."""
 CEPHADM_STATE = Path(RECORDS, "cephadm-state")
 POSTED = "posted"
 KEYRINGS = (cluster.ADMIN_KEYRING, cluster.MON_KEYRING)
