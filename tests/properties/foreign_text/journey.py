@@ -73,7 +73,7 @@ def trace_object(odd: dict, kind: str, platform: Platform, *, mark: str = START_
         return Trace(errors=journey.errors, plans=[_left(kind)[1]])
     if platform is Platform.KUBERNETES and (profile := scenes.KINDS_BY_NAME[kind].csi_profile):
         journey.sent.objects.append(asdict(profile(objects.children[0])))
-    for scene_facts, mode in _scenes(kind, platform):
+    for scene_facts, mode in scenes_of(kind, platform):
         plan = planner.plan(objects, scene_facts, planner.Memory(mode=mode))
         journey.plans.append(plan)
         check_output(objects, scene_facts, plan)
@@ -117,7 +117,7 @@ def parse_errors(odd: dict, kind: str) -> list[Problem]:
     return journey.errors
 
 
-def _scenes(kind: str, platform: Platform) -> Iterator[tuple[Facts, Any]]:
+def scenes_of(kind: str, platform: Platform) -> Iterator[tuple[Facts, Any]]:
     """Yield the facts and the planner's mode for each plan that this kind gets."""
     if kind == CLUSTER:
         yield scenes.empty_host_facts(platform), None
