@@ -58,6 +58,7 @@ nav:
       - Install on hosts: install-on-hosts.md
       - Install on Kubernetes: kubernetes.md
       - Run on a single host: single-host.md
+      - Build and install a release: releases.md
   - Migrate:
       - From cephadm: from-cephadm.md
       - From ceph-ansible: from-ceph-ansible.md
@@ -96,11 +97,14 @@ nav:
       - COSI and NVMe-oF: cosi-and-nvmeof.md
   - Operate:
       - Check and change a cluster: operations.md
+      - Approval, hours, one rack first: approval.md
       - Daemons, logs and restarts: daemons.md
       - Run as a service: watch.md
       - Add hosts and disks: adding-hosts.md
       - Replace or remove disks and hosts: disks-and-hosts.md
+      - Rebuild OSDs: rebuilding-osds.md
       - Maintenance and reboots: reboots.md
+      - Shut the cluster down: shutdown.md
       - Large clusters: large-clusters.md
       - Rebalancing and backfill: rebalancing.md
       - What if a host fails: what-if.md

@@ -175,8 +175,8 @@ spec:
                     wipeDevicesFromOtherClusters:
                       type: boolean
                       nullable: true
-                      description: Asks to erase and reuse disks that hold OSDs of another cluster. This
-                        release does not act on it.
+                      description: Wipes a selected disk that holds only OSDs of another cluster, unless
+                        the hosts still know that cluster.
                   nullable: true
                   description: What happens to the data when the cluster is deleted.
                 continueUpgradeAfterChecksEvenIfNotHealthy:
@@ -742,8 +742,8 @@ spec:
                       items:
                         type: string
                       nullable: true
-                      description: The ids of mons in the quorum that are managed elsewhere. This release
-                        does not act on it.
+                      description: The ids of mons that are managed elsewhere. They are left alone, count
+                        for the quorum, and are published to clients.
                     failureDomainLabel:
                       type: string
                       nullable: true
@@ -2279,11 +2279,9 @@ spec:
                           type: string
                           pattern: ^((yes-really-migrate-osds)?)$
                           nullable: true
-                          description: The words `yes-really-migrate-osds`, as consent to recreate OSDs.
-                            This release does not act on it.
+                          description: The words `yes-really-migrate-osds`, as consent to rebuild OSDs.
                       nullable: true
-                      description: Recreating OSDs to change a setting such as encryption. This release
-                        does not act on it.
+                      description: Rebuilds the OSDs whose encryption differs from the manifest.
                     nearFullRatio:
                       type: number
                       minimum: 0
@@ -3825,15 +3823,16 @@ spec:
                             - bluestore
                             - bluestore-rdr
                           nullable: true
-                          description: The backend for new OSDs. This release does not act on it.
+                          description: The backend for new OSDs. Ceph's own releases have only `bluestore`.
+                            The default is bluestore.
                         updateStore:
                           type: string
                           pattern: ^((yes-really-update-store)?)$
                           nullable: true
-                          description: The words `yes-really-update-store`, as consent to recreate OSDs
-                            with another backend. This release does not act on it.
+                          description: The words `yes-really-update-store`, as consent to rebuild the
+                            OSDs that have another backend.
                       nullable: true
-                      description: The storage backend of OSDs. This release does not act on it.
+                      description: The storage backend of OSDs.
                     useAllDevices:
                       type: boolean
                       nullable: true
@@ -4391,6 +4390,31 @@ spec:
                 overview:
                   type: object
                   properties:
+                    applied:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          at:
+                            type: string
+                            nullable: true
+                            description: When the objects were applied.
+                          by:
+                            type: string
+                            nullable: true
+                            description: The user and the workstation that applied them.
+                          count:
+                            type: integer
+                            nullable: true
+                            description: How many objects those were.
+                          objects:
+                            type: array
+                            items:
+                              type: string
+                            nullable: true
+                            description: The first of them, each with the number of its version.
+                      nullable: true
+                      description: On hosts, who has last applied which objects. The newest come first.
                     certificates:
                       type: array
                       items:
@@ -4656,7 +4680,7 @@ spec:
                               nullable: true
                               description: How many OSDs are still to be recreated.
                           nullable: true
-                          description: The progress of recreating OSDs. Only Rook writes this.
+                          description: How many OSDs `storage.migration` has still to rebuild.
                         storeType:
                           type: object
                           additionalProperties:

@@ -52,7 +52,8 @@ model.spec.lifecycle.CleanupPolicy:
   confirmation: With `yes-really-destroy-data`, deleting the cluster erases its disks and the data of its mons for good.
     Without it they stay.
   sanitizeDisks: How a confirmed deletion erases the disks.
-  wipeDevicesFromOtherClusters: Asks to erase and reuse disks that hold OSDs of another cluster.
+  wipeDevicesFromOtherClusters: Wipes a selected disk that holds only OSDs of another cluster, unless the
+    hosts still know that cluster.
 
 model.spec.lifecycle.SanitizeDisks:
   dataSource: What the method `complete` writes to the disks.
@@ -150,7 +151,8 @@ model.spec.mon.Mon:
     used with the host network.
   count: The number of mons. Three survive the loss of one, and five the loss of two. If you change it, mons join or
     leave one at a time.
-  externalMonIDs: The ids of mons in the quorum that are managed elsewhere.
+  externalMonIDs: The ids of mons that are managed elsewhere. They are left alone, count for the quorum, and
+    are published to clients.
   failureDomainLabel: The node label whose values are the names in `zones`.
   floatingMon: A mon that moves between the nodes of a two-node cluster.
   stretchCluster: Spreads the cluster over two sites for data, and a third for a mon that breaks ties.

@@ -104,7 +104,7 @@ model.crd.status.Device:
   state: Whether the disk holds an OSD, is selected for one, or is skipped.
 
 model.crd.status.Osd:
-  migrationStatus: The progress of recreating OSDs. Only Rook writes this.
+  migrationStatus: How many OSDs `storage.migration` has still to rebuild.
   storeType: The number of OSDs, by storage backend.
 
 model.crd.status.Migration:
@@ -134,7 +134,14 @@ model.crd.status.Operation:
   resume: The command that goes on with it. Empty if nothing is left to do.
   subject: The hosts or daemons that it concerns.
 
+model.crd.status.Write:
+  at: When the objects were applied.
+  by: The user and the workstation that applied them.
+  count: How many objects those were.
+  objects: The first of them, each with the number of its version.
+
 model.crd.status.Overview:
+  applied: On hosts, who has last applied which objects. The newest come first.
   operations: All work that is open and outlasts a run.
   certificates: The certificates that RGWs and the dashboard serve.
   daemons: One count for each type of daemon. Without a quorum, the last counts stay.

@@ -28,7 +28,7 @@ model.spec.storage.Storage:
   flappingRestartIntervalHours: How many hours an OSD waits before it starts again, after it ended because Ceph marked
     it down too often.
   fullRatio: How full an OSD may be before clients cannot write. Ceph begins with 0.95.
-  migration: Recreating OSDs to change a setting such as encryption.
+  migration: Rebuilds the OSDs whose encryption differs from the manifest.
   nearFullRatio: How full an OSD may be before Ceph warns. Ceph begins with 0.85.
   nodes: The hosts that get OSDs, unless `useAllNodes` is set. Each takes from `storage` the fields that it does not
     have itself.
@@ -40,11 +40,11 @@ model.spec.storage.Storage:
   useAllNodes: Looks for disks on every host that the placement allows, and ignores `nodes`.
 
 model.spec.storage.Migration:
-  confirmation: The words `yes-really-migrate-osds`, as consent to recreate OSDs.
+  confirmation: The words `yes-really-migrate-osds`, as consent to rebuild OSDs.
 
 model.spec.storage.Store:
-  type: The backend for new OSDs.
-  updateStore: The words `yes-really-update-store`, as consent to recreate OSDs with another backend.
+  type: The backend for new OSDs. Ceph's own releases have only `bluestore`.
+  updateStore: The words `yes-really-update-store`, as consent to rebuild the OSDs that have another backend.
 
 model.spec.storage.StorageClassDeviceSet:
   name: The name of the set.

@@ -13,7 +13,9 @@ import click
 from orchestrator import __version__
 from orchestrator.cli import (
     adopt,
+    approve,
     audit,
+    connect,
     credentials,
     delete,
     devices,
@@ -30,7 +32,7 @@ from orchestrator.cli import (
 )
 from orchestrator.cli.common import ending, options, repeats
 from orchestrator.cli.daily import bundle, daemons, logs, monitoring, tools
-from orchestrator.cli.maintenance import dismiss, host, move, osd, restart, upgrade
+from orchestrator.cli.maintenance import dismiss, host, move, osd, power, restart, upgrade
 from orchestrator.cli.recovery import backup, recover
 from orchestrator.console import escaping
 
@@ -48,7 +50,14 @@ def main() -> NoReturn:
 
 _BY_TASK: dict[str, tuple[click.Command, ...]] = {
     "Find risks in any cluster": (audit.audit, what_if.what_if),
-    "Build and change a cluster": (init.init, validate.validate, plan.plan, run.run, delete.delete),
+    "Build and change a cluster": (
+        init.init,
+        validate.validate,
+        plan.plan,
+        approve.approve,
+        run.run,
+        delete.delete,
+    ),
     "Take a cluster over": (adopt.adopt, release.release),
     "Look at it": (
         status.status,
@@ -59,13 +68,15 @@ _BY_TASK: dict[str, tuple[click.Command, ...]] = {
         bundle.bundle,
         monitoring.monitoring,
     ),
-    "Use it": (credentials.credentials, *tools.COMMANDS),
+    "Use it": (credentials.credentials, connect.connect, *tools.COMMANDS),
     "Maintenance": (
         host.host,
         osd.osd,
         restart.restart,
         move.move,
         upgrade.upgrade,
+        power.shutdown,
+        power.start,
         dismiss.dismiss,
     ),
     "Disaster recovery": (backup.backup, recover.recover),

@@ -24,6 +24,11 @@ from orchestrator.console.output import echo
     is_flag=True,
     help="Exit with 3 if anything is blocked for good, even if other changes are pending.",
 )
+@click.option(
+    "--save",
+    type=click.Path(dir_okay=False, path_type=Path),
+    help="Also write the plan to this file, for `run --plan`.",
+)
 @options.thorough_option
 @options.allow_partial_option
 @report.page_option
@@ -40,6 +45,7 @@ def plan(  # noqa: PLR0913 - one for each option
     thorough: bool,
     allow_partial: bool,
     page: Path | None,
+    save: Path | None,
 ) -> NoReturn:
     """Show every change that `run` would make now. Nothing is changed.
 
@@ -47,13 +53,19 @@ def plan(  # noqa: PLR0913 - one for each option
     """
     from orchestrator.cli.common import reading, workstations
     from orchestrator.console import differences, documents, forecasts, placements, plans
+    from orchestrator.workstation import saved_plans
 
+    if save:
+        _refuse_other_file(save)
     workstation = workstations.build_workstation(
         target, reading.quiet_progress_view(), preview=True
     )
     workstation.world.thorough = thorough
     computed_plan, outcome = workstation.plan()
     ending.exit_if_no_facts(workstation, outcome)
+    if save:
+        saved = saved_plans.document(workstation, computed_plan)
+        report.write_whole(save, documents.dumps(saved, "json") + "\n")
     dry_runs = workstation.dry_run() if diff else ()  # runs the steps in Ansible's check mode
     if output == "text":
         echo(plans.plan_text(workstation.cluster.key, computed_plan, verbose=verbose))
@@ -92,3 +104,16 @@ def plan(  # noqa: PLR0913 - one for each option
     )
     code = ending.plan_exit_code(computed_plan, allow_partial=allow_partial)
     sys.exit(ending.BLOCKED if strict and needs_a_person else code)
+
+
+def _refuse_other_file(path: Path) -> None:
+    """Raise a usage error if saving would overwrite anything but an earlier plan."""
+    from orchestrator.workstation import saved_plans
+
+    try:
+        if path.exists() and path.stat().st_size:
+            saved_plans.read(path)
+    except saved_plans.NoSavedPlanError:
+        raise click.UsageError(
+            f"--save {path} exists, and is no saved plan; name another"
+        ) from None

@@ -30,6 +30,15 @@ if TYPE_CHECKING:
     "-y", "--yes", is_flag=True, help="Do not ask before a pool goes down to one replica."
 )
 @click.option(
+    "--plan",
+    "plan_file",
+    type=click.Path(exists=True, dir_okay=False, path_type=Path),
+    help="Do no more than this file of `plan --save` shows, or refuse.",
+)
+@click.option(
+    "--overwrite", is_flag=True, help="Apply these files although others have applied newer ones."
+)
+@click.option(
     "--watch",
     "watching",
     is_flag=True,
@@ -60,6 +69,8 @@ def run(  # noqa: PLR0913 - one for each option
     allow_partial: bool,
     check: bool,
     yes: bool,
+    plan_file: Path | None,
+    overwrite: bool,
     watching: bool,
     interval: float,
     metrics_file: Path | None,
@@ -69,10 +80,8 @@ def run(  # noqa: PLR0913 - one for each option
     from orchestrator.cli.common import confirmation, reading, workstations
     from orchestrator.console import documents
 
-    if check and watching:
-        raise click.UsageError("--check and --watch cannot be used together")
-    if metrics_file and not metrics_file.parent.is_dir():
-        raise click.UsageError(f"--metrics-file {metrics_file}: its folder does not exist; make it")
+    for_one_run = {"check": check, "plan": plan_file, "overwrite": overwrite}
+    _check_options([name for name in for_one_run if for_one_run[name] and watching], metrics_file)
     view = reading.progress_view(output)
     can_prompt = not yes and confirmation.has_terminal(target)
 
@@ -99,10 +108,43 @@ def run(  # noqa: PLR0913 - one for each option
     workstation = workstations.build_workstation(target, view)
     if workstation.cluster.deleting and target.manifest and target.inventories:
         raise click.UsageError(f"{target.manifest}: {reading.TO_BE_DELETED}")
+    if overwrite and target.inventories:  # a writer that has seen nothing is taken at its word
+        workstation.world.memory.seen_descriptions = {}
+    if plan_file:
+        _hold_to_saved_plan(workstation, plan_file)
     if check:
         workstation.world.thorough = thorough
         _run_check_mode(workstation, view, output, allow_partial=allow_partial)
     ending.finish(workstation, reconcile(workstation), allow_partial=allow_partial)
+
+
+def _check_options(clashing_with_watch: list[str], metrics_file: Path | None) -> None:
+    if clashing_with_watch:
+        raise click.UsageError(f"--{clashing_with_watch[0]} and --watch cannot be used together")
+    if metrics_file and not metrics_file.parent.is_dir():
+        raise click.UsageError(f"--metrics-file {metrics_file}: its folder does not exist; make it")
+
+
+def _hold_to_saved_plan(workstation: on_hosts.Workstation, path: Path) -> None:
+    """Exit if the plan has grown since it was saved. Otherwise hold the run to what it shows."""
+    from orchestrator.console import escaping
+    from orchestrator.workstation import saved_plans
+
+    try:
+        saved = saved_plans.read(path)
+    except saved_plans.NoSavedPlanError as error:
+        text = (
+            f"--plan {path} is no saved plan ({error}); write one with `orchestrator plan --save`"
+        )
+        raise click.UsageError(text) from None
+    workstation.world.memory.saved_plan = saved.signatures
+    plan, outcome = workstation.plan()
+    ending.exit_if_no_facts(workstation, outcome)
+    changed = [*saved_plans.differences(saved, workstation, plan)]
+    changed += (approval.reason.message for approval in plan.approvals if not changed)
+    if changed:
+        lines = escaping.lines(f"  {line}" for line in changed)
+        ending.refuse(f"{path} is out of date; save and read a new plan\n{lines}")
 
 
 def _write_metrics(path: Path | None, workstation: on_hosts.Workstation, result: Result) -> None:

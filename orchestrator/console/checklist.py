@@ -230,6 +230,8 @@ def _key(change: Change) -> tuple[str, Action]:
 
 
 def _participle(action: str) -> str:
+    if action == Action.REBUILD:  # this step only stores the request for the following ones
+        return "its rebuild has begun"
     return action if action in {Action.SET, Action.UNSET} else f"{action.removesuffix('e')}ed"
 
 

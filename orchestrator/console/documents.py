@@ -22,7 +22,8 @@ def plan_document(plan: Plan) -> dict[str, Any]:
     """Return the document `{fsid, steps: [{playbook, changes}], blocked, notices}`.
 
     If the plan has them, it also gets `later` (postponed changes), `data` (the forecast of data
-    movement), `upgrade`, and `done_except_on` (the broken hosts, if nothing else is left).
+    movement), `upgrade`, `approvals` (the ids of plans that wait for approval), and
+    `done_except_on` (the broken hosts, if nothing else is left).
     """
     return {
         "fsid": plan.fsid,
@@ -46,6 +47,7 @@ def plan_document(plan: Plan) -> dict[str, Any]:
             if plan.forecast and plan.forecast.pools
             else {}
         ),
+        **({"approvals": [approval.id for approval in plan.approvals]} if plan.approvals else {}),
         **({"upgrade": upgrade_document(plan.upgrade)} if plan.upgrade else {}),
     }
 

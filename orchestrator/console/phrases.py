@@ -27,6 +27,7 @@ from orchestrator.shared.wording import pluralize
 _TITLES = {
     Phase.BUDGETS: "disruption budgets",
     Phase.LEAVE_CEPHADM: "take-over from cephadm",
+    Phase.LATE_HOSTS: "hosts that missed the start",
     Phase.RETURNING_OSDS: "backfill",
     Phase.PACKAGES: "packages",
     Phase.IMAGES: "container images",

@@ -4,9 +4,10 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 
 from orchestrator.console import escaping, folding, forecasts, links, phrases, upgrades
+from orchestrator.model import terms
 from orchestrator.model.derived import grouped
 from orchestrator.model.names import ClusterKey
-from orchestrator.model.plan import Action, Change, Plan, Reason
+from orchestrator.model.plan import WANTED_WAITS, Action, Change, Plan, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.shared import wording
 
@@ -62,7 +63,9 @@ def _step_lines(plan: Plan, *, verbose: bool) -> Iterator[str]:
         changes = _summarize_takeovers(phrases.shown_changes(step, verbose=verbose), plan)
         sections[f"step {number}: {phrases.title(step)}"] = lines_of(changes)
     if plan.postponed:  # changes that are postponed until the previous daemon serves again
-        sections["then, each when the daemon before it serves:"] = lines_of(plan.postponed)
+        is_held = any(reason.code in {*WANTED_WAITS, terms.CONFLICT} for reason in plan.blocked)
+        heading = "later:" if is_held else "then, each when the daemon before it serves:"
+        sections[heading] = lines_of(plan.postponed)
     listed = [change for lines in sections.values() for _, change in lines]
     widths = _column_widths(listed)
     for heading, lines in sections.items():

@@ -61,6 +61,7 @@ def _details(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> list[tuple[s
         *_capacity(ceph),
         *(() if _is_unreachable(ceph) else _data(status.get(overview.FIELD) or {})),
         *_last_backup(status.get(overview.FIELD) or {}),
+        *_applied(status.get(overview.FIELD) or {}),
         *_certificates(status.get(overview.FIELD) or {}),
         *_health_check_rows(ceph),
         *_replication_rows(status),
@@ -208,6 +209,13 @@ def _data(summary: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 def _last_backup(summary: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     if made := summary.get("lastBackup"):
         yield "last backup", f"{made}{_staleness_suffix(made, outdated=True)}"
+
+
+def _applied(summary: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    for write in summary.get("applied", ()):
+        others = write["count"] - len(write["objects"])
+        names = ", ".join(write["objects"]) + (f" and {others} more" if others else "")
+        yield "applied", f"{write['at']} by {write['by']}: {names}"
 
 
 def _certificates(summary: Mapping[str, Any]) -> Iterator[tuple[str, str]]:

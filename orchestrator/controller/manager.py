@@ -19,6 +19,7 @@ from orchestrator.controller.background.discovery_role import DiscoveryRole
 from orchestrator.controller.background.health_intervals import Intervals, intervals
 from orchestrator.controller.background.monitor import Monitor
 from orchestrator.controller.background.pod_checks import PodChecks
+from orchestrator.controller.background.snapshots import Snapshots
 from orchestrator.controller.informers import RESYNC_SECONDS, Informer, WatchSpec
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.namespace_guard import NamespaceGuard
@@ -144,6 +145,7 @@ class Manager:
     managed_clusters: dict[ClusterKey, ManagedCluster] = field(default_factory=dict)
     resource_threads: dict[str, ResourceThread] = field(default_factory=dict)
     budget_loops: dict[ClusterKey, BudgetLoop] = field(default_factory=dict)
+    snapshots: dict[ClusterKey, Snapshots] = field(default_factory=dict)
     worker: Worker = field(init=False)
     informers: tuple[Informer, ...] = field(init=False)
     discovery_role: DiscoveryRole = field(init=False)
@@ -247,6 +249,9 @@ class Manager:
         pass_result = self.inputs.run_cluster_pass(managed, token)
         if guard:  # the pass may have created PVCs
             guard.protect(managed)
+        if pass_result.result and (snapshots := self.snapshots.get(managed.key)):
+            snapshots.layout = pass_result.result.plan.layout
+            snapshots.wake()
         upgrade = pass_result.result.plan.upgrade if pass_result.result else None
         # `current` is the daemon type whose turn it is. `about.kept` is true for the types that the
         # CephCluster's own plan upgrades: mons, mgrs and OSDs.
@@ -394,11 +399,22 @@ class Manager:
         monitor.start()
         write_event = self.budget_loops[key].write_event
         resource_thread = ResourceThread(managed=managed, run_pass=self.inputs.run_resource_pass)
+        snapshots = self.snapshots[key] = Snapshots(
+            managed=managed,
+            connection=self.inputs.connection,
+            operator_namespace=self.inputs.operator_namespace,
+        )
+        snapshots.start()
+
+        def on_readiness_change() -> None:
+            resource_thread.wake(frozenset())  # it need read no OBC
+            snapshots.wake()
+
         PodChecks(
             managed=managed,
             connection=self.inputs.connection,
             write_event=write_event,
-            wake_resources=lambda: resource_thread.wake(frozenset()),  # it need read no OBC
+            wake_resources=on_readiness_change,
         ).start()
         self.resource_threads[managed.uid] = resource_thread
         resource_thread.start()
@@ -412,7 +428,7 @@ class Manager:
         log.info("a CephCluster is gone", cluster=str(key), uid=uid)
         managed.stop("the CephCluster is gone")
         self.resource_threads.pop(uid).wake()
-        del self.budget_loops[key]
+        del self.budget_loops[key], self.snapshots[key]
         self.queue.forget(key)
         self.worker.backoff.reset(key)
         self.inputs.metrics.forget(key)

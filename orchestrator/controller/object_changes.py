@@ -16,7 +16,7 @@ from enum import StrEnum
 
 from orchestrator.model.formats.raw import Raw, mapping_at, text_at
 from orchestrator.model.names import ClusterKey
-from orchestrator.shared.well_known import DO_NOT_RECONCILE
+from orchestrator.shared.well_known import DO_NOT_RECONCILE, SHUT_DOWN
 
 OLDER_SKIP_LABEL = "do_not_reconcile"
 """An older form of the label `ceph.rook.io/do-not-reconcile` (`DO_NOT_RECONCILE`).
@@ -84,7 +84,8 @@ def identity_text(raw: Raw) -> str:
 class ClusterView:
     """The fields of a CephCluster that users change.
 
-    The status isn't included, because the operator itself writes it.
+    The status isn't included, because the operator itself writes it. `do_not_reconcile` is also
+    true while the cluster is shut down.
     """
 
     generation: int
@@ -102,10 +103,11 @@ def cluster_view(raw: Raw) -> ClusterView:
     meta = mapping_at(raw, "metadata")
     labels = mapping_at(meta, "labels")
     generation = meta.get("generation")
+    is_skipped = DO_NOT_RECONCILE in labels or labels.get(OLDER_SKIP_LABEL) == "true"
     return ClusterView(
         generation=generation if isinstance(generation, int) else 0,
         deleting=bool(meta.get("deletionTimestamp")),
-        do_not_reconcile=DO_NOT_RECONCILE in labels or labels.get(OLDER_SKIP_LABEL) == "true",
+        do_not_reconcile=is_skipped or SHUT_DOWN in mapping_at(meta, "annotations"),
         labels=_sorted_pairs(labels),
         annotations=_sorted_pairs(mapping_at(meta, "annotations")),
     )

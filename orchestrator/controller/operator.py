@@ -316,6 +316,7 @@ class ManagedClusterFactory:
             pause=cancellation.sleep,
             at_work=ansible.at_work,
             ask_start_obstacles=ansible.start_obstacles,
+            keeps_records=True,
         )
         return ManagedCluster(
             source=source,

@@ -2,7 +2,7 @@
 
 The pass starts with these checks:
 
-- Does the CephCluster have the label do-not-reconcile?
+- Is the cluster shut down, or does the CephCluster have the label do-not-reconcile?
 - If it is being deleted, did a user delete it on purpose, and not just its namespace or CRD?
 - Is there a second CephCluster in the namespace?
 - If the CephCluster is being deleted, do other resources still depend on it?
@@ -31,10 +31,11 @@ from orchestrator.model.facts import Cluster
 from orchestrator.model.manifest import SpecError, choice, parse_object
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.model.spec import CephCluster
+from orchestrator.planning import shutdown
 from orchestrator.planning.services.host_services import UNSERVED
 from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.one_round import Result
-from orchestrator.shared.well_known import DO_NOT_RECONCILE
+from orchestrator.shared.well_known import DO_NOT_RECONCILE, SHUT_DOWN
 from orchestrator.status import condition_times
 from orchestrator.status.condition_times import Condition
 from orchestrator.stores import StoreError
@@ -94,8 +95,13 @@ class Passes:
             return PassResult(ending=Ending.GONE)
         view = cluster_view(raw)
         structlog.contextvars.bind_contextvars(generation=view.generation)
+        if note := dict(view.annotations).get(SHUT_DOWN):
+            result = Result(plan=Plan(blocked=(shutdown.reason(note),)))
+            self._write_condition(managed, status.end_of_pass_condition(result.plan, None))
+            announce_plan(self.write_event, raw, result.plan)
+            return next_pass.from_result(result)
         if view.do_not_reconcile:
-            labels = raw["metadata"]["labels"]
+            labels = dict(view.labels)
             label = DO_NOT_RECONCILE if DO_NOT_RECONCILE in labels else OLDER_SKIP_LABEL
             text = f'reconcile of CephCluster "{managed.key}" is skipped: it has label {label}'
             self.write_event(raw, NORMAL, "ReconcileSkipped", text)

@@ -28,9 +28,9 @@ from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Children, Objects
 from orchestrator.model.phases import Phase
-from orchestrator.model.plan import Layout, ObjectPlan, ObjectStep, Reason
+from orchestrator.model.plan import Change, Layout, ObjectPlan, ObjectStep, Reason, about
 from orchestrator.model.view import View
-from orchestrator.planning import new_daemons, stretch
+from orchestrator.planning import new_daemons, stretch, waiting_edits
 from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.proposals import NOTHING, Proposal
 
@@ -66,7 +66,35 @@ def propose(inputs: Inputs) -> Proposal:
         # The cluster is new and its disks are known, so we can tell which OSDs it will have.
         kind_plans = _without_impossible_pools(kind_plans, wanted, view, outlook.devices)
     phase = Phase.RESOURCES_BEFORE_RESTARTS if outlook.restarts_osds else Phase.RESOURCES
-    return _proposal(kind_plans, wanted, view, merge_into_step(kind_plans, layout, phase))
+    return _proposal(kind_plans, wanted, view, _steps(kind_plans, wanted, view, layout, phase))
+
+
+def _steps(
+    parts: Sequence[ObjectPlan], wanted: Objects, view: View, layout: Layout, phase: Phase
+) -> tuple[ObjectStep, ...]:
+    """Return the step for these plans. What the admin's terms hold back gets a step of its own.
+
+    The gate delays that second step, so it needs no variables, and no other resource waits for it.
+    """
+    free, held = list[ObjectPlan](), list[Change]()
+    for part in parts:
+        keys = {change.object for change in part.changes if waiting_edits.blocker(view, change)}
+        if not keys:
+            free.append(part)
+            continue
+        kinds = {key.kind if key else None for key in keys}
+        kind = next((kind for kind in CHILDREN if kinds == {kind.name}), None)
+        others = replace(wanted, children=tuple(c for c in wanted.children if c.key not in keys))
+        if kind and others.of(kind.name) and len(others.children) < len(wanted.children):
+            free.append(_plan_kind(kind, others, view))
+            held += (change for change in part.changes if change.object in keys)
+        else:
+            held += part.changes
+    steps = (
+        merge_into_step(free, layout, phase),
+        merge_into_step([ObjectPlan(changes=tuple(held))], layout, phase),
+    )
+    return tuple(filter(None, steps))
 
 
 def _without_impossible_pools(
@@ -98,23 +126,29 @@ def propose_resources_only(inputs: Inputs, deleted: Children = ()) -> Proposal:
     wanted, view = inputs.objects, inputs.views.all_in_service
     kind_plans, kinds = plan_each_kind(wanted, view), {kind.name: kind for kind in CHILDREN}
     removals = (
-        remove(child, view) for child in deleted if (remove := kinds[child.key.kind].remove)
+        _with_owner(remove(child, view), child.key)
+        for child in deleted
+        if (remove := kinds[child.key.kind].remove)
     )
     parts = [*kind_plans, *removals]
-    proposal = _proposal(parts, wanted, view, merge_into_step(parts, inputs.layout))
-    return replace(proposal, resources=by_object(kind_plans, wanted))
+    steps = _steps(parts, wanted, view, inputs.layout, Phase.RESOURCES)
+    return replace(_proposal(parts, wanted, view, steps), resources=by_object(kind_plans, wanted))
+
+
+def _with_owner(removal: ObjectPlan, key: ObjectKey) -> ObjectPlan:
+    return replace(removal, changes=about(key, removal.changes))
 
 
 def _proposal(
-    parts: Sequence[ObjectPlan], wanted: Objects, facts: Facts, step: ObjectStep | None
+    parts: Sequence[ObjectPlan], wanted: Objects, facts: Facts, steps: tuple[ObjectStep, ...]
 ) -> Proposal:
     blocked = tuple(dict.fromkeys(why for part in parts for why in part.blocked))
     return Proposal(
-        steps=(step,) if step else (),
+        steps=steps,
         postponed=tuple(change for part in parts for change in part.postponed),
         blocked=blocked,
         notices=(
-            *_loss_notices(step, wanted, facts),
+            *_loss_notices(next(iter(steps), None), wanted, facts),
             *dict.fromkeys(notice for part in parts for notice in part.notices),
             *placement_group_excess(parts, facts),
             *replicated.notices(wanted, facts),

@@ -81,7 +81,7 @@ def compute_after_run(
     """Compute a resource's state from a run's failures and from its `remaining` plan."""
     ready = ready_state(kind, child, facts)
     if remaining.blocked:
-        waiting = all(reason.transient for reason in remaining.blocked)
+        waiting = all(reason.is_harmless for reason in remaining.blocked)
         phase, text = (
             Phase.PROGRESSING if waiting else Phase.FAILURE,
             _join_messages(remaining.blocked),

@@ -8,6 +8,7 @@ class Phase(IntEnum):
 
     BUDGETS = auto()  # PodDisruptionBudgets guard against node drains, so they come first
     LEAVE_CEPHADM = auto()  # cephadm would conflict with any other step
+    LATE_HOSTS = auto()  # until then, the shutdown keeps their daemons from starting
     RETURNING_OSDS = auto()  # throttle their backfill before another step marks them in
     PACKAGES = auto()
     IMAGES = auto()

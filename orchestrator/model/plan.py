@@ -46,6 +46,7 @@ class Action(StrEnum):
     ENABLE = "enable"
     DISABLE = "disable"
     REMOVE = "remove"
+    REBUILD = "rebuild"
     DESTROY = "destroy"
 
 
@@ -108,7 +109,7 @@ class Change:
     def destroys(self) -> bool:
         """Whether it wipes something, or removes something that can hold the data of users."""
         is_removal = self.action is Action.REMOVE and self.subject.noun in _HOLDERS_OF_DATA
-        return is_removal or self.action is Action.DESTROY
+        return is_removal or self.action in {Action.DESTROY, Action.REBUILD}
 
     @property
     def warning(self) -> str:
@@ -136,6 +137,25 @@ class Reason:
     subject: Subject | None = field(default=None, compare=False)
     dangling: bool = field(default=False, compare=False)
     spares_others: bool = field(default=False, compare=False)
+
+    @property
+    def is_harmless(self) -> bool:
+        """Whether nothing is wrong: the problem passes by itself, or the admin wants the wait."""
+        return self.transient or self.code in WANTED_WAITS
+
+
+WANTED_WAITS = frozenset({"ApprovalNeeded", "OutsideRestartHours", "RolloutLimited", "ShutDown"})
+"""They may last for days, so no run waits for their end. But they are no failure either."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Approval:
+    """A plan that waits for approval. `signatures` has its changes, by their object's label."""
+
+    id: str
+    signatures: Mapping[str, tuple[str, ...]]
+    versions: Mapping[str, str]
+    reason: Reason
 
 
 Line = TypeVar("Line", Change, Reason)
@@ -758,6 +778,7 @@ class Plan:
     - `map_edits`, `forecast`: the changes that move data, and their consequences once Ceph was
       asked
     - `resources`: the changes and reasons of each resource, if only resources were planned
+    - `approvals`: the parts of `postponed` that wait for approval
     - `replan_seconds`: plan again after this many seconds, even if nothing changes; None if unknown
     - `mons`, `admin_host`: the mons, and the host on which `ceph` commands run. The steps for pools
       and other resources also use these two values. Both are empty if unknown.
@@ -776,6 +797,7 @@ class Plan:
     map_edits: tuple[Edit, ...] = ()
     forecast: Forecast | None = None
     resources: Mapping[ObjectKey, ObjectPlan] = field(default_factory=dict)
+    approvals: tuple[Approval, ...] = ()
     replan_seconds: float | None = None
     mons: tuple[PlacedMon, ...] = ()
     admin_host: HostName | None = None

@@ -14,6 +14,7 @@ from orchestrator.model.daemons.upgrade import Upgrade
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import DaemonName, HostName
 from orchestrator.model.objects import Objects
+from orchestrator.model.terms import Terms
 
 Directives = Mapping[tuple[HostName, DaemonName], Directive]
 
@@ -30,12 +31,18 @@ class View(Facts):
     - `non_member_hosts`: the hosts that get no new daemon, because they are not part of the cluster
     - `adopted_by`: the filesystem or object store that each adopted daemon belongs to. Such a
       daemon has kept the name that another tool gave it, so only the manifest tells its resource.
+    - `unconfirmed_fields`: the manifest's fields that must not act yet (see `new_fields.py`)
+    - `terms`: what the admin's terms, or the newer files of another writer, hold back
+    - `external_mons`: the ids of the mons that somebody else manages
     """
 
     upgrade: Upgrade | None = None
     directives: Directives = field(default_factory=dict)
     non_member_hosts: frozenset[HostName] = frozenset()
     adopted_by: Mapping[str, str] = field(default_factory=dict)
+    unconfirmed_fields: frozenset[str] = frozenset()
+    external_mons: frozenset[str] = frozenset()
+    terms: Terms = field(default_factory=Terms)
 
     @staticmethod
     def of(facts: Facts) -> "View":
@@ -70,6 +77,18 @@ class View(Facts):
             for daemon_id in adoption.daemon_ids(resource.annotations)
         }
         return replace(self, adopted_by=adopted_by) if adopted_by else self
+
+    def without_external_mons(self, ids: frozenset[str]) -> "View":
+        """Return the view in which no host has these mons, so that no planner touches them."""
+        if not ids:
+            return self
+        names = {f"mon.{mon_id}" for mon_id in ids}
+        hosts = {
+            host.name: replace(host, daemons=tuple(d for d in host.daemons if d.name not in names))
+            for host, mon in self.daemons(DaemonType.MON)
+            if mon.id in ids
+        }
+        return replace(self.with_predicted_hosts(hosts), external_mons=ids)
 
     def with_hosts(self, hosts: Mapping[HostName, Host]) -> "View":
         """Return the view that has only these hosts."""

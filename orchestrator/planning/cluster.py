@@ -15,7 +15,7 @@ from dataclasses import replace
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.plan import Reason
-from orchestrator.planning import budgets, takeover
+from orchestrator.planning import budgets, gate, takeover, waiting_edits
 from orchestrator.planning.config import config, moved_options, osd_faults
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import deleted_pvcs, mon_release, readiness
@@ -66,7 +66,13 @@ def propose_mons(inputs: Inputs) -> Proposal:
     )
     proposal = Proposal(
         steps=autoscaler.with_pause(steps, view),
+        postponed=mon_locations.postponed,
         blocked=(
+            *(
+                gate.delay_reason([change.subject], why)
+                for change in mon_locations.postponed
+                if (why := waiting_edits.blocker(view, change))
+            ),
             *budgets.drained_node_reasons(spec, view),
             *mon_pvcs.blocking_reasons(context, is_new_cluster=mon_locations.is_new_cluster),
             *deleted_pvcs.lost_osd_reasons(view),

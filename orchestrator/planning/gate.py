@@ -29,6 +29,7 @@ from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import (
     AbsentStep,
     Action,
+    Change,
     KeyStep,
     MonStep,
     Plan,
@@ -38,7 +39,7 @@ from orchestrator.model.plan import (
 )
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
-from orchestrator.planning import ok_to_stop, preparations
+from orchestrator.planning import ok_to_stop, preparations, waiting_edits
 from orchestrator.planning.daemons import deleted_pvcs, drained_nodes
 from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.placement import placing, tolerations
@@ -366,6 +367,7 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
     """
     # This view covers all hosts of the inventory.
     gate = Gate(spec=inputs.spec, view=inputs.views.all_hosts)
+    plan, waiting = _without_waiting_edits(plan, gate.view)
     added_mons, removed_mons = set[str](), set[str]()
     admitted: list[Step] = []
     delayed: list[Step] = []
@@ -414,12 +416,44 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
         for why, names in daemons_by_blocker.items()
         if why.code not in reported_codes
     )
-    return replace(
+    plan = replace(
         plan,
         steps=preparations.expand(admitted),
         postponed=(*(change for step in delayed for change in step.changes), *plan.postponed),
         blocked=(*plan.blocked, *reasons),
     )
+    return waiting_edits.explain(plan, gate.view, waiting)
+
+
+def _without_waiting_edits(
+    plan: Plan, view: View
+) -> tuple[Plan, list[tuple[Step, Change, Reason]]]:
+    """Return the plan without what the admin's terms hold back, and the changes that they hold."""
+    if not view.terms:
+        return plan, []
+    steps: list[Step] = []
+    held_steps: list[Step] = []
+    postponed: list[Change] = []
+    waiting: list[tuple[Step, Change, Reason]] = []
+    for step in plan.steps:
+        rest, blockers = waiting_edits.split(step, view)
+        if any(_must_follow(step, earlier) for earlier in held_steps):
+            rest = None
+        waiting += [(step, change, why) for change, why in blockers.items()]
+        postponed += [change for change in step.changes if not (rest and change in rest.changes)]
+        (steps if rest else held_steps).append(rest or step)
+    by_blocker = grouped(waiting, lambda held: held[2])
+    reasons = (
+        delay_reason([change.subject for _, change, _ in held], why)
+        for why, held in by_blocker.items()
+    )
+    plan = replace(
+        plan,
+        steps=tuple(steps),
+        postponed=(*postponed, *plan.postponed),
+        blocked=(*plan.blocked, *reasons),
+    )
+    return plan, waiting
 
 
 def start_blocker(facts: Facts, name: str) -> Reason | None:

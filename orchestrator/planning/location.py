@@ -114,6 +114,8 @@ def _locate_mons(
     tolerated_fsids = confirmations.tolerated_fsids(cluster.annotations)
     candidates = host_choice.eligible_hosts(view, DaemonType.MON)
     mon_hosts_to_query = [host for host in candidates if host.name not in excluded]
+    if cluster.spec.cleanup_policy.wipe_devices_from_other_clusters and view.cluster is None:
+        tolerated_fsids |= other_clusters.only_on_disks(view)
     identity = identify(view, mon_hosts_to_query, tolerated_fsids)
     if isinstance(identity, Unknown):
         is_state_unknown = {reason.code for reason in identity.reasons} == {"ClusterStateUnknown"}

@@ -109,10 +109,10 @@ def pg_wait_message(spec: CephClusterSpec, pgmap: PgMap) -> str:
         return ""
     if are_pgs_healthy(pgmap, spec.disruption_management.pg_healthy_regex):
         return ""
-    return f"placement groups are not clean ({_states(pgmap)})"
+    return f"placement groups are not clean ({describe_states(pgmap)})"
 
 
-def _states(pgmap: PgMap) -> str:
+def describe_states(pgmap: PgMap) -> str:
     if _total(pgmap) is None:
         return "Ceph did not tell their states"
     states = _pgs_by_state(pgmap)

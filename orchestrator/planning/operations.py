@@ -17,11 +17,12 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.stored_requests.records import KeyRecord
 from orchestrator.model.stored_requests.retirements import HostGoal, OsdGoal, Source
 from orchestrator.model.view import View
-from orchestrator.planning import budgets, requested_restarts
+from orchestrator.planning import budgets, requested_restarts, shutdown
 from orchestrator.planning.decommissioning import (
     decommission_plan,
     in_service,
     leaving_osd,
+    rebuilds,
 )
 from orchestrator.planning.inputs import Planner
 from orchestrator.planning.keys import members, rotation
@@ -35,6 +36,7 @@ _OWNERS = {
     Source.HOST_DRAIN: "host drain",
     Source.ANNOTATION: "an annotation",
     Source.NODE_GONE: "a deleted Node",
+    Source.REBUILD: "the rebuild",
 }
 
 
@@ -131,13 +133,14 @@ def _osds(state: _State) -> Iterator[Operation]:
         resume = _RESUME if is_paused else _RUN
         is_drained = request.goal is OsdGoal.DRAIN and not osd.is_moving
         verb = "cancel" if request.goal is OsdGoal.KEEP else request.goal
+        can_cancel = is_leaving and request.source is not Source.REBUILD
         yield Operation(
             kind=verb,
             subject=f"{request.name} on {request.host}",
             progress=progress,
             owner=_OWNERS.get(request.source, f"osd {verb}"),
             resume="" if is_drained else resume,
-            cancel=f"orchestrator osd cancel {request.id}" if is_leaving else "",
+            cancel=f"orchestrator osd cancel {request.id}" if can_cancel else "",
         )
 
 
@@ -148,6 +151,25 @@ def _osds_of_paused_move(cluster: Cluster) -> tuple[int, ...]:
         if cluster.move and pace.requested_state(cluster) in {"pause", "undo"}
         else ()
     )
+
+
+def _rebuild(state: _State) -> Iterator[Operation]:
+    """Yield the rebuild of OSDs, if one is under way or paused."""
+    rebuild = rebuilds.Rebuild(spec=state.spec, view=state.view, cluster=state.cluster)
+    current = [rebuild.current.name] if rebuild.current else []
+    left = len(rebuild.waiting) + len(current)
+    is_paused, is_migration = rebuild.request.paused, not rebuild.request.uuids
+    if left or is_paused:
+        yield Operation(
+            kind="rebuild",
+            subject=join_limited([*current, *(f"osd.{osd.id}" for osd in rebuild.waiting)])
+            or "OSDs",
+            progress=f"{left} left{'; it is paused' if is_paused else ''}",
+            owner=_MANIFEST if is_migration else "osd rebuild",
+            resume=rebuilds.RESUME if is_paused else _RUN,
+            cancel=f"orchestrator osd rebuild --{'pause' if is_migration else 'cancel'}",
+            blocks_release=not is_migration,
+        )
 
 
 def _restarts(state: _State) -> Iterator[Operation]:
@@ -272,6 +294,19 @@ def _move(state: _State) -> Iterator[Operation]:
         )
 
 
+def _shutdown(state: _State) -> Iterator[Operation]:
+    """Yield a shutdown or a start that was interrupted while the mons ran."""
+    if request := state.cluster.requests.shutdown:
+        yield Operation(
+            kind="shutdown",
+            subject="",
+            progress=f"begun {request.note}, and the mons run",
+            owner="shutdown",
+            resume="orchestrator shutdown",
+            cancel="orchestrator start",
+        )
+
+
 def _recovery(state: _State) -> Iterator[Operation]:
     if hosts := [host.name for host in state.view.hosts.values() if host.recovering]:
         yield Operation(
@@ -296,7 +331,9 @@ class Row:
 
 TABLE = (
     Row(_recovery),  # `orchestrator recover`
+    Row(_shutdown, shutdown.propose),  # `orchestrator shutdown` and `start`
     Row(_decommissioning, decommission_plan.propose),
+    Row(_rebuild, rebuilds.propose),
     Row(_move),  # the pass `throttle_moves`
     Row(_reboots),  # `orchestrator host reboot`
     Row(_restarts, requested_restarts.propose),

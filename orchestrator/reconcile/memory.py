@@ -1,7 +1,10 @@
 """The in-memory state of a run (`Memory`), and the modes in which a run does only one task."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field
+from datetime import datetime
 
+from orchestrator.model.descriptions import Applied
 from orchestrator.model.facts import StartObstacle, StoredIdentity
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Children
@@ -58,6 +61,11 @@ class Memory:
     - `refused_stops`: the daemons that a module did not stop, because they could not start again
     - `wiped_identity`: the identity of the cluster that this run is wiping; the wipe erases it from
       hosts
+    - `is_new_cluster`: this run creates the cluster, so no earlier release has known it
+    - `now`: the time of the plan
+    - `seen_descriptions`: by label, what the mons called current when this workstation's files last
+      matched it; None in Kubernetes, where the API server has the only description
+    - `saved_plan`: the signatures of the changes in the file of `run --plan`
     - `image_error`: why the manifest's image was refused; the running image is used instead
     - `has_budget_loop`: the operator updates the PodDisruptionBudgets in a separate loop
     """
@@ -67,5 +75,9 @@ class Memory:
     failed_changes: dict[ChangeKey, str] = field(default_factory=dict)
     refused_stops: dict[str, StartObstacle] = field(default_factory=dict)
     wiped_identity: StoredIdentity | None = None
+    is_new_cluster: bool = False
+    now: datetime | None = None
+    seen_descriptions: Mapping[str, Applied] | None = None
+    saved_plan: frozenset[str] | None = None
     image_error: Reason | None = None
     has_budget_loop: bool = False

@@ -23,6 +23,7 @@ from orchestrator.ansible.results.facts import Member
 from orchestrator.kinds import replicated
 from orchestrator.model import certificates
 from orchestrator.model.daemons import overview
+from orchestrator.model.descriptions import Applied
 from orchestrator.model.disks import pace, refused_restarts
 from orchestrator.model.disks.decisions import Decision
 from orchestrator.model.facts import Cluster, Facts, FactsQuery, Lock, Restarts, StoredIdentity
@@ -44,8 +45,9 @@ from orchestrator.model.plan import (
 )
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning import operations
+from orchestrator.planning.decommissioning import rebuilds
 from orchestrator.planning.moves import consequences, survived
-from orchestrator.reconcile import fresh_facts, planner, start_checks
+from orchestrator.reconcile import fresh_facts, planner, records, start_checks, views
 from orchestrator.reconcile.forecast_answers import with_forecast
 from orchestrator.reconcile.planner import Memory, Release
 from orchestrator.status.condition_times import Condition
@@ -103,6 +105,8 @@ class World:
       Ansible has prepared, such as pods.
     - `ask_start_obstacles`: asks Kubernetes whether the next pods of daemons will start
     - `review`: may hold back steps of each plan, for example until the user has confirmed them
+    - `keeps_records`: whether the mons get the entries of `records.py`
+    - `remember_seen`: stores `memory.seen_descriptions` for the next run
     - `thorough`: each fact gathering also reads the facts that are normally read only occasionally
     """
 
@@ -121,6 +125,8 @@ class World:
     at_work: Callable[[], AbstractContextManager[None]] = nullcontext
     ask_start_obstacles: start_checks.Ask = lambda _question: {}
     review: Callable[[Plan], Plan] = lambda plan: plan
+    keeps_records: bool = False
+    remember_seen: Callable[[Mapping[str, Applied]], None] = lambda _seen: None
     thorough: bool = False
     memory: Memory = field(default_factory=Memory)
     cache: Cache = field(default_factory=Cache)
@@ -169,8 +175,13 @@ def reconcile(key: ClusterKey, world: World) -> Result:
         if gathering and (gathering.canceled or failed_before_any_result(gathering)):
             return _end_failed_round(cluster, world, gathering)
         facts, plan = compute_plan(cluster, world, facts)
-    plan = planning.locks.block_if_locked(plan, facts)
+    recorded = _store_records(cluster, world, plan, facts)
+    if plan.approvals and recorded is not facts:
+        recorded, plan = compute_plan(cluster, world, recorded)
+    facts, plan = recorded, planning.locks.block_if_locked(plan, recorded)
     if plan.first is None:
+        if not any(reason.transient for reason in plan.blocked):
+            world.memory.is_new_cluster = False  # its creation has ended
         # A run that died may have left our lock behind. Remember it, so that `release_lock`
         # releases it although no step runs.
         if (
@@ -183,6 +194,31 @@ def reconcile(key: ClusterKey, world: World) -> Result:
             )
         return _finish_round(cluster, world, Result(plan=plan, facts=facts))
     return _run_first_step(cluster, world, plan, facts)
+
+
+def _store_records(cluster: CephCluster, world: World, plan: Plan, facts: Facts) -> Facts:
+    """Write what the mons must remember about the manifests, and return the facts with that.
+
+    After a failure, the next round tries again.
+    """
+    is_locked_out = any(planning.locks.foreign_lock_reasons(facts))
+    if is_locked_out or not (world.keeps_records and plan.admin_host and facts.requests.are_known):
+        return facts
+    objects, memory = _objects(cluster, world), world.memory
+    entries = records.missing(objects, facts, plan, memory, writer(world, plan))
+    if entries and world.ansible.apply(variables.for_requests(plan.layout, entries)).ok:
+        facts = world.cache.facts[cluster.key] = records.with_entries(facts, entries)
+    if memory.seen_descriptions is not None:
+        seen = {**memory.seen_descriptions, **records.seen_now(objects, facts, memory)}
+        if seen != memory.seen_descriptions:
+            memory.seen_descriptions = seen
+            world.remember_seen(seen)
+    return facts
+
+
+def writer(world: World, plan: Plan) -> Applied:
+    """Return who writes to which cluster now."""
+    return Applied(fsid=str(plan.fsid), by=world.owner.name, at=timestamp(world.now()))
 
 
 def _too_old_for_first_step(world: World, plan: Plan, facts: Facts) -> set[HostName]:
@@ -278,6 +314,7 @@ def ask(world: World, question: Mapping[str, Any]) -> Cluster | None:
 
 def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
     """Run the planner, cache the pending OSD restarts, and let `world.review` revise the plan."""
+    world.memory.now = world.now()
     plan = planner.plan(_objects(cluster, world), facts, world.memory)
     if plan.restarts is not None:
         world.cache.pending_restarts[cluster.key] = plan.restarts
@@ -501,6 +538,8 @@ def _run_first_step(cluster: CephCluster, world: World, plan: Plan, facts: Facts
         )
     facts = cache_facts_after(cluster.key, world, facts, outcome)
     after = planning.locks.block_if_locked(_plan(cluster, world, facts), facts)
+    facts = _store_records(cluster, world, after, facts)  # a new cluster had no mons before
+    world.memory.is_new_cluster &= not after.converged
     result = Result(plan=after, facts=facts, step=step, outcome=outcome)
     return _finish_round(cluster, world, result)
 
@@ -511,6 +550,7 @@ def _first_step_variables(key: ClusterKey, world: World, plan: Plan, facts: Fact
     creates_cluster = isinstance(step, CreationStep) or (
         isinstance(step, MonStep) and step.new_cluster
     )
+    world.memory.is_new_cluster |= creates_cluster
     fsid = world.identities.begin(key, step.fsid) if creates_cluster else step.fsid
     step_variables = variables.for_step(step, facts, fsid or Fsid(""))
     if world.thorough:  # the playbook ends by gathering facts
@@ -651,13 +691,16 @@ def _write_status(
             )
             new_status = survived.into_status(new_status, facts)  # which failures clients survive
             by_operator = world.memory.has_budget_loop
+            view = views.with_confirmations(cluster, facts, world.memory)
             new_status = operations.into_status(
                 new_status,
                 cluster.spec,
-                facts,
+                view,
                 by_operator=by_operator,
                 annotations=cluster.annotations,
             )
+            new_status = rebuilds.into_status(new_status, cluster.spec, view)
+            new_status = records.into_status(new_status, facts)
         return refused_restarts.with_refused_since(
             status.with_devices(new_status, devices), refused_since
         )

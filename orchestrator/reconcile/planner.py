@@ -42,6 +42,7 @@ from orchestrator.planning.deletion import deletion_order
 from orchestrator.planning.handover import first_step, from_cephadm, release
 from orchestrator.planning.inputs import Inputs, Planner
 from orchestrator.planning.moves import consequences, throttle
+from orchestrator.planning.osds import foreign_disks
 from orchestrator.planning.packages import images, package_plan
 from orchestrator.planning.proposals import Proposal
 from orchestrator.planning.recovery import census
@@ -80,6 +81,7 @@ CLUSTER: tuple[Planner, ...] = (
     cluster.propose_mgrs,
     cluster.report_daemons,
     cluster.propose_osds,
+    foreign_disks.propose,
     host_services.propose,
     firewall.propose,
     stretch.propose,
@@ -176,9 +178,11 @@ def plan_spec(
 def _plan_all(objects: Objects, facts: Facts, memory: Memory) -> Plan:
     if isinstance(memory.mode, Resources) and _must_resources_wait(objects, facts):
         return Plan()
+    terms = views.read_terms(objects, facts, memory)  # of the manifests as the admin wrote them
     if not isinstance(memory.mode, Adoption | Validation):
         objects = images.with_default_image(objects, facts)
     view = views.build_view(objects, facts, memory)
+    view = replace(view, terms=terms) if terms else view
     if blockers := tuple(views.blockers(objects, view, memory)):
         return Plan(blocked=blockers)
     inputs = views.build_inputs(objects, view, memory)

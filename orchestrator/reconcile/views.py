@@ -11,14 +11,16 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from orchestrator.addons import planning as addons
-from orchestrator.kinds import upgrading
-from orchestrator.model import confirmations
+from orchestrator.kinds import descriptions, upgrading
+from orchestrator.model import confirmations, new_fields, terms
 from orchestrator.model.facts import Facts, Host
 from orchestrator.model.objects import Objects
 from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import CephadmStep, ImageStep, PackageStep, Reason, Step
+from orchestrator.model.spec import CephCluster
+from orchestrator.model.terms import Terms
 from orchestrator.model.view import View
-from orchestrator.planning import location
+from orchestrator.planning import location, shutdown
 from orchestrator.planning.decommissioning import in_service
 from orchestrator.planning.handover import from_cephadm
 from orchestrator.planning.hosts import cluster_hosts, shared_conf
@@ -32,7 +34,8 @@ from orchestrator.reconcile.memory import Adoption, Memory, Release, Resources, 
 
 def build_view(objects: Objects, facts: Facts, memory: Memory) -> View:
     """Return a view in which the hosts that failed in this run are unreachable."""
-    view = View.of(facts).with_adopted_daemons(objects)
+    view = with_confirmations(objects.cluster, facts, memory).with_adopted_daemons(objects)
+    view = view.without_external_mons(objects.cluster.spec.mon.external_ids)
     if objects.cluster.deleting and view.identity is None:
         # Wiping erases the cluster's identity from the hosts, so use the one that we remember.
         view = replace(view, identity=memory.wiped_identity)
@@ -42,6 +45,38 @@ def build_view(objects: Objects, facts: Facts, memory: Memory) -> View:
     return view.with_predicted_hosts(
         {name: _failed(host, failed[name]) for name, host in view.hosts.items() if name in failed}
     )
+
+
+def read_terms(objects: Objects, facts: Facts, memory: Memory) -> Terms:
+    """Return what holds edits back. Nothing does while the cluster is created, or for a task."""
+    is_task = memory.mode and not isinstance(memory.mode, Resources)
+    if is_task or objects.cluster.deleting or memory.is_new_cluster or facts.cluster is None:
+        return terms.NO_TERMS
+    annotations, approved, versions = objects.cluster.annotations, memory.saved_plan, {}
+    if approved is not None or terms.requires_approval(annotations):
+        deleted = memory.mode.deleted if isinstance(memory.mode, Resources) else ()
+        versions = descriptions.versions(objects, facts, deleted)
+    if approved is None and terms.requires_approval(annotations):
+        records = facts.requests.approved.items()
+        valid = (record for name, record in records if record.version == versions.get(name))
+        approved = frozenset(signature for record in valid for signature in record.signatures)
+    seen = memory.seen_descriptions
+    return Terms(
+        now=memory.now,
+        restart_hours=terms.read_hours(annotations),
+        limit=terms.read_limit(annotations, facts),
+        approved=approved,
+        versions=versions,
+        is_saved_plan=memory.saved_plan is not None,
+        conflicts=descriptions.conflicts(objects, facts, seen) if seen else {},
+    )
+
+
+def with_confirmations(cluster: CephCluster, facts: Facts, memory: Memory) -> View:
+    """Return a view that knows which fields of the manifest must not act yet."""
+    view = View.of(facts)
+    unconfirmed = new_fields.unconfirmed(cluster, view, is_new_cluster=memory.is_new_cluster)
+    return replace(view, unconfirmed_fields=unconfirmed) if unconfirmed else view
 
 
 def _failed(host: Host, failure: Failure) -> Host:
@@ -129,7 +164,12 @@ def view_with_directives(objects: Objects, facts: Facts) -> View:
 
 def blockers(objects: Objects, facts: Facts, memory: Memory) -> Iterator[Reason]:
     """Yield the blockers that prevent any planning."""
-    if isinstance(memory.mode, Adoption | Resources | Validation):
+    if isinstance(memory.mode, Adoption | Validation):
+        return
+    if note := shutdown.note(objects.cluster.annotations, facts):
+        yield shutdown.reason(note)
+        return
+    if isinstance(memory.mode, Resources):
         return
     cluster = objects.cluster
     # If these steps failed, other steps would conflict with cephadm or lack Ceph's programs.

@@ -245,8 +245,7 @@ def _pass_condition(plan: Plan, outcome: Outcome | None, *, deleting: bool) -> C
     if plan.blocked:
         worst_first = sorted(plan.blocked, key=lambda reason: reason.code != "NoQuorum")
         text = "; ".join(map(format_reason, worst_first))
-        all_transient = all(reason.transient for reason in plan.blocked)
-        if all_transient:
+        if all(reason.is_harmless for reason in plan.blocked):
             return _progressing_condition(text[:LONGEST_TEXT], Cause.WAITING)
         has_failed = any(reason.code in _FAILED_IN_THIS_RUN for reason in plan.blocked)
         return _error_condition(text, Cause.RUN_FAILED if has_failed else Cause.BLOCKED)

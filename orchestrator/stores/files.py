@@ -20,6 +20,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, TextIO
 
+from orchestrator.model.descriptions import Applied
 from orchestrator.model.facts import StoredIdentity
 from orchestrator.model.names import ClusterKey, Fsid
 from orchestrator.model.owner import Owner
@@ -108,7 +109,7 @@ class StatusFile:
 
     def forget(self, key: ClusterKey) -> None:
         """Delete the stored status and generation number, because the cluster is gone."""
-        for name in ("status.json", "generation.json"):
+        for name in ("status.json", "generation.json", "applied.json"):
             _remove(self.home.cluster_folder(key) / name)
 
 
@@ -182,6 +183,19 @@ class IdentityFile:
         A later cluster with the same name gets a new identity.
         """
         _remove(self._path(key))
+
+
+def seen_descriptions(home: Home, key: ClusterKey) -> dict[str, Applied]:
+    """Return what the mons called current when the files of this workstation last matched it."""
+    stored = _read(home.cluster_folder(key) / "applied.json")
+    return {name: Applied.parse(document) for name, document in stored.items()}
+
+
+def store_seen_descriptions(home: Home, key: ClusterKey, seen: Mapping[str, Applied]) -> None:
+    """Save them. If that fails, the next run may only ask for a needless confirmation."""
+    with suppress(StoreError):
+        documents = {name: record.document for name, record in seen.items()}
+        _write(home.cluster_folder(key) / "applied.json", documents)
 
 
 def hints(home: Home, key: ClusterKey) -> dict[str, Any]:

@@ -27,7 +27,7 @@ _OF_MANIFESTS = """
     NotificationLabelIgnored ObjectStoreImpossible ObjectStoreIncomplete ObjectStoreNotBuilt
     ObjectUserImpossible ObjectUserNotBuilt OptionTakenBack PoolIncomplete RadosNamespaceImpossible
     ReadAffinityUnsafe SecondMirror SeveralClusters VersionNotAdvised VirtualAddressRefused
-    WorkloadImpossible ZoneImpossible
+    RookModuleIgnored StoreUnavailable WorkloadImpossible ZoneImpossible
 """
 _OF_INVENTORY = """
     AmbiguousNode BucketFileNotWritten CephadmIsOn CertificateRefused CrushHostTaken

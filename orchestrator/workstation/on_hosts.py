@@ -11,6 +11,7 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -43,9 +44,9 @@ from orchestrator.model.objects import Child, Children, Objects
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import MoveStep, Plan, Reason, Step
 from orchestrator.model.spec import CephCluster
-from orchestrator.planning.recovery import membership
 from orchestrator.reconcile import one_round
 from orchestrator.reconcile.converge import WaitLimit, converge
+from orchestrator.reconcile.memory import Memory
 from orchestrator.report.record import RunRecord, document
 from orchestrator.report.recorder import Recorder
 from orchestrator.stores import files, optional_writes
@@ -119,14 +120,9 @@ class Workstation:
         ):
             return result
         objects = Objects(cluster=self.cluster, children=self.world.children(self.cluster))
-        # `survey` decides for each disk whether it becomes an OSD.
-        devices = device_report.drop_redundant_volumes(
-            planning.survey(self.cluster.spec, facts)[0].devices
-        )
-        records = orch_backend.snapshot(
-            objects, membership.members(facts), devices, timestamp(self.world.now())
-        )
-        outcome = self._run_on_admin_host(plan, "snapshot.yml", snapshot_records=records)
+        records = orch_backend.snapshot(objects, facts, timestamp(self.world.now()))
+        storing = variables.for_admin_host(plan.layout, "snapshot.yml", snapshot_records=records)
+        outcome = self.apply_unlocked(storing, check=False)
         failure_notices = (
             Reason(code="OrchOutdated", message=f"`ceph orch` was not told of this run: {why}")
             for why in outcome.failures
@@ -172,26 +168,18 @@ class Workstation:
         facts = self.world.cache.facts.pop(self.cluster.key)
         step_variables = variables.for_step(step, facts, step.fsid or Fsid(""))
         with self.interruption.catch_signals():
-            return self._apply_unlocked(step_variables, check=check)
+            return self.apply_unlocked(step_variables, check=check)
 
     def store_requests(self, plan: Plan, stored: Sequence[str], removed: Sequence[str]) -> Outcome:
         """Store and remove requests that consist only of a name. No cluster lock is taken."""
         self.world.cache.facts.clear()
-        new: dict[str, object] = {name: {} for name in stored}
+        documents: dict[str, object] = {**dict.fromkeys(removed), **{name: {} for name in stored}}
+        run_variables = variables.for_requests(plan.layout, documents, days=1)
         with self.interruption.catch_signals():
-            return self._run_on_admin_host(
-                plan, "request.yml", requests_stored=new, requests_removed=list(removed)
-            )
+            return self.apply_unlocked(run_variables, check=False)
 
-    def _run_on_admin_host(self, plan: Plan, playbook: str, **extra_variables: object) -> Outcome:
-        host = plan.admin_host or HostName("")
-        extra = {"ceph_fsid": str(plan.fsid), "ceph_admin_host": str(host), **extra_variables}
-        run_variables = variables.Variables(
-            playbook=playbook, targets=(host,), hosts={host: {}}, extra=extra
-        )
-        return self._apply_unlocked(run_variables, check=False)
-
-    def _apply_unlocked(self, run_variables: variables.Variables, *, check: bool) -> Outcome:
+    def apply_unlocked(self, run_variables: variables.Variables, *, check: bool = False) -> Outcome:
+        """Run a playbook beside any other run, without the cluster lock."""
         return self.world.ansible.apply(run_variables, check=check)
 
     def deletable_resources(self) -> tuple[Children, Outcome | None]:
@@ -366,6 +354,9 @@ def build_workstation(  # noqa: PLR0913 - the last three are for Ansible
         on_result=view.on_result,
         on_wait=view.on_wait,
         pause=interruption.sleep,
+        keeps_records=True,
+        remember_seen=partial(files.store_seen_descriptions, home, cluster.key),
+        memory=Memory(seen_descriptions=files.seen_descriptions(home, cluster.key)),
         cache=one_round.Cache(facts=facts),
     )
     return Workstation(

@@ -187,7 +187,7 @@ class KubernetesWorkstation(Workstation):
             if not resource.ready
         )
 
-    def _apply_unlocked(self, run_variables: Variables, *, check: bool) -> Outcome:
+    def apply_unlocked(self, run_variables: Variables, *, check: bool = False) -> Outcome:
         """Run a playbook without taking the operator's Lease.
 
         If the playbook succeeds, update an annotation of the CephCluster. This makes the

@@ -22,6 +22,7 @@ def test_only_the_passes_turn_a_plan_into_another():
         "planning/moves/throttle.py",
         "planning/skipped_steps.py",
         "planning/gate.py",
+        "planning/waiting_edits.py",  # a part of the gate
         "reconcile/planner.py",
         "planning/locks.py",  # a round applies it, as a preview shows the plan despite a lock
     }

@@ -16,6 +16,7 @@ WITHOUT_A_STEP = {
     "connect",
     "request",
     "reboot",
+    "shutdown",
     "snapshot",
     "metrics",
     "recover",

@@ -21,7 +21,11 @@ def files_with(pattern, paths):
 @pytest.mark.parametrize(
     ("knowledge", "roles"),
     [
-        (r"daemon_supervisor|systemd|systemctl|journalctl|\.service\b|ceph\.unit\b", {"daemon"}),
+        # In Kubernetes, the command line itself scales the Deployments for a shutdown.
+        (
+            r"daemon_supervisor|systemd|systemctl|journalctl|\.service\b|ceph\.unit\b",
+            {"daemon", "shutdown"},
+        ),
         # Claims and drivers are objects of Kubernetes that no other supervisor could run.
         (r"ceph_kubernetes_(?!bucket_claim|volume_claim|workload)", {"daemon"}),
         (r"state: restarted", set()),

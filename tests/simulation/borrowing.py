@@ -40,6 +40,8 @@ def borrowed(ceph):
 
 def _has_operation(ceph, name):
     """Return whether an operation is open that may keep this between two runs."""
+    if "shutdown/current" in ceph.requests():
+        return True
     if name.startswith(_NOOUT):
         return ceph.is_away_on_purpose(name.removeprefix(_NOOUT))
     if name == "noautoscale":

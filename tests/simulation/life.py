@@ -23,7 +23,7 @@ from orchestrator.ansible.arguments import variables
 from orchestrator.model.daemons.containers import Runtime
 from orchestrator.model.owner import Owner
 from orchestrator.model.stored_requests.retirements import OsdGoal
-from orchestrator.planning.decommissioning import host_requests, osd_requests
+from orchestrator.planning.decommissioning import host_requests, osd_requests, rebuild_requests
 from orchestrator.planning.decommissioning.request_change import NotFoundError, RefusedError
 from orchestrator.planning.recovery import choice
 from orchestrator.reconcile import one_round
@@ -170,6 +170,22 @@ class Simulation:
 
     def replace_osd(self, number):
         self._retire(OsdGoal.REPLACE, number)
+
+    def _ask_about_rebuild(self, propose, **more):
+        self._ask(partial(propose, self.world().specs.cluster.spec, **more))
+
+    def rebuild_osds(self, number):
+        ids = {pick(self.ceph.data.osds, number + offset) for offset in range(2)}
+        self._ask_about_rebuild(rebuild_requests.begin, ids=sorted(ids), force=False)
+
+    def pause_rebuild(self, _number):
+        self._ask_about_rebuild(rebuild_requests.pause)
+
+    def resume_rebuild(self, _number):
+        self._ask_about_rebuild(rebuild_requests.resume)
+
+    def cancel_rebuild(self, _number):
+        self._ask_about_rebuild(rebuild_requests.cancel)
 
     def cancel_osd(self, number):
         ids = {

@@ -70,6 +70,7 @@ SHARED = {
             k8s_daily="daily published",
             k8s_stores="stores",
             k8s_overlaps="overlaps",
+            k8s_orch="orch",
         ),
         **_laws("k8s-laws", "kubernetes"),
         **_in(
@@ -137,6 +138,10 @@ ALONE = {
         audit="audit",
         audit_by_hand="audit_capacity audit_remedies erasure_codes",
         watch="watch",
+        terms="terms",
+        rebuild="rebuild",
+        leftovers="leftovers",
+        dist="dist",
         shared_conf="shared_conf",
         recovery_encrypted="recovery_encrypted",
     ),
@@ -148,15 +153,18 @@ ALONE = {
     **_in(  # these replace or destroy the example's cluster, or have other nodes
         "kubernetes",
         k8s_claims="claim_examples claims",
+        k8s_connect="connect",
         k8s_csi="csi",
         k8s_encryption="encryption",
         k8s_image="make_image",
+        k8s_migration="migration",
         k8s_molecule="molecule",
         k8s_namespaces="other_namespace",
         k8s_plugin="plugin",
         k8s_rook="rook_made",
         k8s_stretch="stretch",
         k8s_deletion="second_cluster teardown",
+        k8s_terms="terms",
         k8s_upgrades="upgrade",
     ),
     "k8s-accidents": Part(files("kubernetes", "accidents")),
@@ -166,7 +174,8 @@ ALONE = {
     "foreign-text": Part(
         [*files("properties/foreign_text", "facts manifests"), *files("integration", "ceph_conf")]
     ),
-    "simulation": Part(files("simulation", "broken_clusters honesty lives")),
+    "fields": Part(files("properties", "no_field_is_dropped")),
+    "simulation": Part(files("simulation", "broken_clusters honesty lives terms")),
     "without-ceph": Part(
         [
             *files("integration", "key_stores sops"),

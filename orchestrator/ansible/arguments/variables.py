@@ -30,6 +30,7 @@ from orchestrator.model.plan import (
     HostStep,
     ImageStep,
     KeyStep,
+    Layout,
     MgrStep,
     MonStep,
     MoveStep,
@@ -116,6 +117,27 @@ def for_package_queries(requests: Mapping[HostName, PackageRequest]) -> Variable
     """Return the Ansible variables to gather facts and query package repositories."""
     hosts = {name: packages.query(request) for name, request in requests.items()}
     return Variables(playbook="facts.yml", targets=tuple(hosts), hosts=hosts, extra={})
+
+
+def for_admin_host(layout: Layout, playbook: str, **extra_variables: object) -> Variables:
+    """Return the variables for a playbook that only sends commands to Ceph."""
+    host = layout.admin_host or HostName("")
+    extra = {"ceph_fsid": str(layout.fsid), "ceph_admin_host": str(host), **extra_variables}
+    return Variables(playbook=playbook, targets=(host,), hosts={host: {}}, extra=extra)
+
+
+def for_requests(layout: Layout, documents: Mapping[str, Any], days: int = 0) -> Variables:
+    """Return the variables that write entries of the mons' store. A document None removes one.
+
+    The entries expire after `days`, or never with 0.
+    """
+    return for_admin_host(
+        layout,
+        "request.yml",
+        requests_stored={key: value for key, value in documents.items() if value is not None},
+        requests_removed=[key for key, value in documents.items() if value is None],
+        requests_days=days,
+    )
 
 
 def _creation_variables(step: CreationStep, facts: Facts, fsid: Fsid) -> Variables:

@@ -34,8 +34,8 @@ def build_outcome(
 ) -> Outcome:
     """Build an Outcome with a report for each node, including the node's cached disk scan.
 
-    `answer` has the gathered facts: `hosts` by node name, `cluster` for Ceph, and `secret_facts`
-    about the Secrets. The report of the first ready node also has the state of the Ceph cluster.
+    `answer` has the gathered facts: `hosts` by node name, `cluster` for Ceph, and `of_all_nodes`,
+    such as those about Secrets. The report of the first ready node also has the state of Ceph.
     `cached_scans` has the cached disk scan of each node.
     """
     ready = ready_nodes(all_nodes)
@@ -44,7 +44,7 @@ def build_outcome(
             "host": {
                 **host,
                 **disk_fields(cached_scans.get(HostName(name), NO_SCAN).report),
-                **answer.get("secret_facts", {}),
+                **answer.get("of_all_nodes", {}),
             },
             "cluster": answer["cluster"] if name == ready[0].member.name else None,
         }

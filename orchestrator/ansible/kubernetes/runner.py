@@ -14,6 +14,7 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 
+from orchestrator.addons import orch_backend
 from orchestrator.ansible import private
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.kubernetes import (
@@ -22,6 +23,7 @@ from orchestrator.ansible.kubernetes import (
     jobs,
     manifest_secrets,
     nodes,
+    other_namespaces,
     reports,
     workers,
 )
@@ -53,7 +55,7 @@ from orchestrator.ansible.run import (
     silent_callbacks,
 )
 from orchestrator.model.facts import USUAL_QUERY, FactsQuery, StartObstacle
-from orchestrator.model.formats.raw import Raw, text_at, value_at
+from orchestrator.model.formats.raw import Raw, mapping_at, text_at, value_at
 from orchestrator.model.mons import mon_objects
 from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings
@@ -527,7 +529,14 @@ class ClusterRunner:
             canceled or self._canceled,
         )
         self._cache.start_if_needed(text_at(self._cluster(), "metadata", "namespace"))
-        return {**answer, "secret_facts": secret_facts}
+        return {**answer, "of_all_nodes": {**secret_facts, **self._other_namespaces()}}
+
+    def _other_namespaces(self) -> dict[str, Any]:
+        """Return the fact about other Ceph clusters, if the manifest lets their disks be wiped."""
+        if not value_at(self._cluster(), "spec", "cleanupPolicy", "wipeDevicesFromOtherClusters"):
+            return {}
+        fsids = other_namespaces.list_fsids(self._connection, self._api.namespace)
+        return {"fsids_in_kubernetes": fsids}
 
     def _pod_for_ceph(self) -> str:
         """Return the pod in which to talk to Ceph, or "" to do that on this machine."""
@@ -639,6 +648,8 @@ class ClusterRunner:
         """
         raw = self._settings.applied(self._cluster())
         operator_fields = self._settings.told  # non-default settings that affect Kubernetes objects
+        if orch_backend.is_requested(mapping_at(raw, "metadata", "annotations")):
+            operator_fields = {**operator_fields, "mgrModule": orch_backend.module_source()}
         metadata_fields = ("name", "namespace", "uid", "deletionTimestamp")
         metadata = {
             name: raw["metadata"][name] for name in metadata_fields if name in raw["metadata"]
@@ -659,11 +670,15 @@ def _needs_osd_sizes(cluster: Raw) -> bool:
 def _only_sends_ceph_commands(variables: Variables) -> bool:
     """Return whether a run only sends commands to Ceph, and so needs no API server.
 
-    `request.yml` stores or removes requests in the mons. `retirement.yml` takes OSDs and hosts out
-    of service, and needs the API server only if it is given daemons to act on.
+    `request.yml` stores or removes requests in the mons, and `shutdown.yml` sets flags.
+    `retirement.yml` takes OSDs and hosts out of service, and needs the API server only if it is
+    given daemons to act on.
     """
     daemon_variables = ("retirement_units", "retirement_deployments")
     touches_daemons = any(
         host.get(name) for host in variables.hosts.values() for name in daemon_variables
     )
-    return variables.playbook in {"retirement.yml", "request.yml"} and not touches_daemons
+    return (
+        variables.playbook in {"retirement.yml", "request.yml", "shutdown.yml"}
+        and not touches_daemons
+    )

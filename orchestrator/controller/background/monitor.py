@@ -19,6 +19,7 @@ from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.process.logs import log
 from orchestrator.controller.process.metrics import Metrics
 from orchestrator.model.facts import Cluster
+from orchestrator.model.formats.raw import value_at
 from orchestrator.model.names import ClusterKey
 from orchestrator.planning.moves import survived
 from orchestrator.stores import StoreError
@@ -60,6 +61,7 @@ class Monitor:
     metrics: Metrics
     clock: Callable[[], float] = time.monotonic
     _last_data_state: DataState = field(default_factory=DataState)
+    _last_quorum: frozenset[str] = frozenset()
     _thread: threading.Thread | None = None
     _last_check_times: dict[str, float] = field(default_factory=dict)
 
@@ -128,6 +130,8 @@ class Monitor:
         if "mon" in due and self._has_missing_mons(cluster) and not self.is_mon_check_paused():
             log.info("mons are out of quorum: a pass is made")
             self.queue_pass(self.managed.key)
+        if "mon" in due and cluster:
+            self._wake_on_new_quorum(cluster)
         if "osd" in due and cluster:
             self._wake_on_osd_change(cluster)
 
@@ -155,6 +159,13 @@ class Monitor:
 
     def _has_missing_mons(self, cluster: Cluster | None) -> bool:
         return cluster is None or len(cluster.quorum_names) < len(cluster.mons)
+
+    def _wake_on_new_quorum(self, cluster: Cluster) -> None:
+        """Trigger a pass if an external mon has joined or left, because clients must be told."""
+        external = value_at(self.managed.source.latest, "spec", "mon", "externalMonIDs")
+        before, self._last_quorum = self._last_quorum, frozenset(cluster.quorum_names)
+        if external and before != self._last_quorum:
+            self.queue_pass(self.managed.key)
 
     def _wake_on_osd_change(self, cluster: Cluster) -> None:
         """Trigger a reconcile pass if the state of the OSDs or of their data has changed."""

@@ -29,6 +29,7 @@ from orchestrator.controller.resources.object_writer import ObjectWriter
 from orchestrator.controller.resources.tenant_reads import BackgroundCall
 from orchestrator.kinds.buckets import CLAIM
 from orchestrator.kinds.states import Phase, State
+from orchestrator.model import descriptions
 from orchestrator.model.daemons import key_generations
 from orchestrator.model.facts import USUAL_QUERY, FactsQuery
 from orchestrator.model.manifest import SpecError, parse_object
@@ -273,12 +274,15 @@ def _report_and_schedule(
     tried = [resource for resource in planned.valid if resource.child.key not in untried]
     plans = invalid_references.explain(planned.plan.resources, work.invalid)
     phases = work.reporter.write_statuses(tried, plans, facts, failures)
-    released = [
-        call_or_report_error(
-            resource, partial(work.removals.release_if_removed, resource, facts, failures)
-        )
-        for resource in planned.removable
-    ]
+    unapproved = {name: one.reason for one in planned.plan.approvals for name in one.signatures}
+    released = []
+    for resource in planned.removable:
+        if why := unapproved.get(descriptions.label(resource.child.key)):
+            work.writer.write_status(resource, State(phase=Phase.DELETING, message=why.message))
+            phases.add(Phase.PROGRESSING)
+        else:
+            release = partial(work.removals.release_if_removed, resource, facts, failures)
+            released.append(call_or_report_error(resource, release))
 
     # Poll, because no watch event reports that a pool has its first OSD, or that a key rotation has
     # ended. `OF_RESOURCES` lists the daemon types that belong to child resources, such as MDS.

@@ -91,7 +91,9 @@ class Reporter:
             for notice in plan.notices
             if notice.code == "TooManyPlacementGroups" and not notice.object
         )
-        announce(self.writer.write_event, self.managed.source.latest, cluster_notices)
+        # An admin looks for the plans that await approval at the CephCluster.
+        requests = (approval.reason for approval in plan.approvals)
+        announce(self.writer.write_event, self.managed.source.latest, (*cluster_notices, *requests))
 
     def warn_of_risks(self, step: Step) -> None:
         """Write a warning Event on the CephCluster if the step has changes that carry a risk."""

@@ -17,6 +17,7 @@ from orchestrator.controller.resources.object_reports import Reporter, write_rep
 from orchestrator.controller.resources.object_writer import ObjectWriter
 from orchestrator.kinds import all_resources, replicated, states, upgrading
 from orchestrator.kinds.states import Phase
+from orchestrator.model import terms
 from orchestrator.model.daemons import overview
 from orchestrator.model.facts import USUAL_QUERY, Facts, FactsQuery
 from orchestrator.model.names import Fsid, ObjectKey
@@ -27,7 +28,7 @@ from orchestrator.model.spec import CephCluster
 from orchestrator.model.subjects import Subject
 from orchestrator.model.view import View
 from orchestrator.planning.moves import consequences
-from orchestrator.reconcile import planner, start_checks
+from orchestrator.reconcile import one_round, planner, records, start_checks
 from orchestrator.reconcile.forecast_answers import with_forecast
 from orchestrator.reconcile.planner import Memory
 from orchestrator.stores.kubernetes.objects import ChildResource
@@ -104,9 +105,20 @@ class ObjectWork:
         plan, removable = self._plan_with_checked_removals(wanted, removable, gathered)
         if plan.admin_host is None:  # the host that would run Ceph's commands
             return None
+        if approved := self._store_approvals(plan, gathered):
+            plan = make_plan(self.managed, wanted, removable, approved, self.query)
         self.reporter.report_plan(wanted, facts, plan)
         self.reporter.announce_notices(valid, wanted, facts, plan)
         return Planned(valid=valid, removable=removable, wanted=wanted, facts=facts, plan=plan)
+
+    def _store_approvals(self, plan: Plan, facts: Facts) -> Facts | None:
+        """Store the approval that the annotation gives. Return the facts with it, or None."""
+        ids = terms.approved_plans(self.cluster.annotations)
+        writer = one_round.writer(self.managed.world, plan)
+        entries = records.approvals(plan.approvals, ids, facts, writer)
+        storing = variables.for_requests(plan.layout, entries)
+        is_stored = entries and self.managed.child_runner.apply(storing).ok
+        return records.with_entries(facts, entries) if is_stored else None
 
     def run_playbook(self, planned: Planned, step: Step) -> Outcome:
         """Warn of the risks of a step, and run it. One playbook run makes all its changes."""
@@ -180,7 +192,11 @@ def make_plan(
     query: FactsQuery,
 ) -> Plan:
     """Return the plan for the resources. If it moves data, it includes a forecast from Ceph."""
-    memory = Memory(mode=planner.Resources(_children(deleted)))
+    memory = Memory(
+        mode=planner.Resources(_children(deleted)),
+        now=managed.world.now(),
+        saved_plan=managed.world.memory.saved_plan,
+    )
     plan = planner.plan(wanted, facts, memory)
     if plan.map_edits:  # edits of Ceph's maps, which may move data
         answer = managed.child_runner.facts(

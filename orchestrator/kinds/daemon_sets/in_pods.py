@@ -15,7 +15,7 @@ from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, SetPl
 from orchestrator.model.facts import Daemon, Host
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.view import View
-from orchestrator.planning import gate
+from orchestrator.planning import gate, waiting_edits
 from orchestrator.planning.daemons import postponed_edits
 
 
@@ -75,6 +75,7 @@ def _member(
         outage = None if work else starting or outage
     directive = pod_daemons.directive(view, host, daemon)
     wanted_hash = wanted.role_input(daemon.id)["record"]
+    by_terms = waiting_edits.blocker(view, work.change) if work else None
     # A Deployment without a config hash was created by Rook. Taking it over only writes
     # annotations, and restarts nothing.
     return rollout.Member(
@@ -83,7 +84,7 @@ def _member(
         outage=outage,
         needed_change=work,
         restarts=bool(daemon.config_hash),
-        stop_blocker=gate.start_blocker(view, daemon.name),
+        stop_blocker=by_terms or gate.start_blocker(view, daemon.name),
         postponed=tuple(postponed_edits.reasons(daemon, directive, wanted_hash)),
         suspension=directive.suspension,
     )

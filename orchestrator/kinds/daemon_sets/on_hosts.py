@@ -25,7 +25,7 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.kube import Placement
 from orchestrator.model.subjects import Subject
 from orchestrator.model.view import View
-from orchestrator.planning import firewall, gate
+from orchestrator.planning import firewall, gate, waiting_edits
 from orchestrator.planning.daemons import postponed_edits
 from orchestrator.planning.daemons.daemon_repair import Repair, needed_repair
 from orchestrator.planning.mons import mon_members
@@ -327,7 +327,10 @@ class HostSet:
             if self._port_conflicts and repair.restarts and not member.is_down:
                 return member  # wait, or clients would see a mix of old and new ports
             work = self._daemon_change(repair.change, daemon.id, host)
-            blocker = self._gate.blocker(daemon.name) if repair.restarts else None
+            blocker = None
+            if repair.restarts:
+                by_terms = waiting_edits.blocker(self.view, repair.change)
+                blocker = by_terms or self._gate.blocker(daemon.name)
             return replace(
                 member, needed_change=work, restarts=repair.restarts, stop_blocker=blocker
             )

@@ -12,7 +12,7 @@ from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, SetPl
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.directive import Suspension
 from orchestrator.model.facts import Daemon, Facts, Host
-from orchestrator.model.plan import Reason
+from orchestrator.model.plan import WANTED_WAITS, Reason
 from orchestrator.planning import gate
 
 
@@ -62,7 +62,11 @@ def plan(
             for member in members
             if member.needed_change and member.restarts and not member.is_down
         ),
-        key=lambda member: (member.serves, member.daemon.id in wanted.restart_last),
+        key=lambda member: (
+            member.serves,
+            bool(member.stop_blocker and member.stop_blocker.code in WANTED_WAITS),
+            member.daemon.id in wanted.restart_last,
+        ),
     )
     restart_changes = [member.needed_change for member in restart_queue if member.needed_change]
     next_to_restart = restart_queue[0] if restart_queue else None

@@ -122,7 +122,7 @@ def _usability(store: ComparedStore) -> Usability:
     ]
     if not blocked:
         return Usability.COMING if store.awaits_service else Usability.USABLE
-    return Usability.COMING if any(reason.transient for reason in blocked) else Usability.REFUSED
+    return Usability.COMING if any(reason.is_harmless for reason in blocked) else Usability.REFUSED
 
 
 def _concerns_only_gateways(reason: Reason) -> bool:

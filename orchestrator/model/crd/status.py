@@ -181,7 +181,17 @@ class Survival(Section):
     warning: str = ""
 
 
+class Write(Section):
+    """Who has applied objects at one time. `objects` names the first of `count`, with versions."""
+
+    at: str = ""
+    by: str = ""
+    count: int = 0
+    objects: tuple[str, ...] = ()
+
+
 class Overview(Section):
+    applied: tuple[Write, ...] = ()
     certificates: tuple[Certificate, ...] = ()
     daemons: tuple[DaemonCount, ...] = ()
     last_backup: str = ""

@@ -72,7 +72,10 @@ def wanted_by_cluster(
     The wanted OSDs are those that exist, plus those that the selected blank disks will get. If
     there are PVCs (`facts.claims`), the device sets' total count replaces a lower existing number.
     """
-    wanted = {DaemonType.MON: spec.mon.count, DaemonType.MGR: spec.mgr.count}
+    wanted = {
+        DaemonType.MON: spec.mon.count + len(spec.mon.external_ids),
+        DaemonType.MGR: spec.mgr.count,
+    }
     if facts.cluster and (osds := serving_by_maps(facts.cluster).get(DaemonType.OSD)) is not None:
         blank_devices = (device.wanted for device in devices if device.state is State.SELECTED)
         pvc_osds = sum(group.count for group in spec.storage.storage_class_device_sets)

@@ -77,6 +77,7 @@ class Upgrade:
     - `current`: the daemon type to upgrade now
     - `osd_release`: the value to set for `require-osd-release` at the end; empty if no change
       is needed
+    - `excluded_hosts`: the hosts outside the admin's limit. Only their mons and mgrs are upgraded.
     """
 
     sources: tuple[str, ...]
@@ -85,3 +86,8 @@ class Upgrade:
     current: DaemonType
     obstacles: tuple[UpgradeBlocker, ...] = ()
     osd_release: str = ""
+    excluded_hosts: tuple[str, ...] = ()
+
+    def is_excluded(self, host: str, kind: DaemonType) -> bool:
+        """Return whether the limit keeps these daemons back. Ceph needs all mons and mgrs first."""
+        return kind not in {DaemonType.MON, DaemonType.MGR} and host in self.excluded_hosts

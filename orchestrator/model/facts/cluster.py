@@ -1,7 +1,7 @@
 """The facts that the mons and the mgr report about the cluster."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Annotated, Any
 
 from pydantic import Field
@@ -385,3 +385,7 @@ class Cluster:
     def requests(self) -> StoredRequests:
         """The typed values of `intents`."""
         return StoredRequests(self.intents)
+
+    def with_stored(self, documents: Mapping[str, Mapping[str, Any]]) -> "Cluster":
+        """Return the cluster as it is once the mons have these documents, by key."""
+        return replace(self, intents={**(self.intents or {}), **documents})

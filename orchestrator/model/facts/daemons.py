@@ -91,6 +91,7 @@ class Daemon(Supervised, Configured):
     - `changed_at`: when we last changed its systemd unit, as a Unix time; None if unknown
     - `grown`: one of the OSD's devices has grown since the OSD started
     - `growth_error`: why the OSD could not expand to the new device size at its last start
+    - `objectstore`: what Rook's label of its Deployment says, if that is not `bluestore`
     - `replace_request`, `replace_stage`: the values of Rook's annotations for replacing the OSD
     """
 
@@ -122,6 +123,7 @@ class Daemon(Supervised, Configured):
     changed_at: float | None = None
     grown: bool = False
     growth_error: str = ""
+    objectstore: str = ""
     replace_request: str = ""
     replace_stage: str = ""
     node_affinity: Mapping[str, Any] = field(default_factory=dict, hash=False)

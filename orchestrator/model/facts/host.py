@@ -189,6 +189,7 @@ class Host:
     - `binaries`: the installed programs of Ceph, such as `ceph-mon`
     - `put_aside`: removed daemons whose data folder was renamed and kept
     - `recovering`: an unfinished recovery of the cluster has created its first mon here
+    - `shutdown`: who has shut the cluster down and when, while that holds this host's daemons
     - `unfinished`: devices that we began to prepare for OSDs, but did not finish
     - `services`: auxiliary services, such as `crash` and `logrotate`
     - `addons`: programs that we run beside Ceph, such as haproxy
@@ -203,6 +204,7 @@ class Host:
     - `data_dirs`: the data folders of the cluster's mons, as read from their pods
     - `other_mons`: mons of other clusters that have data on this node; only gathered before our
       first mons are created
+    - `fsids_in_kubernetes`: the clusters in other namespaces; None unless they had to be listed
     - `stranded`: the daemons of other nodes that are unreachable
 
     These fields describe the whole namespace, so only the first node has them:
@@ -240,6 +242,7 @@ class Host:
     admin_keyring: bool = False
     put_aside: tuple[PutAside, ...] = ()
     recovering: bool = False
+    shutdown: str = ""
     crash_dumps: int = 0
     memory_bytes: int = 0
     processors: int = 0
@@ -247,6 +250,7 @@ class Host:
     stranded: tuple[Daemon, ...] = ()
     other_clusters: tuple[OtherCluster, ...] = ()
     other_mons: tuple[OtherMon, ...] = ()
+    fsids_in_kubernetes: tuple[Fsid, ...] | None = None
     mon_ports: tuple[Listener, ...] = ()
     held_ports: tuple[HeldPort, ...] = ()
     firewalls: tuple[str, ...] = ()

@@ -5,7 +5,7 @@ from typing import Annotated
 
 from pydantic import ConfigDict, Field
 
-from orchestrator.model import addon_requests, adoption, confirmations
+from orchestrator.model import addon_requests, adoption, confirmations, new_fields, terms
 from orchestrator.model.daemons import upgrade
 from orchestrator.model.disks import pace
 from orchestrator.model.manifest.mistakes.problems import ABSENT, Finding
@@ -59,7 +59,8 @@ def check_annotations(metadata: Metadata) -> tuple[Finding, ...]:
     """Check our annotations: for the upgrade pause, add-ons, backfill pace and other fsids."""
     annotations = metadata.annotations
     findings = list(_check_pause(metadata))
-    mistakes = (*addon_requests.mistakes(annotations), *pace.mistakes(annotations))
+    readers = (addon_requests, confirmations, new_fields, pace, terms)
+    mistakes = (mistake for reader in readers for mistake in reader.mistakes(annotations))
     for name, message, advice in mistakes:
         findings.append(
             Finding(("metadata", "annotations", name), message, advice, annotations[name])

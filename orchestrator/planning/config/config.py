@@ -34,6 +34,7 @@ from orchestrator.model.plan import (
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.config import (
+    limited_options,
     mclock,
     moved_options,
     osd_faults,
@@ -80,6 +81,10 @@ The first two are Rook's defaults. The last one closes the security hole CVE-202
 
 def manifest_settings(context: Context) -> tuple[ConfigSetting, ...]:
     """Return all Ceph options that the manifest sets, except those that come from a Secret."""
+    return _sort_settings(limited_options.within_limit(_unlimited_settings(context), context.view))
+
+
+def _unlimited_settings(context: Context) -> tuple[ConfigSetting, ...]:
     unsupported_options = mon_release.unknown_options(context)
     return settings_from_spec(context.spec, context.mons, context.mgrs, unsupported_options)
 
@@ -238,6 +243,7 @@ def blocking_reasons(context: Context) -> Iterator[Reason]:
     # These report running daemons that take another value from ceph.conf (the source "file").
     yield from moved_options.unapplied_reasons(context, "file")
     yield from secrets.resolve_options(context).reasons(context.view)
+    yield from limited_options.reasons(_unlimited_settings(context), context.view)
     yield from full_ratios.blocking_reasons(context.spec, context.view.cluster)
 
 

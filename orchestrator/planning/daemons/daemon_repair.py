@@ -99,10 +99,11 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
     if takes_over and not supervisor.shares_ceph_conf(host):
         reason = "it is taken over; no restart, unless its pod differs from the manifest"
     change = Change(action=action, subject=subject, host=host.name, reason=reason)
-    # A change lists the settings twice: `differs` has their values, but only for an update, and
-    # `edits` has their names, also for an upgrade.
+    # A change lists the settings twice: `differs` has their values, if the daemon runs, and
+    # `edits` has their names, also for an upgrade or a start.
     differs: tuple[Delta, ...] = ()
-    if action is Action.UPDATE and daemon.config_hash:
+    is_edited = daemon.config_hash != record or bool(directive.redeploy_reason)
+    if daemon.config_hash and (action is Action.UPDATE or (action is Action.REPAIR and is_edited)):
         _, differs = _differences(daemon, record, directive)
     is_outdated = (
         bool(daemon.drifted or directive.upgrade_to or directive.redeploy_reason)
@@ -116,7 +117,7 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
     )
     stopped_daemon = daemon.name if restarts else ""
     gets_new_settings = action is Action.UPDATE or (
-        action is Action.UPGRADE and daemon.config_hash != record
+        action in {Action.UPGRADE, Action.START} and daemon.config_hash != record
     )
     edits = (
         _differences(daemon, record, directive)[1]

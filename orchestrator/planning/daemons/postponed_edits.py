@@ -59,7 +59,7 @@ def repairs(daemons: Iterable[Daemon], blockers: Iterable[Reason]) -> Iterator[R
 
     A repair would apply that manifest, so it waits too. Clients may be without service meanwhile.
     """
-    for daemon in () if all(blocker.transient for blocker in blockers) else daemons:
+    for daemon in () if all(blocker.is_harmless for blocker in blockers) else daemons:
         if damage := ", ".join(daemon.drifted) or ("" if daemon.running else "it does not run"):
             text = f"{daemon.name} needs a repair ({damage}), which waits until its manifest can be"
             yield Reason(code="RestartWaits", message=f"{text} applied; correct or undo the edit")

@@ -16,8 +16,8 @@ from orchestrator.model.disks import edits
 from orchestrator.model.disks.forecast import Forecast
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.plan import ConfigStep, MoveStep, Plan, Reason
+from orchestrator.planning import step_edits
 from orchestrator.planning.inputs import Inputs
-from orchestrator.planning.moves import step_edits
 from orchestrator.shared.wording import join_limited
 
 

@@ -24,9 +24,8 @@ from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, Layout, MoveStep, Plan, Reason, Step
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.planning import proposals
+from orchestrator.planning import proposals, step_edits
 from orchestrator.planning.inputs import Inputs
-from orchestrator.planning.moves import step_edits
 from orchestrator.shared.wording import pluralize
 
 UNFINISHED = Reason(

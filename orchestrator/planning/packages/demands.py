@@ -160,7 +160,8 @@ def is_reached_by_upgrade(host: Host, upgrade: Upgrade) -> bool:
     the mons.
     """
     earliest_turn = min((ORDER.index(daemon.type) for daemon in host.daemons), default=1)
-    return not upgrade.obstacles and earliest_turn <= ORDER.index(upgrade.current)
+    is_excluded = host.daemons and upgrade.is_excluded(host.name, ORDER[earliest_turn])
+    return not (upgrade.obstacles or is_excluded) and earliest_turn <= ORDER.index(upgrade.current)
 
 
 def _cannot_wait(demand: Demand, upgrade: Upgrade, view: View) -> bool:

@@ -119,9 +119,16 @@ def _work_by_host(
                     host, observed, desired, forbidden=crash_disabled and host.name in daemon_hosts
                 )
             )
+            if not _waits_with_daemons(context, host, change)
         )
         if work:
             yield host.name, work
+
+
+def _waits_with_daemons(context: Context, host: Host, change: Change) -> bool:
+    """Keep an image that still waits for the admin's terms away from the services too."""
+    is_edit = change.action in {Action.UPDATE, Action.REPAIR} and change.subject.name in OF_IMAGE
+    return bool(is_edit and context.view.terms) and any(daemon.stale for daemon in host.daemons)
 
 
 def _with_missing_users_as_drift(

@@ -10,13 +10,13 @@ outdated ones that only Ceph reports, `left` covers both, and `absent` counts da
 upgrade but that Ceph does not list as running.
 """
 
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 from types import MappingProxyType
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.directive import Directive
-from orchestrator.model.daemons.upgrade import ORDER, Part, Upgrade
+from orchestrator.model.daemons.upgrade import ORDER, Part, Upgrade, UpgradeBlocker
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
@@ -24,6 +24,7 @@ from orchestrator.planning.upgrades import multisite, parts, releases, target, u
 from orchestrator.planning.upgrades.releases import Version
 
 CORE = (DaemonType.MON, DaemonType.MGR, DaemonType.OSD)
+_SPARE_REPAIRS = frozenset({"OutsideRestartHours", "RolloutLimited"})
 
 
 def mark_daemons_for_upgrade(
@@ -73,9 +74,17 @@ def mark_daemons_for_upgrade(
             *(gateway_blockers if current.type is DaemonType.RGW else ()),
         ),
         osd_release=_osd_release(cluster, wanted),
+        excluded_hosts=tuple(name for name in facts.hosts if view.terms.outside_limit(name)),
     )
+    if by_terms := upgrade_blockers.terms_blocker(view, upgrade, current):
+        # Until the admin's terms are met, other obstacles are of no concern.
+        upgrade = replace(upgrade, obstacles=(by_terms, *_lasting(upgrade.obstacles)))
     view = _with_directives(view, lambda host, daemon: _directive(host, daemon, upgrade, wanted))
     return replace(view, upgrade=upgrade)
+
+
+def _lasting(blockers: Iterable[UpgradeBlocker]) -> Iterator[UpgradeBlocker]:
+    return (blocker for blocker in blockers if not blocker.transient)
 
 
 def core_daemons_differ_from_image(facts: Facts) -> bool:
@@ -154,7 +163,11 @@ def _directive(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) ->
         return Directive()  # its repair cannot wait
     # Bad cluster health does not block the upgrade of a daemon that is already down, because the
     # new version may fix that daemon.
-    is_blocked = any(not down or not blocker.transient for blocker in upgrade.obstacles)
+    # Nor does its repair wait for the admin's hours or limit.
+    blockers = upgrade.obstacles
+    if down:
+        blockers = tuple(why for why in _lasting(blockers) if why.code not in _SPARE_REPAIRS)
+    is_blocked = blockers or (upgrade.is_excluded(host.name, daemon.type) and not down)
     if daemon.type is upgrade.current and not is_blocked:
         return Directive(upgrade_to=upgrade.target)
     return Directive(is_pinned=True)

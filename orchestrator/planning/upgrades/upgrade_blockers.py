@@ -2,9 +2,17 @@
 
 from collections.abc import Iterator, Mapping
 
-from orchestrator.model.daemons.upgrade import ORDER, PAUSE_ANNOTATION, Part, UpgradeBlocker
+from orchestrator.model import descriptions, terms
+from orchestrator.model.daemons.upgrade import (
+    ORDER,
+    PAUSE_ANNOTATION,
+    Part,
+    Upgrade,
+    UpgradeBlocker,
+)
 from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.view import View
 from orchestrator.planning.upgrades import health_checks, mds_ranks, passing_causes
 from orchestrator.shared import wording
 
@@ -35,6 +43,23 @@ def pause_blockers(
         if before not in later_types:
             text = f"the upgrade is paused before the next {kind}; to go on, {remedy}"
             yield UpgradeBlocker(code="UpgradePaused", message=text, transient=False)
+
+
+def terms_blocker(view: View, upgrade: Upgrade, part: Part) -> UpgradeBlocker | None:
+    """Return why the admin's terms let no daemon of the current type upgrade now."""
+    waiting = {*part.waiting}
+    hosts = {host.name for host, daemon in view.daemons(part.type) if daemon.name in waiting}
+    is_limited = hosts and all(upgrade.is_excluded(host, part.type) for host in hosts)
+    why = (
+        view.terms.conflicts.get(descriptions.CLUSTER)
+        or view.terms.lacks_approval(terms.upgrade_signature(upgrade.target))
+        or (view.terms.outside_limit(None) if is_limited else None)
+        or (view.terms.outside_hours() if waiting else None)
+    )
+    if why is None:
+        return None
+    text = f"the upgrade of the next {part.type} to Ceph {upgrade.target} waits while {why.message}"
+    return UpgradeBlocker(code=why.code, message=text, transient=False)
 
 
 def safety_blockers(

@@ -49,16 +49,20 @@ def parse_isolated(raw: Object, prepared: children.Object, cluster: CephCluster)
 
 
 def list_valid_resources(
-    connection: Connection, cluster: CephCluster, settings: OperatorSettings | None = None
+    connection: Connection,
+    cluster: CephCluster,
+    settings: OperatorSettings | None = None,
+    *,
+    with_tenants: bool = True,
 ) -> Children:
     """Return the valid objects that belong to the cluster, such as its CephBlockPools.
 
-    Objects that are being deleted are left out. Raises StoreError.
+    Objects that are being deleted are left out. Tenants' objects, such as OBCs, may be thousands.
+    Raises StoreError.
     """
     finder = Finder(connection, cluster.key.namespace, settings or OperatorSettings())
-    parsed = (
-        parse_isolated(*pair, cluster) for kind in CHILDREN for pair in finder.resources(kind)
-    )
+    kinds = (kind for kind in CHILDREN if with_tenants or not kind.cluster_namespace)
+    parsed = (parse_isolated(*pair, cluster) for kind in kinds for pair in finder.resources(kind))
     return tuple(child for child, problems, *_ in parsed if not (problems or child.deleting))
 
 
@@ -71,3 +75,12 @@ def not_ready(connection: Connection, namespace: str) -> Iterator[str]:
             if condition_times.find_condition(status, states.READY).get("status") == "False":
                 name = key.name if key.namespace == namespace else key
                 yield f"{kind.name} {name} ({status.get('phase')})"
+
+
+def status_messages(connection: Connection, namespace: str) -> Iterator[str]:
+    """Yield the messages in the conditions of the admin's resources. Raises StoreError."""
+    finder = Finder(connection, namespace)
+    for kind in (kind for kind in CHILDREN if not kind.cluster_namespace):
+        for raw in finder.objects(kind):
+            conditions = (raw.get("status") or {}).get("conditions") or ()
+            yield from (str(condition.get("message", "")) for condition in conditions)

@@ -124,6 +124,12 @@ class Connection:
                 return self.resource(Kind(kind.fallback_api_version, kind.name))
             raise NotServedError(f"the API server serves no {kind}") from error
 
+    def server_version(self) -> str:
+        """Return the API server's version, such as `v1.33.2`."""
+        with translate_errors("cannot read the version of the API server"):
+            response = self.dynamic.request("get", "/version", serialize=False)
+        return str(json.loads(response.data)["gitVersion"])
+
     def served(self, api_version: str) -> tuple[Kind, ...]:
         """Return the kinds that the API server offers in an API version such as ceph.rook.io/v1."""
         with translate_errors(f"cannot list the kinds of {api_version}"):

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.model.facts import DaemonType, Facts
+from orchestrator.model.names import HostName
 from orchestrator.model.objects import Objects
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.view import View
@@ -62,12 +63,16 @@ def gather_and_run(
     require_ok(workstation, outcome)
 
 
+def hosts_in_quorum(facts: Facts) -> list[HostName]:
+    quorum = facts.cluster.quorum_names if facts.cluster else ()
+    return [host.name for host, mon in facts.daemons(DaemonType.MON) if mon.id in quorum]
+
+
 def run(
     workstation: Workstation, facts: Facts, playbook: str, extra: Mapping[str, object]
 ) -> Outcome | None:
     """Run the playbook on the host of a mon in quorum. Return None if none is reachable."""
-    cluster, mons = facts.cluster, facts.daemons(DaemonType.MON)
-    hosts = [host.name for host, mon in mons if cluster and mon.id in cluster.quorum_names]
+    cluster, hosts = facts.cluster, hosts_in_quorum(facts)
     if cluster is None or not hosts:
         return None
     # Remember this host on the workstation, for `run_on_last_host`.

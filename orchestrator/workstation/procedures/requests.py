@@ -11,7 +11,7 @@ SHORTEST_PAUSE, LONGEST_PAUSE = 2.0, 30.0
 STALLED_SECONDS = 120.0
 """How long to keep waiting while the plan has neither steps nor a temporary blocker."""
 
-STUCK = frozenset({"OsdDataCannotMove", "OsdNotStopped"})
+STUCK = frozenset({"OsdDataCannotMove", "OsdNotStopped", "RebuildBlocked"})
 
 
 def run_until_done(

@@ -537,8 +537,10 @@ def _osd_report(
     """
     environment = environment_of(deployment)
     record = report["record"]
+    objectstore = (deployment["metadata"].get("labels") or {}).get("osd-store") or "bluestore"
     return {
         **report,
+        **({} if objectstore == "bluestore" else {"objectstore": objectstore}),
         "record": f"{record.partition('.')[0]}.{STALE}" if stale and record else record,
         "drifted": [] if stale else report["drifted"],
         "fsid": snapshot.identity.fsid,

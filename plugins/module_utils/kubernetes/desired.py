@@ -178,7 +178,8 @@ def budgets(
         return []
     wanted: list[Object] = []
     if "mon" in kinds:
-        budget = kubernetes_mon.quorum_budget(cluster, version, cluster.count("mon", 3), mons_away)
+        voters = cluster.count("mon", 3) + len(kubernetes_mon.external_ids(cluster))
+        budget = kubernetes_mon.quorum_budget(cluster, version, voters, mons_away)
         wanted += [budget] if budget else []
     if "mgr" in kinds and cluster.count("mgr", 1) > 1:
         wanted.append(kubernetes_mon.disruption_budget(cluster, version, "mgr", 1))

@@ -56,3 +56,6 @@ IN_PROCESS = "CEPH_ORCHESTRATOR_IN_PROCESS"
 """This environment variable makes local modules run inside Ansible's process, which is faster."""
 COMMAND_SECONDS = "CEPH_ORCHESTRATOR_COMMAND_SECONDS"
 """The environment variable that gives our Ansible modules the timeout for a Ceph command."""
+
+SHUT_DOWN = "orchestrator.ceph.io/shut-down"
+"""The annotation of a CephCluster that is shut down. Its value says by whom, and when."""

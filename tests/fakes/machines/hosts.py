@@ -105,6 +105,7 @@ class Machine:
     services: list[dict[str, Any]] = field(default_factory=list)
     containers: dict[str, Any] = field(default_factory=dict)
     recovering: bool = False
+    shutdown: str = ""
     prefix_length: int = 24
 
     @property

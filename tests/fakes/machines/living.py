@@ -31,7 +31,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement i
     throttled_move,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views import cluster_view
-from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_autoscaler
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import (
+    ceph_autoscaler,
+    ceph_shutdown,
+)
 
 from orchestrator.model.daemons.containers import Runtime
 from orchestrator.model.daemons.packages import Policy
@@ -221,6 +224,7 @@ class Living(Machines):
         for daemon, unit in zip(report["daemons"], machine.units.values(), strict=True):
             daemon.update(containers.report(machine, unit))
         own = {"containers": dict(machine.containers), "recovering": machine.recovering}
+        own["shutdown"] = machine.shutdown
         return {**report, **own, "boot_id": boot}
 
     def view(self):
@@ -329,6 +333,8 @@ class Living(Machines):
         plays = {
             "retirement.yml": self._retire,
             "request.yml": self._request,
+            "wipe.yml": self._wipe,
+            "shutdown.yml": self._set_shutdown_flags,
             "reboot.yml": self._reboot,
             "upgrade.yml": self._upgrade,
             "keys.yml": self._rotate,
@@ -340,6 +346,10 @@ class Living(Machines):
         if "restart_daemon" in extra:
             daemons = [extra["restart_daemon"], *extra["restart_other_osds"]]
             self._restart(variables.targets[0], daemons, asks=extra["restart_asks"])
+        elif "shutdown" in extra.get("object_roles", ()):
+            for name in variables.targets:
+                self.machines[name].shutdown = ""
+                self.boot(name)
         elif "move_action" in extra:
             self._move(extra)
         else:
@@ -439,6 +449,32 @@ class Living(Machines):
         for name in variables.extra["requests_removed"]:
             stored_requests.remove(self.client, name)
 
+    def _wipe(self, variables):
+        """Wipe the disks of destroyed OSDs. The module refuses one on which an OSD runs."""
+        order = partial(decommission_commands.DecommissionCommand, self.client, check=False)
+        for name, own in variables.hosts.items():
+            machine = self.machines[name]
+            for osd in (*own.get("retirement_wiped", ()), *own.get("retirement_foreign", ())):
+                units = (unit for unit in machine.units.values() if unit.active == "active")
+                assert osd["uuid"] not in {unit.osd_uuid for unit in units}, (
+                    "a running OSD is wiped"
+                )
+                for disk in machine.disks:
+                    if disk.osd and disk.osd["uuid"] == osd["uuid"]:
+                        self.act(f"the wipe of {disk.name}", partial(disk.clear, disk.osd["fsid"]))
+                if "key" in osd:
+                    decommission_commands.ACTIONS["wiped"](order({**osd, "action": "wiped"}))
+
+    def _set_shutdown_flags(self, variables):
+        """Simulate the stages of `shutdown.yml` that talk to Ceph."""
+        extra = variables.extra
+        if extra["shutdown_cluster_state"] == "begun":
+            ceph_shutdown.begin(self.client, extra["shutdown_note"], check=False)
+        elif extra["shutdown_cluster_state"] == "ended":
+            ceph_shutdown.end(self.client, extra["shutdown_osds"], 0, check=False)
+        elif not self.quorum():
+            raise TaskError("the mons have no quorum")
+
     def _go_down(self, name):
         self.machines[name].reachable, self.booting[name] = False, self.clock + _BOOT_SECONDS
 
@@ -448,7 +484,7 @@ class Living(Machines):
         self.booting.pop(name, None)
         for unit in machine.units.values():
             if unit.active != "failed":
-                unit.active = "active" if unit.enabled else "inactive"
+                unit.active = "active" if unit.enabled and not machine.shutdown else "inactive"
 
     def _require_stoppable(self, *daemons):
         """Fail the task if the product's own check objects to stopping these daemons together."""

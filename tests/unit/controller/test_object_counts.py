@@ -9,6 +9,7 @@ from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.facts import USUAL_QUERY
 from orchestrator.model.manifest import parse_manifest
 from orchestrator.model.objects import Objects
+from orchestrator.reconcile.memory import Memory
 from tests.fakes import facts
 from tests.fakes.commands import CLUSTER_KEY, CLUSTER_MANIFEST
 
@@ -34,6 +35,7 @@ def test_only_new_numbers_change_the_status_and_the_command_line_gets_the_plan()
         world=SimpleNamespace(
             now=lambda: datetime(2030, 1, len(status_history), tzinfo=UTC),
             ask_start_obstacles=lambda _question: {},
+            memory=Memory(),
         ),
         statuses=SimpleNamespace(
             change=lambda _key, change: status_history.append(change(status_history[-1]))

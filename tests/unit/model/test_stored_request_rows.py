@@ -9,12 +9,14 @@ from dataclasses import replace
 
 import pytest
 
+from orchestrator.model.descriptions import Applied
 from orchestrator.model.stored_requests import StoredRequests, records, requests
 from orchestrator.model.stored_requests.retirements import (
     HostGoal,
     HostRequest,
     OsdGoal,
     OsdRequest,
+    RebuildRequest,
     Source,
 )
 from orchestrator.model.stored_requests.rows import Key, Prefix
@@ -57,6 +59,7 @@ HOURLY = {"path": "", "interval": "1h", "start": ""}
 PEER = {"secret": "west", "digest": "sha256:a", "kept": True, "site": "f", "uuid": "u"}
 MIRRORING = {"id": 7, "taken": True, "unfinished": False, "mode": "image", "remote_namespace": ""}
 MIRRORING |= {"schedules": [HOURLY], "retention": [], "directories": [], "peers": [PEER]}
+APPLIED = {"fields": {"spec.mon.count": "d"}, "serial": 2, "fsid": "f", "by": "me", "at": "then"}
 
 # Each sample: the name of the row, the key, the stored document, and the value parsed from it.
 SAMPLES = [
@@ -81,6 +84,16 @@ SAMPLES = [
         ),
     ),
     ("hosts", "host/a", HOST, MAINTENANCE),
+    ("rebuild", "rebuild/current", {"uuids": ["u"]}, RebuildRequest(uuids=("u",))),
+    ("shutdown", "shutdown/current", {"note": "by me", "flags": []}, requests.Shutdown("by me")),
+    ("confirmed_fields", "fields/confirmed", {"fields": ["storage.store"]}, ("storage.store",)),
+    ("applied", "applied/CephCluster", APPLIED, Applied(**APPLIED)),
+    (
+        "approved",
+        "approved/CephCluster",
+        {"plan": "p1", "version": "v", "signatures": ["s"], "by": "me"},
+        records.Approved(plan="p1", version="v", signatures=("s",)),
+    ),
     ("hosts", "host/a", {**HOST, "for_reboot": True}, replace(MAINTENANCE, for_reboot=True)),
     ("restarts", "restart/osd.3", {}, requests.RestartRequest()),
     ("restarts", "restart/osd.3", LIFETIME, requests.RestartRequest()),

@@ -212,6 +212,7 @@ REFUSALS: Mapping[Platform, tuple[Rule[CephClusterSpec], ...]] = {
 # These rules run only if the whole manifest is valid.
 WARNINGS = (
     Rule(mon_rules.warn_even_count),
+    Rule(mon_rules.warn_ignored_external_mons),
     Rule(mon_rules.warn_invalid_timeouts),
     Rule(_warn_if_nodes_ignored),
     Rule(_warn_if_no_nodes),

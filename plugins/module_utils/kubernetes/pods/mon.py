@@ -268,3 +268,10 @@ def disruption_budget(
             "selector": {"matchLabels": labels if kind != "osd" else {"app": labels["app"]}},
         },
     }
+
+
+def external_ids(cluster: Cluster) -> list[str]:
+    """Return the ids of the mons that somebody else manages. A stretch cluster has none."""
+    section = cluster.section("mon")
+    is_stretched = (section.get("stretchCluster") or {}).get("zones")
+    return [] if is_stretched else list(section.get("externalMonIDs") or ())

@@ -289,13 +289,6 @@ REFUSED_FOR_PODS = [
         'spec.healthCheck.daemonHealth.mon.interval: "45": must be a duration',
     ),
     (
-        "  storage: {store: {updateStore: on}}\n",
-        (
-            "spec.storage.store.updateStore: true: must be empty or yes-really-update-store; "
-            "remedy: write yes-really-update-store to confirm, or remove the field"
-        ),
-    ),
-    (
         "  mon: {floatingMon: {name: a}}\n",
         "spec.mon.floatingMon.configmapName: is required; remedy: add configmapName",
     ),
@@ -313,6 +306,16 @@ REFUSED_FOR_PODS = [
         "spec.dataDirHostPath: is required when storage.nodes is given",
     ),
 ]
+
+
+@pytest.mark.parametrize("platform", list(Platform))
+def test_a_wrong_confirmation_of_a_new_store_is_refused(platform):
+    spec = "  storage: {store: {updateStore: on}}\n"
+    (refusal,) = error_messages(UP_TO_SPEC + spec, platform=platform)
+
+    assert (
+        "spec.storage.store.updateStore: true: must be empty or yes-really-update-store" in refusal
+    )
 
 
 def test_ratios_may_be_equal():

@@ -1,0 +1,34 @@
+"""Stores the approval of a plan in the mons."""
+
+from collections.abc import Collection
+
+from orchestrator.ansible.arguments import variables
+from orchestrator.model import terms
+from orchestrator.reconcile import one_round, records
+from orchestrator.workstation.on_hosts import Workstation
+from orchestrator.workstation.procedures import BlockedError, mon_playbooks
+
+
+def approve(workstation: Workstation, plan_id: str) -> None:
+    """Approve the plan, if the files of this workstation lead to it too."""
+    plan, gathering = workstation.plan()
+    mon_playbooks.require_facts(workstation, gathering)
+    conflicts = [why.message for why in plan.blocked if why.code == terms.CONFLICT]
+    if conflicts and plan_id not in {approval.id for approval in plan.approvals}:
+        raise BlockedError(f"refused: {conflicts[0]}\nnothing was changed")
+    require_waiting(plan_id, [approval.id for approval in plan.approvals])
+    world = workstation.world
+    facts = world.cache.facts[workstation.cluster.key]
+    entries = records.approvals(plan.approvals, [plan_id], facts, one_round.writer(world, plan))
+    with workstation.interruption.catch_signals():
+        outcome = world.ansible.apply(variables.for_requests(plan.layout, entries))
+    mon_playbooks.require_ok(workstation, outcome)
+
+
+def require_waiting(plan_id: str, waiting: Collection[str]) -> None:
+    if plan_id not in waiting:
+        others = f"{' and '.join(sorted(waiting))} does" if waiting else "no plan does"
+        raise BlockedError(
+            f"refused: {plan_id} does not wait for approval, and {others}. The manifests or the "
+            "cluster may have changed, so read `orchestrator plan` again\nnothing was changed"
+        )
