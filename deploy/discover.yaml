@@ -32,7 +32,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: rook-discover
-          image: localhost/ceph-orchestrator:0.3.0
+          image: localhost/ceph-orchestrator:0.4.0
           imagePullPolicy: IfNotPresent
           args: [discover]
           env:

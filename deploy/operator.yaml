@@ -79,7 +79,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: rook-ceph-operator
-          image: localhost/ceph-orchestrator:0.3.0
+          image: localhost/ceph-orchestrator:0.4.0
           imagePullPolicy: IfNotPresent
           args: [operator]
           env:

@@ -12,4 +12,4 @@ What a step does is outside of this package: in `playbooks/`, `roles/`, and the 
 `plugins/`. So are the pods of daemons, in `plugins/module_utils/kubernetes/pods/`.
 """
 
-__version__ = "0.3.0"
+__version__ = "0.4.0"

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-OPERATOR = "0.3.0"
+OPERATOR = "0.4.0"
 """The version of this Ansible collection, which is also the operator's version."""
 
 

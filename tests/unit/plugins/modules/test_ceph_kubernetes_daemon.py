@@ -119,7 +119,7 @@ def test_deployments_have_version_labels_and_pods_do_not(apply_daemons, server):
     apply_daemons(MON)
     deployment = server.find("Deployment", "rook-ceph-mon-a")
     labels = deployment["metadata"]["labels"]
-    assert (labels["ceph-version"], labels["rook-version"]) == ("20.2.4-0", "v0.3.0")
+    assert (labels["ceph-version"], labels["rook-version"]) == ("20.2.4-0", "v0.4.0")
     assert not {"ceph-version", "rook-version"} & set(
         deployment["spec"]["template"]["metadata"]["labels"]
     )
