@@ -133,7 +133,8 @@ def require_blank(volumes: dict[str, str], uuid: str) -> None:
         if held := content(path, uuid):
             raise RefusedError(f"the {role} volume holds {held}")
     for osd in osd_map():
-        if osd["uuid"] == uuid and osd["up_from"]:
+        # The successor of a destroyed OSD inherits `up_from`, and is `new` until it gets data.
+        if osd["uuid"] == uuid and osd["up_from"] and "new" not in osd.get("state", ()):
             raise RefusedError(f"osd.{osd['osd']} has run on it, but its label is gone or damaged")
 
 

@@ -123,6 +123,15 @@ def test_a_lost_key_never_leads_to_a_new_header_once_the_osd_has_run(volumes, ke
     assert volume_bytes(volumes) == before
 
 
+def test_the_start_of_a_destroyed_osd_does_not_count_for_its_successor(osd_map):
+    osd_map.append({"osd": 4, "uuid": osd_uuid(1), "up_from": 12, "state": ["exists", "new"]})
+    plain.require_blank({}, osd_uuid(1))
+
+    osd_map[-1]["state"] = ["exists"]
+    with pytest.raises(plain.RefusedError, match=r"osd\.4 has run on it"):
+        plain.require_blank({}, osd_uuid(1))
+
+
 def test_a_rotation_replaces_our_key_and_keeps_a_recovery_key(volumes, key_store):
     old, path = key_store.key, volumes[0].encrypted
     with luks.in_memory(old) as ours, luks.in_memory("recovery") as theirs:
