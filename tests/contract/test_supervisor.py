@@ -41,7 +41,8 @@ def test_only_the_role_daemon_knows_units_and_pods(knowledge, roles):
         (r'\brun\(\s*"[a-z-]*restart"', {"systemctl"}),
         (r'\["(systemctl|journalctl)"', {"systemctl", "unit_states"}),
         (r'(?<!drifted: \[)"/etc/systemd', {"layout"}),
-        (r'/usr/share/ceph/mgr|CEPH_GIT_NICE_VER|which\("ceph|journalctl -u', {"supervisor"}),
+        (r"/usr/share/ceph/mgr", {"stored"}),
+        (r'CEPH_GIT_NICE_VER|which\("ceph|journalctl -u', {"supervisor"}),
     ],
 )
 def test_one_place_restarts_units_and_finds_cephs_programs(knowledge, files):
