@@ -3,6 +3,7 @@
 import click
 
 from orchestrator.cli.common import ending, options
+from orchestrator.console import escaping
 from orchestrator.console.output import echo
 
 
@@ -18,20 +19,21 @@ def approve(target: options.Target, plan_id: str) -> None:
     """
     from orchestrator.cli.common import kubernetes
 
-    (_in_kubernetes if kubernetes.is_targeted(target) else _on_hosts)(target, plan_id)
-    echo(f"the plan {plan_id} is approved")
+    message = (_in_kubernetes if kubernetes.is_targeted(target) else _on_hosts)(target, plan_id)
+    cost = message.partition(f"{plan_id} waits for approval")[2].partition(". To approve it")[0]
+    echo(escaping.line(f"the plan {plan_id} is approved{cost}"))
 
 
-def _on_hosts(target: options.Target, plan_id: str) -> None:
+def _on_hosts(target: options.Target, plan_id: str) -> str:
     from orchestrator.cli.common import reading, workstations
     from orchestrator.workstation.procedures import approval
 
     workstation = workstations.build_workstation(target, reading.quiet_progress_view(), warn=False)
-    approval.approve(workstation, plan_id)
+    return approval.approve(workstation, plan_id)
 
 
-def _in_kubernetes(target: options.Target, plan_id: str) -> None:
-    """Set the annotation. Only the operator knows its plans, and it copies the approval to Ceph."""
+def _in_kubernetes(target: options.Target, plan_id: str) -> str:
+    """Set the annotation, which the operator copies to Ceph, and return the plan's message."""
     from orchestrator.cli.common import kubernetes
     from orchestrator.model import terms
     from orchestrator.workstation.procedures import approval
@@ -47,3 +49,4 @@ def _in_kubernetes(target: options.Target, plan_id: str) -> None:
     annotations = kubernetes.stored_cluster(target)["metadata"].get("annotations") or {}
     ids = {plan_id, *waiting.intersection(terms.approved_plans(annotations))}
     kubernetes.annotate(target, terms.APPROVED_PLAN, ",".join(sorted(ids)))
+    return next(text for text in texts if plan_id in terms.WAITING_PLAN.findall(text))

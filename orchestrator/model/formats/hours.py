@@ -72,7 +72,7 @@ def _zone(name: str) -> tzinfo:
         return UTC if name == "UTC" else zoneinfo.ZoneInfo(name)
     except (zoneinfo.ZoneInfoNotFoundError, ValueError, OSError):
         remedy = "write one such as Europe/Berlin, or none for UTC"
-        raise HoursError("names no time zone", remedy) from None
+        raise HoursError("has an unknown time zone", remedy) from None
 
 
 def _days(text: str) -> Iterator[int]:

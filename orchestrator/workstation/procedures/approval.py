@@ -9,8 +9,8 @@ from orchestrator.workstation.on_hosts import Workstation
 from orchestrator.workstation.procedures import BlockedError, mon_playbooks
 
 
-def approve(workstation: Workstation, plan_id: str) -> None:
-    """Approve the plan, if the files of this workstation lead to it too."""
+def approve(workstation: Workstation, plan_id: str) -> str:
+    """Approve the plan, if the files of this workstation lead to it too. Return its message."""
     plan, gathering = workstation.plan()
     mon_playbooks.require_facts(workstation, gathering)
     conflicts = [why.message for why in plan.blocked if why.code == terms.CONFLICT]
@@ -23,6 +23,7 @@ def approve(workstation: Workstation, plan_id: str) -> None:
     with workstation.interruption.catch_signals():
         outcome = world.ansible.apply(variables.for_requests(plan.layout, entries))
     mon_playbooks.require_ok(workstation, outcome)
+    return next(approval.reason.message for approval in plan.approvals if approval.id == plan_id)
 
 
 def require_waiting(plan_id: str, waiting: Collection[str]) -> None:

@@ -36,7 +36,7 @@ def test_the_next_hours(text, now, start):
         (terms.LIMIT, " ", "names nothing"),
         (terms.RESTART_HOURS, "2-6", "must be two times of day"),
         (terms.RESTART_HOURS, "Samstag 02:00-06:00", "has 'Samstag', which is no day"),
-        (terms.RESTART_HOURS, "02:00-06:00 Berlin", "names no time zone"),
+        (terms.RESTART_HOURS, "02:00-06:00 Berlin", "has an unknown time zone"),
         ("ceph-orchestrator/require-aproval", "true", "is not known"),
     ],
 )
