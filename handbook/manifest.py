@@ -17,7 +17,6 @@ Other kinds have pages of their own, such as [CephBlockPool](kinds/CephBlockPool
 
 A field has an effect on hosts and in Kubernetes, unless bold text in its row says otherwise. If you
 set a field that has no effect, or another value than the only possible one, you get a warning.
-The exception is the entry `rook` in `mgr.modules`, which is ignored without a warning.
 
 In Kubernetes, `network.provider: multus` and `volumeClaimTemplates` directly in `storage` or in a
 node [block the plan](troubleshooting.md#notbuiltyet), because it is not safe to ignore them.
