@@ -14,6 +14,7 @@ from rich.table import Table
 
 from orchestrator.console import escaping, styled
 from orchestrator.console.wrapping import Rows
+from orchestrator.model import shutdown_note
 from orchestrator.model.daemons import overview
 from orchestrator.model.names import ClusterKey
 from orchestrator.shared import wording
@@ -30,7 +31,8 @@ def status_table(key: ClusterKey, status: Mapping[str, Any], not_ready: str = ""
     """Return one row for the cluster, then its message, then the details."""
     ceph = status.get("ceph") or {}
     # Like Rook, the status has HEALTH_ERR if Ceph did not answer.
-    health = "unknown" if _is_unreachable(ceph) else str(ceph.get("health", ""))
+    is_shut_down = shutdown_note.HOLD in str(status.get("message", ""))
+    health = "unknown" if is_shut_down or _is_unreachable(ceph) else str(ceph.get("health", ""))
     table = Table(box=box.SIMPLE, header_style="bold", pad_edge=False, show_edge=False)
     for name in ("NAMESPACE", "NAME", "PHASE", "HEALTH"):
         table.add_column(name, overflow="fold")
@@ -44,6 +46,8 @@ def status_table(key: ClusterKey, status: Mapping[str, Any], not_ready: str = ""
     # Hide Rook's "Cluster created successfully", which is untrue after an adoption or recovery.
     message = str(status.get("message", "")).replace(CREATED, "")
     details = [*_details(ceph, status), *([("not ready", not_ready)] if not_ready else [])]
+    if is_shut_down:  # the other rows are from before, or say that no mon answers
+        details = [row for row in details if row[0] == "fsid"]
     message_row = ("", f"\n{escaping.quoted(message)}\n" if message else "")
     return Group(table, Rows([message_row]), Rows(details))
 

@@ -26,12 +26,12 @@ from orchestrator.controller.next_pass import Ending, PassResult
 from orchestrator.controller.object_changes import OLDER_SKIP_LABEL, cluster_view
 from orchestrator.controller.process.logs import log
 from orchestrator.controller.tokens import Token
+from orchestrator.model import shutdown_note
 from orchestrator.model.crd.cluster import CEPH_CLUSTER as CLUSTER_KIND
 from orchestrator.model.facts import Cluster
 from orchestrator.model.manifest import SpecError, choice, parse_object
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.model.spec import CephCluster
-from orchestrator.planning import shutdown
 from orchestrator.planning.services.host_services import UNSERVED
 from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.one_round import Result
@@ -96,7 +96,7 @@ class Passes:
         view = cluster_view(raw)
         structlog.contextvars.bind_contextvars(generation=view.generation)
         if note := dict(view.annotations).get(SHUT_DOWN):
-            result = Result(plan=Plan(blocked=(shutdown.reason(note),)))
+            result = Result(plan=Plan(blocked=(shutdown_note.reason(note),)))
             self._write_condition(managed, status.end_of_pass_condition(result.plan, None))
             announce_plan(self.write_event, raw, result.plan)
             return next_pass.from_result(result)

@@ -12,7 +12,7 @@ from dataclasses import replace
 
 from orchestrator.addons import planning as addons
 from orchestrator.kinds import descriptions, upgrading
-from orchestrator.model import confirmations, new_fields, terms
+from orchestrator.model import confirmations, new_fields, shutdown_note, terms
 from orchestrator.model.facts import Facts, Host
 from orchestrator.model.objects import Objects
 from orchestrator.model.outcome import Failure
@@ -20,7 +20,7 @@ from orchestrator.model.plan import CephadmStep, ImageStep, PackageStep, Reason,
 from orchestrator.model.spec import CephCluster
 from orchestrator.model.terms import Terms
 from orchestrator.model.view import View
-from orchestrator.planning import location, shutdown
+from orchestrator.planning import location
 from orchestrator.planning.decommissioning import in_service
 from orchestrator.planning.handover import from_cephadm
 from orchestrator.planning.hosts import cluster_hosts, shared_conf
@@ -166,8 +166,8 @@ def blockers(objects: Objects, facts: Facts, memory: Memory) -> Iterator[Reason]
     """Yield the blockers that prevent any planning."""
     if isinstance(memory.mode, Adoption | Validation):
         return
-    if note := shutdown.note(objects.cluster.annotations, facts):
-        yield shutdown.reason(note)
+    if note := shutdown_note.read(objects.cluster.annotations, facts):
+        yield shutdown_note.reason(note)
         return
     if isinstance(memory.mode, Resources):
         return

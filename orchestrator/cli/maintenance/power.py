@@ -97,7 +97,8 @@ def start(target: options.Target, timeout: float, *, yes: bool, without_quorum: 
     power.start()
     if down := power.wait_until_serving():
         ending.stop(ending.BLOCKED, f"started, but without {join_limited(down)}")
-    echo(f"{power.workstation.cluster.key}: started")
+    missing = f", but without {join_limited(power.unreachable)}" if power.unreachable else ""
+    echo(f"{power.workstation.cluster.key}: started{missing}")
 
 
 def _build(target: options.Target, timeout: float) -> Power:

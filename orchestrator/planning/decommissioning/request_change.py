@@ -6,6 +6,7 @@ request has a target (an OSD or a host) and a `goal`, such as drain or remove.
 
 from dataclasses import dataclass
 
+from orchestrator.model import shutdown_note
 from orchestrator.model.disks import decommissioning
 from orchestrator.model.disks.decisions import Decision
 from orchestrator.model.facts import Cluster, Facts
@@ -18,7 +19,6 @@ from orchestrator.model.stored_requests.retirements import (
     Request,
 )
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.planning import shutdown
 from orchestrator.planning.decommissioning import leaving_osd, osd_steps, work
 from orchestrator.planning.decommissioning.leaving_osd import LeavingOsd
 from orchestrator.planning.decommissioning.work import DecommissionChange
@@ -160,8 +160,8 @@ def _request_change(action: Action, verb: RetirementAction, request: Request) ->
 def require_cluster(facts: Facts) -> Cluster:
     """Return `facts.cluster`, or raise RefusedError if its OSDs or requests are unknown."""
     cluster = facts.cluster
-    if cluster is None and (note := shutdown.note({}, facts)):
-        raise RefusedError(shutdown.reason(note).message)
+    if cluster is None and (note := shutdown_note.read({}, facts)):
+        raise RefusedError(shutdown_note.reason(note).message)
     if cluster is None:
         raise RefusedError("the mons do not answer; `orchestrator plan` says why")
     if not cluster.requests.are_known or "osds" in cluster.failed_queries:

@@ -8,13 +8,13 @@ from typing import Any, Protocol
 
 from orchestrator.ansible.arguments import variables
 from orchestrator.ansible.arguments.variables import Variables
+from orchestrator.model import shutdown_note
 from orchestrator.model.daemons import roster, supervisor
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.formats.times import timestamp
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import Layout
-from orchestrator.planning import shutdown
 from orchestrator.planning.shutdown import STAGES
 from orchestrator.shared.wording import join_limited
 from orchestrator.workstation import shells
@@ -91,7 +91,7 @@ class Power:
 
     @property
     def note(self) -> str:
-        return shutdown.note(self.workstation.cluster.annotations, self.facts)
+        return shutdown_note.read(self.workstation.cluster.annotations, self.facts)
 
     @property
     def unreachable(self) -> list[HostName]:

@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 from orchestrator.ansible.recovery import RecoveryRunner
 from orchestrator.backups import BackupError, inputs
 from orchestrator.backups.contents import Backup
+from orchestrator.model import shutdown_note
 from orchestrator.model.facts import Facts
 from orchestrator.model.mons.recovery import HostScan, Recovery, RecoveryStep, StepKind
 from orchestrator.model.names import HostName
@@ -18,7 +19,7 @@ from orchestrator.model.objects import Objects
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.owner import Owner
 from orchestrator.model.plan import Reason
-from orchestrator.planning import locks, shutdown
+from orchestrator.planning import locks
 from orchestrator.planning.recovery import census, membership, on_hosts
 from orchestrator.planning.recovery.choice import RefusedError
 from orchestrator.reconcile.one_round import Result
@@ -48,8 +49,8 @@ class Recover:
     def propose(self) -> Recovery:
         """Scan the hosts, and return the plan. Raises RefusedError if the cluster is not known."""
         workstation, backup, facts = self.workstation, self.backup, self._facts()
-        if not facts.cluster and (note := shutdown.note({}, facts)):
-            raise RefusedError(shutdown.reason(note).message)
+        if not facts.cluster and (note := shutdown_note.read({}, facts)):
+            raise RefusedError(shutdown_note.reason(note).message)
         fsid = membership.fsid(facts)
         if isinstance(fsid, Reason):
             raise RefusedError(fsid.message)

@@ -20,11 +20,11 @@ from orchestrator.ansible.kubernetes.recovery import NodeRecoveryRunner
 from orchestrator.backups.contents import Backup
 from orchestrator.backups.inputs import gather
 from orchestrator.console import escaping
+from orchestrator.model import shutdown_note
 from orchestrator.model.formats.raw import Raw, value_at
 from orchestrator.model.manifest import parse_object
 from orchestrator.model.mons.recovery import RecoveryInputs
 from orchestrator.model.objects import Objects
-from orchestrator.planning import shutdown
 from orchestrator.planning.recovery import losses, on_nodes
 from orchestrator.planning.recovery.choice import RefusedError
 from orchestrator.planning.recovery.on_nodes import Rebuild, Recovery
@@ -154,7 +154,7 @@ def _blockers(runner: NodeRecoveryRunner, backup: Backup | None) -> Iterator[str
     if value_at(spec, "external", "enable"):
         yield "the cluster is external; recover it where its mons are"
     if note := value_at(runner.cluster, "metadata", "annotations", SHUT_DOWN):
-        yield shutdown.reason(str(note)).message
+        yield shutdown_note.reason(str(note)).message
     if is_being_deleted(runner.cluster):
         yield f"the CephCluster is being deleted, and must be gone or restored first; {_BY_HAND}"
     if not api.connection.get(Kind("v1", "ServiceAccount"), api.namespace, "rook-ceph-osd"):

@@ -1,0 +1,32 @@
+"""Says whether the cluster is shut down, in which case nothing may start.
+
+The mons store that. As they do not run then, each host has a note too, and in Kubernetes the
+CephCluster has an annotation.
+"""
+
+from collections.abc import Mapping
+
+from orchestrator.model.facts import DaemonType, Facts
+from orchestrator.model.plan import Reason
+from orchestrator.shared.well_known import SHUT_DOWN
+
+HOLD = "so nothing starts until `orchestrator start`"
+"""By these words, a status is known as that of a cluster that is shut down."""
+
+
+def read(annotations: Mapping[str, str], facts: Facts) -> str:
+    """Return who has shut the cluster down and when, or "" if it is not shut down.
+
+    Without a quorum the hosts decide. One that has missed the shutdown or the start is outvoted.
+    """
+    if SHUT_DOWN in annotations:
+        return annotations[SHUT_DOWN] or "by somebody"
+    if facts.requests.are_known:
+        return facts.requests.shutdown.note if facts.requests.shutdown else ""
+    of_mons = [host.shutdown for host, _ in facts.daemons(DaemonType.MON)]
+    notes = of_mons or [host.shutdown for host in facts.hosts.values() if host.daemons]
+    return max(notes) if notes and 2 * sum(map(bool, notes)) >= len(notes) else ""
+
+
+def reason(who_and_when: str) -> Reason:
+    return Reason(code="ShutDown", message=f"the cluster was shut down {who_and_when}, {HOLD}")
