@@ -34,7 +34,7 @@ from orchestrator.planning.decommissioning.osd_differences import BLUESTORE, Dep
 from orchestrator.planning.decommissioning.work import DecommissionChange
 from orchestrator.planning.disks.disk_inventory import DiskInventory
 from orchestrator.planning.inputs import Inputs, needs_admin_host
-from orchestrator.planning.proposals import NOTHING, Proposal
+from orchestrator.planning.proposals import Proposal
 from orchestrator.shared.wording import format_bytes, format_duration, join_limited, pluralize
 
 RESUME = "orchestrator osd rebuild --resume"
@@ -177,7 +177,7 @@ def propose(inputs: Inputs, context: Context) -> Proposal:
     view, annotations = inputs.views.cluster_hosts, inputs.objects.cluster.annotations
     cluster = view.cluster
     if cluster is None or context.known_osds is None or decommissioning.are_requests_unknown(view):
-        return NOTHING
+        return Proposal(notices=tuple(_store_notices(context.spec)))
     rebuild = Rebuild(spec=context.spec, view=view, cluster=cluster, annotations=annotations)
     changes, blocked = _next_change(rebuild)
     begun = {change.subject for change in changes}
@@ -186,7 +186,7 @@ def propose(inputs: Inputs, context: Context) -> Proposal:
         steps=tuple(work.steps(inputs.layout, changes)),
         postponed=tuple(change for change in later if change.subject not in begun),
         blocked=(*blocked, *_unconfirmed_reasons(rebuild)),
-        notices=tuple(_notices(rebuild)),
+        notices=(*_notices(rebuild), *_store_notices(context.spec)),
     )
 
 
@@ -300,7 +300,10 @@ def _notices(rebuild: Rebuild) -> Iterator[Reason]:
             f"order: {names(rebuild.waiting)}; {rebuild.cost(rebuild.waiting)}"
         )
         yield Reason(code="OsdsToRebuild", message=text)
-    if (store := rebuild.spec.storage.store.type) != BLUESTORE:
+
+
+def _store_notices(spec: CephClusterSpec) -> Iterator[Reason]:
+    if (store := spec.storage.store.type) != BLUESTORE:
         text = (
             f"spec.storage.store.type is {store}, which Ceph's own releases do not have; new OSDs "
             f"use {BLUESTORE}, and no OSD is rebuilt for its store"

@@ -256,6 +256,20 @@ CASES = [
         pods=True,
     ),
     Case("MgrPortsClash", MISTAKE, [cluster_manifest(dashboard={"enabled": True, "port": 9283})]),
+    Case(
+        "RookModuleIgnored",
+        WARNING,
+        [cluster_manifest(mgr={"modules": [{"name": "rook", "enabled": True}]})],
+    ),
+    Case(
+        "StoreUnavailable",
+        WARNING,
+        [
+            merge_patched(
+                cluster_manifest(), {"spec": {"storage": {"store": {"type": "bluestore-rdr"}}}}
+            )
+        ],
+    ),
     Case("MdsNoStandby", WARNING, [filesystem_manifest(metadataServer={"activeCount": 1})]),
     Case(
         "MdsPlacement",
