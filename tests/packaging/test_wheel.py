@@ -119,7 +119,7 @@ def test_bash_completes_commands_and_options(venv_with_wheel: Environment) -> No
         text=True,
         check=True,
     )
-    assert done.stdout.split() == ["status", "--timeout"]
+    assert done.stdout.split() == ["start", "status", "--timeout"]
 
 
 @pytest.mark.parametrize("shell", ["zsh", "fish"])
