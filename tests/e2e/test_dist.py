@@ -49,7 +49,7 @@ def test_actionlint_accepts_the_workflow():
 
 def test_the_image_builds_a_cluster_that_the_wheel_and_the_collection_can_read(dist, tmp_path):
     with temporary_lab("dist", "--hosts", "1", "--disks", "1") as site:
-        admin, home = Admin(site), tmp_path / "home"
+        admin, home = Admin(site), tmp_path / "root"
         admin.folder.mkdir(exist_ok=True)
         home.mkdir()
         key = f"--volume={site.folder}/ssh/id_ed25519:/root/.ssh/id_ed25519:ro"
