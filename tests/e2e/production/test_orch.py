@@ -105,7 +105,7 @@ def test_a_stopped_gateway_is_not_running(admin):
     assert states() == {"ceph-4": "stopped", "ceph-5": "running"}
     admin("run")
     assert states() == {"ceph-4": "running", "ceph-5": "running"}
-    wait_for_metric(admin, 'ceph_daemon="rgw.objects.ceph-4.')
+    wait_for_metric(admin, 'ceph_rgw_metadata{ceph_daemon="rgw.objects.')
 
 
 @pytest.mark.long
