@@ -26,6 +26,7 @@ from orchestrator.planning.handover import from_cephadm
 from orchestrator.planning.hosts import cluster_hosts, shared_conf
 from orchestrator.planning.identity import foreign_hosts
 from orchestrator.planning.inputs import Inputs, Location, Views
+from orchestrator.planning.mons import mon_members
 from orchestrator.planning.moves import throttle
 from orchestrator.planning.packages import conversions, images
 from orchestrator.planning.packages.package_plan import PackagePlan, plan_packages
@@ -172,6 +173,7 @@ def blockers(objects: Objects, facts: Facts, memory: Memory) -> Iterator[Reason]
     if isinstance(memory.mode, Resources):
         return
     cluster = objects.cluster
+    yield from mon_members.all_external_reasons(cluster.spec, facts)
     # If these steps failed, other steps would conflict with cephadm or lack Ceph's programs.
     prerequisite_steps = (
         (CephadmStep, ImageStep) if images.must_come_first(facts) else (CephadmStep,)

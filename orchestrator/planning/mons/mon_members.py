@@ -6,7 +6,8 @@ from dataclasses import replace
 from orchestrator.model.facts import Daemon, DaemonType, Facts
 from orchestrator.model.mons import endpoints
 from orchestrator.model.names import HostName
-from orchestrator.model.plan import PlacedMon
+from orchestrator.model.plan import PlacedMon, Reason
+from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
 from orchestrator.planning.daemons import deleted_pvcs
 from orchestrator.planning.network import addresses
@@ -166,3 +167,14 @@ def can_be_repaired(facts: Facts, mon: PlacedMon) -> bool:
         return True  # its data is gone, so it is created again
     # `store` is truthy only if Ceph refuses to open the data, or if the data is damaged.
     return not (daemons[0].running or daemons[0].store)
+
+
+def all_external_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
+    """Refuse a manifest that calls each mon external. One of ours must run Ceph's commands."""
+    names = {mon.name for mon in facts.cluster.mons} if facts.cluster else set()
+    if names and names <= spec.mon.external_ids and not spec.external.enable:
+        text = (
+            f"spec.mon.externalMonIDs names every mon ({', '.join(sorted(names))}); "
+            "name only those that are managed elsewhere"
+        )
+        yield Reason(code="MonPlacement", message=text)

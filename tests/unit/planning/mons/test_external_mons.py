@@ -43,3 +43,10 @@ def test_our_mons_restart_only_if_the_quorum_holds_with_the_external_ones(in_quo
 
     stopped = [change.stops for change in planned.changes if change.subject.noun is DaemonType.MON]
     assert any(stopped) == in_quorum
+
+
+def test_a_manifest_that_calls_each_mon_external_is_refused():
+    planned = plan(HEALTHY, "a", "b", "c")
+
+    assert planned.steps == ()
+    assert ["names every mon (a, b, c)" in why.message for why in planned.blocked] == [True]
