@@ -24,6 +24,12 @@
             users: "{{ credentials_wanted_object_users }}"
           when: credentials_wanted_object_users | default([]) | length > 0
 
+        - name: Remove the S3 users that a connection no longer needs
+          ceph_orchestrator.ceph.ceph_object_user:
+            fsid: "{{ ceph_fsid | default('') }}"
+            removed: "{{ credentials_removed_object_users }}"
+          when: credentials_removed_object_users | default([]) | length > 0
+
         - name: Read the credentials
           ceph_orchestrator.ceph.ceph_credentials_info:
             fsid: "{{ ceph_fsid | default('') }}"

@@ -118,7 +118,7 @@ def _find_resources(arguments: tuple[str, ...], children: Children) -> list[Chil
         kinds = [kind for kind in CHILDREN if kind.name in KINDS and kind.answers_to(word)]
         if not (kinds and name):
             forms = ", ".join(f"{kind}/NAME" for kind in KINDS)
-            raise click.UsageError(f"{argument!r} cannot be shared; use {forms}")
+            raise click.UsageError(f"{argument!r} must be one of {forms}")
         resource = credentials.find_resource(children, kinds[0], name)
         resources[resource.key] = resource
     if sum(key.kind == STORE for key in resources) > 1:

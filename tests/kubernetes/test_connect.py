@@ -20,6 +20,7 @@ from tests.kubernetes.test_buckets import apply_in_namespace, claim_variables, w
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
+ZONE = " ".join(f"--rgw-{part}=objects" for part in ("realm", "zonegroup", "zone"))
 CONNECT = "connect CephBlockPool/images CephFilesystem/files CephObjectStore/objects"
 
 
@@ -90,9 +91,26 @@ def test_an_obc_gets_a_bucket_on_the_host(site, on_host, printed):
     client.put("cat.jpg", b"a cat")
 
     assert client.get("cat.jpg") == b"a cat"
-    zone = " ".join(f"--rgw-{part}=objects" for part in ("realm", "zonegroup", "zone"))
-    assert json.loads(on_host.ssh("ceph-1", f"radosgw-admin bucket list {zone}")) == ["cats"]
+    assert json.loads(on_host.ssh("ceph-1", f"radosgw-admin bucket list {ZONE}")) == ["cats"]
 
 
 def phase(site):
     return site.get("cephcluster/external").get("status", {}).get("phase")
+
+
+@pytest.mark.usefixtures("printed")
+def test_revoking_a_store_removes_its_user(on_host):
+    def users():
+        return json.loads(on_host.ssh("ceph-1", f"radosgw-admin user list {ZONE}"))
+
+    assert_succeeded(run_orchestrator(on_host, "connect CephObjectStore/objects --as other"))
+    assert "other-admin-ops-user" in users()
+
+    for _ in range(2):
+        assert_succeeded(
+            run_orchestrator(on_host, "connect CephBlockPool/images --as other --revoke")
+        )
+
+    assert {"other-admin-ops-user", "kubernetes-admin-ops-user"} & {*users()} == {
+        "kubernetes-admin-ops-user"
+    }

@@ -13,6 +13,7 @@ def check_path(target: Path, inputs: tuple[Path, ...]) -> None:
     This applies to symlinks, special files, the manifest and the inventory files.
     """
     try:
+        target.parent.stat()
         special = target.is_symlink() or (target.exists() and not target.is_file())
     except OSError as error:
         raise click.FileError(str(target), error.strerror) from error

@@ -32,9 +32,11 @@ def connect(
             f"{'; '.join(lost)}. Name all that it uses, choose another name with --as, or confirm "
             "the loss with --revoke\nnothing was changed"
         )
+    given = {"ceph_fsid": cluster.fsid, **offer.playbook_variables(offered, facts, cluster)}
+    if revoke:
+        children = workstation.world.children(workstation.cluster)
+        given["credentials_removed_object_users"] = offer.other_s3_users(offered, children, facts)
     with workstation.interruption.catch_signals():
-        outcome, keys = workstation.secrets(
-            host, {"ceph_fsid": cluster.fsid, **offer.playbook_variables(offered, facts, cluster)}
-        )
+        outcome, keys = workstation.secrets(host, given)
     mon_playbooks.require_ok(workstation, outcome)
     return list(objects.build(place, offered, workstation.cluster.spec, cluster, keys))

@@ -137,6 +137,19 @@ def _first_lost_grants(offer: Offer, cluster: Cluster) -> Iterator[tuple[str, st
             yield offer.entity(role), grant
 
 
+def other_s3_users(
+    offer: Offer, resources: Sequence[Child[Any]], facts: Facts
+) -> list[dict[str, str]]:
+    """Return the S3 user that the connection may have in each store that it no longer names."""
+    stores = (child for child in resources if child.key.kind == STORE)
+    names = (store.key.name for store in stores if access.store_endpoint(store, facts))
+    return [
+        {"name": offer.s3_user, "store": name, **foreign_gateways.realm_input(name, facts)}
+        for name in names
+        if name != offer.store
+    ]
+
+
 def playbook_variables(offer: Offer, facts: Facts, cluster: Cluster) -> dict[str, Any]:
     """Return the variables with which `credentials.yml` creates the users and reads their keys."""
     # The kernels of the nodes may be too old for any other type of key.
