@@ -1,4 +1,4 @@
-"""Plain OSDs become encrypted ones, with a writing client and a power cut."""
+"""OSDs get encrypted, with a writing client and a power cut, or their databases move."""
 
 from dataclasses import replace
 from functools import partial
@@ -42,3 +42,15 @@ def test_plain_osds_get_encrypted_and_keep_their_ids_and_their_data():
         assert after.keys() == before.keys()
         assert volumes.osds_with_stored_keys(site) == {osd["uuid"] for osd in after.values()}
         assert shell("rados --pool witness get letter -") == "kept\n"
+
+
+def test_the_databases_move_to_a_shared_device():
+    with volumes.temporary_vm("rebuild", "--disks", "3") as guest:
+        assert_succeeded(with_disks(guest, {}).orchestrator("run"))
+        site = with_disks(guest, {"metadataDevice": f"{LAB_DISK_PREFIX}c"})
+
+        said = assert_succeeded(run_orchestrator(site, "osd rebuild -y --wait"))
+
+        assert said.count(f"on ceph-1: its database goes to {LAB_DISK_PREFIX}c") >= 2
+        assert [osd["bluefs_dedicated_db"] for osd in site.ceph("osd metadata")] == ["1", "1"]
+        assert "no OSD differs" in assert_succeeded(run_orchestrator(site, "osd rebuild -y"))

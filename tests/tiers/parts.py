@@ -157,6 +157,7 @@ ALONE = {
         k8s_csi="csi",
         k8s_encryption="encryption",
         k8s_image="make_image",
+        k8s_leftovers="leftovers",
         k8s_migration="migration",
         k8s_molecule="molecule",
         k8s_namespaces="other_namespace",
