@@ -201,6 +201,19 @@ def test_the_disk_of_another_cluster_is_wiped_only_if_the_manifest_says_so(on_ho
     assert disk.osd["uuid"] == uuids(on_hosts)[4]
 
 
+@pytest.mark.parametrize("sign", ["the data of a mon", "a host that does not answer"])
+def test_a_disk_stays_while_its_cluster_may_still_exist(on_hosts, sign):
+    disk, host = add_foreign_disk(on_hosts), on_hosts.ceph.machines["store-4"]
+    if sign == "the data of a mon":
+        host.put_aside.append({"type": "mon", "id": "x", "fsid": disk.osd["fsid"]})
+    else:
+        host.reachable = False
+    on_hosts.spec["cleanupPolicy"] = {"wipeDevicesFromOtherClusters": True}
+
+    assert "ForeignOsdKept" in {note.code for note in on_hosts.run().plan.notices}
+    assert disk.osd["uuid"] == "theirs"
+
+
 def test_a_field_that_an_earlier_release_has_ignored_waits_for_one_confirmation(on_hosts):
     disk = add_foreign_disk(on_hosts)
     on_hosts.ceph.keys.clear()  # as an earlier release has left the mons
