@@ -43,7 +43,7 @@ def _in_kubernetes(target: options.Target, plan_id: str) -> str:
 
     messages = children.status_messages(connection.connect(target.kubeconfig), key.namespace)
     texts = (str(status.get("message", "")), *messages)
-    waiting = {found for text in texts for found in terms.WAITING_PLAN.findall(text)}
+    waiting = {waiting_id for text in texts for waiting_id in terms.WAITING_PLAN.findall(text)}
     approval.require_waiting(plan_id, waiting)
     # An approval that the operator has not read yet must stay.
     annotations = kubernetes.stored_cluster(target)["metadata"].get("annotations") or {}

@@ -70,7 +70,7 @@ def conflicts(objects: Objects, facts: Facts, seen: Mapping[str, Applied]) -> di
 
     An outdated Secret or inventory holds back what uses it: a resource, or else the CephCluster.
     """
-    found = {
+    by_label = {
         name: _conflict(name, own, seen[name], facts.requests.applied[name], undone)
         for name, own in of_files(objects, facts).items()
         if (
@@ -79,15 +79,15 @@ def conflicts(objects: Objects, facts: Facts, seen: Mapping[str, Applied]) -> di
             )
         )
     }
-    unused = {name for name in found if name == INVENTORY or name.startswith("Secret/")}
+    unused = {name for name in by_label if name == INVENTORY or name.startswith("Secret/")}
     users = {}
-    for child in objects.children if found else ():
+    for child in objects.children if by_label else ():
         needed = map(descriptions.secret_label, _KINDS[child.key.kind].needed_secrets(child))
-        for name in found.keys() & {*needed}:
-            users[label(child.key)] = found[name]
+        for name in by_label.keys() & {*needed}:
+            users[label(child.key)] = by_label[name]
             unused.discard(name)
-    of_cluster = {CLUSTER: found[min(unused)]} if unused else {}
-    return {**of_cluster, **users, **found}
+    of_cluster = {CLUSTER: by_label[min(unused)]} if unused else {}
+    return {**of_cluster, **users, **by_label}
 
 
 def _conflict(name: str, own: Fields, seen: Applied, current: Applied, undone: list[str]) -> Reason:

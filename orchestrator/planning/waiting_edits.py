@@ -190,12 +190,15 @@ def explain(plan: Plan, view: View, waiting: Sequence[tuple[Step, Change, Reason
         if (why := blocker(view, change)) and why.code == terms.APPROVAL
     ]
     approvals = tuple(_approvals(plan, view, list(dict.fromkeys(unapproved))))
-    reasons = (*dict.fromkeys(view.terms.conflicts.values()), *(one.reason for one in approvals))
+    reasons = (
+        *dict.fromkeys(view.terms.conflicts.values()),
+        *(approval.reason for approval in approvals),
+    )
     resources = {
         key: replace(
             resource,
             blocked=(
-                *(one.reason for one in approvals if label(key) in one.signatures),
+                *(approval.reason for approval in approvals if label(key) in approval.signatures),
                 *_other_reasons(resource.blocked),
             ),
         )
@@ -268,7 +271,7 @@ def _describe(plan: Plan, view: View, changes: Sequence[Change], *, is_upgrade: 
     lines = [
         f"{action} {join_limited([change.subject for change in alike])}: {reason}"
         for (action, reason), alike in grouped(
-            changes, lambda one: (one.action, one.reason)
+            changes, lambda change: (change.action, change.reason)
         ).items()
     ]
     details = f" ({join_limited(lines, _SHOWN_CHANGES, '; ')})" if lines else ""

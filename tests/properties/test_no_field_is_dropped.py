@@ -91,7 +91,7 @@ def is_dropped(kind: str, platform: Platform, schema: Schema, slot: Slot) -> boo
     field = re.sub(r"\[\]|\.some$", "", slot.name)
     for with_modules in (False, True):
         first, second = (
-            outcome(kind, platform, one, with_modules=with_modules) for one in documents
+            outcome(kind, platform, document, with_modules=with_modules) for document in documents
         )
         errors, warnings, _ = second
         warned = re.findall(r"spec[\w.]+", re.sub(r"\[\d*\]", "", " ".join(map(str, warnings))))

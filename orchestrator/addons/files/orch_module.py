@@ -80,12 +80,12 @@ class Module(mgr_module.MgrModule, orch.Orchestrator):
         """Return the ids of the daemons that the mons list as up, by type."""
         quorum = self.mon_command({"prefix": "quorum_status", "format": "json"})[1]
         mgrs, mds = self.get("mgr_map"), self.get("fs_map")
-        ranks = [one for fs in mds["filesystems"] for one in fs["mdsmap"]["info"].values()]
+        ranks = [rank for fs in mds["filesystems"] for rank in fs["mdsmap"]["info"].values()]
         return {
             "mon": set(json.loads(quorum)["quorum_names"]),
-            "mgr": {mgrs["active_name"], *(one["name"] for one in mgrs["standbys"])},
-            "osd": {str(one["osd"]) for one in self.get("osd_map")["osds"] if one["up"]},
-            "mds": {one["name"] for one in (*ranks, *mds["standbys"])},
+            "mgr": {mgrs["active_name"], *(mgr["name"] for mgr in mgrs["standbys"])},
+            "osd": {str(osd["osd"]) for osd in self.get("osd_map")["osds"] if osd["up"]},
+            "mds": {daemon["name"] for daemon in (*ranks, *mds["standbys"])},
         }
 
     def available(self) -> tuple[bool, str, dict[str, Any]]:
@@ -129,16 +129,18 @@ class Module(mgr_module.MgrModule, orch.Orchestrator):
         **named: Any,
     ) -> list[Any]:
         daemons = [
-            one
-            for one in self._daemons(*self._read())
-            if service_name in (None, one.service_name()) and host in (None, one.hostname)
-            if daemon_type in (None, one.daemon_type) and daemon_id in (None, one.daemon_id)
+            daemon
+            for daemon in self._daemons(*self._read())
+            if service_name in (None, daemon.service_name()) and host in (None, daemon.hostname)
+            if daemon_type in (None, daemon.daemon_type) and daemon_id in (None, daemon.daemon_id)
         ]
         # Ceph's module prometheus serves no metric at all if an RGW's id has two parts, where
         # cephadm's have three. Unlike `ceph orch ps`, it does not pass `refresh`.
-        for one in daemons if daemon_type == "rgw" and "refresh" not in named else ():
-            if one.daemon_id.count(".") == 1:
-                one.daemon_id = one.daemon_id.replace(".", f".{one.hostname.partition('.')[0]}.")
+        for daemon in daemons if daemon_type == "rgw" and "refresh" not in named else ():
+            if daemon.daemon_id.count(".") == 1:
+                daemon.daemon_id = daemon.daemon_id.replace(
+                    ".", f".{daemon.hostname.partition('.')[0]}."
+                )
         return daemons
 
     @orch.handle_orch_error
@@ -254,7 +256,7 @@ def _daemon(row: dict[str, Any], host: dict[str, Any], state: str) -> Any:
 
 
 def _ports(daemons: list[Any]) -> list[int]:
-    return sorted({port for one in daemons for port in one.ports})
+    return sorted({port for daemon in daemons for port in daemon.ports})
 
 
 def _service(
@@ -270,7 +272,7 @@ def _service(
         spec = ServiceSpec(
             service_type=kind, service_id=(owner or kind) if needs_id else None, placement=placement
         )
-    running = sum(one.status_desc == "running" for one in daemons)
+    running = sum(daemon.status_desc == "running" for daemon in daemons)
     service = orch.ServiceDescription(
         spec=spec,
         size=count,

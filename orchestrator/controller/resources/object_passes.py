@@ -274,7 +274,9 @@ def _report_and_schedule(
     tried = [resource for resource in planned.valid if resource.child.key not in untried]
     plans = invalid_references.explain(planned.plan.resources, work.invalid)
     phases = work.reporter.write_statuses(tried, plans, facts, failures)
-    unapproved = {name: one.reason for one in planned.plan.approvals for name in one.signatures}
+    unapproved = {
+        name: approval.reason for approval in planned.plan.approvals for name in approval.signatures
+    }
     released = []
     for resource in planned.removable:
         if why := unapproved.get(descriptions.label(resource.child.key)):

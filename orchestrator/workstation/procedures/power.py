@@ -63,7 +63,9 @@ class OnHosts:
     def _run(self, state: str, types: Sequence[DaemonType], **more: object) -> None:
         hosts = {
             host.name: {
-                "shutdown_units": {supervisor.unit_name(one): str(one.type) for one in host.daemons}
+                "shutdown_units": {
+                    supervisor.unit_name(daemon): str(daemon.type) for daemon in host.daemons
+                }
             }
             for host in self.facts.hosts.values()
             if any(daemon.type in types or not types for daemon in host.daemons)
