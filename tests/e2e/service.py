@@ -9,6 +9,7 @@ import yaml
 from lab import podman
 from lab.kubernetes.operator_image import PLATFORMS
 from lab.settings import Lab
+from tests.e2e.production.admin import Admin
 from tests.e2e.site import ROOT, Site, assert_succeeded, run_command
 
 HOME = "/var/lib/ceph-orchestrator"
@@ -63,6 +64,17 @@ def configure(site: Site, host: str, manifest: Path) -> None:
     for name in ("id_ed25519", "known_hosts"):
         replace_file(site, host, f"{HOME}/.ssh/{name}", (site.folder / "ssh" / name).read_text())
     site.ssh(host, f"chown -R ceph-orchestrator: {HOME} && chmod -R go= {HOME}")
+
+
+def replace_with_folder_of_init(site: Site, host: str) -> None:
+    """Let `orchestrator init` write the service's folder, as the user of the service."""
+    folder, address = "/etc/orchestrator/demo", Admin(site).address(host)
+    init = f"{PROGRAM}/bin/orchestrator init {address} --user=root --allow-loop-devices"
+    site.ssh(
+        host,
+        f"set -e; rm -r {folder}; install -d -o ceph-orchestrator {folder}; cd {folder};"
+        f"runuser -u ceph-orchestrator -- {init}",
+    )
 
 
 def replace_file(site: Site, host: str, path: str, text: str) -> None:

@@ -10,6 +10,7 @@ import json
 import re
 from collections.abc import Iterator
 from dataclasses import replace
+from datetime import UTC, datetime, timedelta
 from functools import partial
 from itertools import groupby
 from pathlib import Path
@@ -55,11 +56,17 @@ def empty_lab() -> Iterator[Site]:
         yield replace(site, manifest=site.folder / "cluster.yaml")
 
 
-def ask_for(site: Site, release: int, *, repository: int = 0) -> Path:
-    """Write the manifest for `release`, and select the package repository of a release."""
+def ask_for(site: Site, release: int, *, repository: int = 0, **terms: str) -> Path:
+    """Write the manifest for `release`, and select the package repository of a release.
+
+    `limit_to="x"` gives the CephCluster the annotation `ceph-orchestrator/limit-to`.
+    """
     cluster, _, files, objects, user, _ = yaml.safe_load_all(
         (ROOT / "examples/demo.yaml").read_text()
     )
+    cluster["metadata"]["annotations"] = {
+        f"ceph-orchestrator/{name.replace('_', '-')}": value for name, value in terms.items()
+    }
     spec = cluster["spec"]
     spec["cephVersion"] = {"image": f"quay.io/ceph/ceph:v{release}"}
     spec["storage"]["devices"].pop()
@@ -85,10 +92,17 @@ def run_without_timeout(site: Site) -> CommandResult:
     return Killer(site, most=0).until_it_ends(site.manifest, "run")
 
 
-def run_upgrade_command(site: Site, *words: str) -> str:
-    """Run a subcommand of `orchestrator upgrade`, and return its output."""
+def run_until_it_waits(site: Site) -> str:
+    """Run `orchestrator run`, which must end blocked, and return its text on one line."""
+    done = run_without_timeout(site)
+    assert done.code == EXIT_BLOCKED, done.text[-3000:]
+    return " ".join(done.text.split())
+
+
+def orchestrator(site: Site, *words: str) -> str:
+    """Run a command that has arguments or a subcommand, and return its output."""
     files = ("-f", str(site.manifest), "-i", str(site.inventory))
-    command = [str(VENV_BIN / "orchestrator"), "upgrade", *words, *files]
+    command = [str(VENV_BIN / "orchestrator"), *words, *files]
     return assert_succeeded(run_command(command, env=site.environment()))
 
 
@@ -188,20 +202,32 @@ def test_an_impossible_upgrade_is_refused(empty_lab: Site, release: int, told: s
     assert told in plan.out
 
 
-def test_16_becomes_18_with_a_pause_before_the_osds(empty_lab: Site) -> None:
+def test_an_upgrade_installs_nothing_before_its_approval_and_its_hours(empty_lab: Site) -> None:
+    later, before = datetime.now(UTC) + timedelta(days=3), daemon_start_times(empty_lab)
+    hours = f"{later:%a} 02:00-06:00"
+    ask_for(empty_lab, 18, repository=18, require_approval="true", restart_hours=hours)
+
+    (plan_id,) = set(re.findall("the plan (p[0-9a-f]{8}) waits", run_until_it_waits(empty_lab)))
+    orchestrator(empty_lab, "approve", plan_id)
+
+    assert f"until {later:%a %Y-%m-%d} 02:00 UTC" in run_until_it_waits(empty_lab)
+    assert daemon_start_times(empty_lab) == before
+    assert all(" 16.2." in empty_lab.ssh(host, "ceph-osd --version") for host in HOSTS)
+    assert not holds_autoscaler(empty_lab)
+
+
+def test_16_becomes_18_with_a_pause_before_the_osds_and_one_host_first(empty_lab: Site) -> None:
     login = json.loads(
         assert_succeeded(
             empty_lab.orchestrator("credentials", "CephObjectStoreUser/alice", "-o", "json")
         )
     )
-    ask_for(empty_lab, 18, repository=18)
+    ask_for(empty_lab, 18, repository=18, require_approval="true", limit_to="ceph-2")
     before = daemon_start_times(empty_lab)
     with results.recording("upgrade") as result:
         with witness.verified_writes(partial(empty_lab.ssh, "ceph-1")) as client:
-            run_upgrade_command(empty_lab, "pause", "--before", "osd")
-            paused = run_without_timeout(empty_lab)
-            assert paused.code == EXIT_BLOCKED, paused.text[-3000:]
-            assert "UpgradePaused" in paused.text
+            orchestrator(empty_lab, "upgrade", "pause", "--before", "osd")
+            assert "UpgradePaused" in run_until_it_waits(empty_lab)
             restarted = {
                 type_of(name) for name, _ in daemon_start_times(empty_lab).items() - before.items()
             }
@@ -211,7 +237,13 @@ def test_16_becomes_18_with_a_pause_before_the_osds(empty_lab: Site) -> None:
                 {16},
             )
 
-            run_upgrade_command(empty_lab, "resume")
+            orchestrator(empty_lab, "upgrade", "resume")
+            assert "edits are limited to ceph-2" in run_until_it_waits(empty_lab)
+            osds = empty_lab.ceph("osd", "metadata")
+            releases = {osd["hostname"]: osd["ceph_release"] for osd in osds}
+            assert releases == {"ceph-1": "pacific", "ceph-2": "reef", "ceph-3": "pacific"}
+
+            ask_for(empty_lab, 18, repository=18, require_approval="true")
             with s3_writer.background_writes(login) as (_, failed_requests):
                 assert_succeeded(run_without_timeout(empty_lab))
         # The endpoint is the virtual address, which ends in .100, with port 80.

@@ -217,3 +217,20 @@ def test_systemd_does_not_restart_the_service_for_a_wrong_manifest(installed_ser
     assert service.unit_property(installed_service, "ceph-1", "ActiveState") == "failed"
     assert service.unit_property(installed_service, "ceph-1", "ExecMainStatus") == "2"
     assert service.unit_property(installed_service, "ceph-1", "NRestarts") == "0"
+
+
+def test_the_service_reads_the_folder_that_init_writes(
+    installed_service: Site, running_watch: Watched
+) -> None:
+    site, folder = installed_service, "/etc/orchestrator/demo"
+    converged = service.read_journal(site, "ceph-1").count("converged")
+    service.replace_with_folder_of_init(site, "ceph-1")
+    running_watch.write(osd_max_scrubs="6")
+    site.ssh("ceph-1", f"rm {folder}/manifests/*")
+    manifest = running_watch.manifest.read_text()
+    service.replace_file(site, "ceph-1", f"{folder}/manifests/cluster.yaml", manifest)
+
+    site.ssh("ceph-1", f"systemctl start {service.UNIT}")
+
+    until_said(site, converged + 1)
+    assert running_watch.option("osd_max_scrubs") == "6"

@@ -93,6 +93,14 @@ class Site:
             self.wait_until_healthy()
             self.orchestrator("plan")
 
+    def annotate(self, **values: str | None) -> None:
+        """Annotate the CephCluster: `a_b="x"` sets `ceph-orchestrator/a-b`, and None removes it."""
+        words = (
+            f"ceph-orchestrator/{name.replace('_', '-')}{'-' if value is None else f'={value}'}"
+            for name, value in values.items()
+        )
+        self.kubectl("annotate", "--overwrite", demo.NAME, *words)
+
     def patch(self, spec: dict[str, Any]) -> int:
         """Edit the CephCluster; return the new generation."""
         words = ("cephcluster", demo.NAMESPACE, "--type", "merge", "--output", "json")

@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from lab import hosts, podman
-from lab.kubernetes import cluster, demo, operator_image, pods
+from lab.kubernetes import cluster, operator_image, pods
 from lab.proc import LabError
 from tests.kubernetes.deletion import ALL_PODS_SELECTOR, DAEMON_PODS_SELECTOR, pod_uids
 from tests.kubernetes.site import wait_until
@@ -15,15 +15,6 @@ from tests.kubernetes.workstation import run_on_workstation
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 NEXT_IMAGE = f"{operator_image.CEPH}-20270101"
-
-
-def annotate(site, **values):
-    """`a_b="x"` sets the annotation `ceph-orchestrator/a-b`, and None removes it."""
-    words = (
-        f"ceph-orchestrator/{name.replace('_', '-')}{'-' if value is None else f'={value}'}"
-        for name, value in values.items()
-    )
-    site.kubectl("annotate", "--overwrite", demo.NAME, *words)
 
 
 def until_status_says(site, text):
@@ -40,8 +31,8 @@ def test_a_new_image_waits_for_approval_for_its_hours_and_behind_one_node(ceph_s
     site, later = ceph_site, datetime.now(UTC) + timedelta(days=3)
     podman.run("tag", operator_image.CEPH, NEXT_IMAGE)
     pods.load(lab.lab, lab.nodes, NEXT_IMAGE)
-    annotate(
-        site, require_approval="true", restart_hours=f"{later:%a} 02:00-06:00", limit_to="node-1"
+    site.annotate(
+        require_approval="true", restart_hours=f"{later:%a} 02:00-06:00", limit_to="node-1"
     )
     before = pod_uids(site, ALL_PODS_SELECTOR)
 
@@ -52,18 +43,18 @@ def test_a_new_image_waits_for_approval_for_its_hours_and_behind_one_node(ceph_s
 
     run_on_workstation(site, f"approve {plan_id}")
     until_status_says(site, f"until {later:%a %Y-%m-%d} 02:00 UTC")
-    annotate(site, approved_plan=None)  # as a tool for GitOps may
+    site.annotate(approved_plan=None)  # as a tool for GitOps may
     assert pod_uids(site, ALL_PODS_SELECTOR) == before
 
-    annotate(site, restart_hours=None)
+    site.annotate(restart_hours=None)
     wait_until(lambda: nodes_with_new_osds(site), 200, "the first OSDs have the image")
     until_status_says(site, "edits are limited to node-1")
     assert nodes_with_new_osds(site) == {"node-1"}
 
-    annotate(site, limit_to=None)
+    site.annotate(limit_to=None)
     wait_until(lambda: nodes_with_new_osds(site) == {*lab.nodes}, 200, "all OSDs are upgraded")
     site.wait_until_healthy()
-    annotate(site, require_approval=None)
+    site.annotate(require_approval=None)
 
 
 def test_a_shutdown_outlasts_a_power_cut(ceph_site, lab):

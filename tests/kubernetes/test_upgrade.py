@@ -10,6 +10,7 @@ import re
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from datetime import UTC, datetime, timedelta
 from functools import partial
 from itertools import dropwhile
 from typing import Any
@@ -23,6 +24,7 @@ from lab.kubernetes import pods as images
 from orchestrator.cli import cli
 from tests.applications import use, witness
 from tests.kubernetes.deletion import (
+    ALL_PODS_SELECTOR,
     CLEANUP_CONFIRMED,
     cluster_manifest,
     delete_cluster,
@@ -149,11 +151,30 @@ def test_the_plan_shows_the_path_before_the_manifest_is_applied(reef_site: Site)
     assert detected["image"] == operator_image.OLDER_CEPH  # it did not act as the operator
 
 
+def test_the_upgrade_waits_for_its_approval_and_its_hours(reef_site: Site) -> None:
+    later, before = datetime.now(UTC) + timedelta(days=3), pod_uids(reef_site, ALL_PODS_SELECTOR)
+    reef_site.annotate(require_approval="true", restart_hours=f"{later:%a} 02:00-06:00")
+    reef_site.patch({"cephVersion": {"image": operator_image.CEPH}})
+
+    until_status_says(reef_site, "waits for approval")
+    (plan_id,) = set(re.findall("the plan (p[0-9a-f]{8})", reef_site.status()["message"]))
+    reef_site.annotate(approved_plan=plan_id)
+
+    until_status_says(reef_site, f"until {later:%a %Y-%m-%d} 02:00 UTC")
+    assert pod_uids(reef_site, ALL_PODS_SELECTOR) == before
+    assert "noautoscale" not in reef_site.ceph("osd", "dump")["flags_set"]
+
+
 def test_clients_lose_nothing_in_an_upgrade(reef_site: Site, record_property: Any) -> None:
     shell = shell_of(reef_site)
     with witness.verified_writes(shell) as client:
         run_upgrade_command(reef_site, "pause", "--before", "mds")
-        reef_site.patch({"cephVersion": {"image": operator_image.CEPH}})
+        reef_site.annotate(restart_hours=None, limit_to="node-2")
+        until_status_says(reef_site, "edits are limited to node-2")
+        osds = reef_site.ceph("osd", "metadata")
+        assert [osd["hostname"] for osd in osds if NEW in osd["ceph_version"]] == ["node-2"]
+
+        reef_site.annotate(limit_to=None)
         until_status_says(reef_site, "Processing OSD")
         assert reef_site.names("jobs", "app=rook-ceph-try-image") == []
         upgraded_pods = pod_uids(reef_site, "app in (rook-ceph-mon,rook-ceph-mgr)")
@@ -167,6 +188,7 @@ def test_clients_lose_nothing_in_an_upgrade(reef_site: Site, record_property: An
         with writing_files(shell):
             run_upgrade_command(reef_site, "resume")
             wait_until_ready(reef_site, demo.NAME, *FILESYSTEM_AND_STORE)
+    reef_site.annotate(require_approval=None, approved_plan=None)
     record_property("acknowledged", client.acknowledged)
     record_property("longest_pause", client.longest_pause)
     # The operator that took over did not restart the mons and mgrs again.
