@@ -189,4 +189,5 @@ OBJECT_STORE_USER = FieldEffects(
         "opMask",
         "store",
     ),
+    ignored_inside=("optional",),  # a key pair needs both of its Secrets
 )

@@ -236,12 +236,16 @@ These values ask for what the platform does anyway. An example is `hostNetwork: 
 hosts, which always use the host network.
 """
 
+_IGNORED_INSIDE = {Platform.HOSTS: ("claims",), Platform.KUBERNETES: ()}
+"""The fields without effect inside a supported Kubernetes type, such as `resources.claims`."""
+
 
 def unsupported_fields(
     spec: CephClusterSpec, platform: Platform = Platform.HOSTS
 ) -> tuple[Path, ...]:
     """Return the paths of the spec's fields that are set but have no effect, in schema order."""
-    return tuple(_Search(EFFECTS[platform], GIVEN[platform]).section((), "", spec))
+    search = _Search(EFFECTS[platform], GIVEN[platform], _IGNORED_INSIDE[platform])
+    return tuple(search.section((), "", spec))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -253,13 +257,15 @@ class FieldEffects:
     - `everywhere`: fields that have an effect on hosts and in Kubernetes
     - `in_pods`: fields that have an effect only in Kubernetes
     - `in_plan`: fields or sections for which the planner gives its own warnings
-    - `given`: field values that cause no warning, because they ask for what we do anyway
+    - `harmless_values`: values that cause no warning, because they ask for what we do anyway
+    - `ignored_inside`: names of fields without effect inside a supported Kubernetes type
     """
 
     everywhere: tuple[str, ...] = ()
     in_pods: tuple[str, ...] = ()
     in_plan: tuple[str, ...] = ()
     harmless_values: Mapping[str, object] = field(default_factory=dict)
+    ignored_inside: tuple[str, ...] = ()
 
     def acts_on(self, path: str, platform: Platform) -> bool:
         return path in self._supported_fields(platform)
@@ -267,7 +273,8 @@ class FieldEffects:
     def unsupported(self, spec: Section, platform: Platform) -> tuple[Path, ...]:
         """Return the fields that are set in `spec` but have no effect, and so need a warning."""
         without_warning = frozenset((*self._supported_fields(platform), *self.in_plan))
-        return tuple(_Search(without_warning, self.harmless_values).section((), "", spec))
+        ignored = (*self.ignored_inside, *_IGNORED_INSIDE[platform])
+        return tuple(_Search(without_warning, self.harmless_values, ignored).section((), "", spec))
 
     def _supported_fields(self, platform: Platform) -> tuple[str, ...]:
         return (*self.everywhere, *(self.in_pods if platform is Platform.KUBERNETES else ()))
@@ -283,6 +290,7 @@ class _Search:
 
     acted_on: frozenset[str]
     given: Mapping[str, object]
+    ignored_inside: tuple[str, ...]
 
     def section(self, path: Path, pattern: str, section: Section) -> Iterator[Path]:
         """Yield the paths of the fields without effect in a section of the spec.
@@ -302,6 +310,7 @@ class _Search:
 
     def _search_value(self, path: Path, pattern: str, value: object) -> Iterator[Path]:
         if pattern in self.acted_on or self.given.get(pattern) == value:
+            yield from ((*path, name) for name in self.ignored_inside if getattr(value, name, None))
             return
         match value:
             case KubeObject():  # a Kubernetes type is reported as a whole, not field by field
