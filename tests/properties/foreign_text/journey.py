@@ -7,7 +7,7 @@ against. A `Child` is a resource other than the CephCluster.
 
 import json
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import asdict, dataclass, field
 from functools import cache
 from typing import Any
@@ -62,9 +62,8 @@ def trace_object(odd: dict, kind: str, platform: Platform, *, mark: str = START_
     """Parse and plan an object with its neighbours. Follow each step that has the mark."""
     journey, others = Trace(), _neighbours(kind)
     cluster, resources = (odd, others) if kind == CLUSTER else (usual_cluster(), [odd, *others])
-    parse = _parse_objects if platform is Platform.KUBERNETES else _parse_files
     try:
-        objects = parse(cluster, resources, journey)
+        objects = parser_of(platform)(cluster, resources, journey)
     except SpecError as error:  # files are taken as a whole, and nothing is without its cluster
         return Trace(errors=list(error.problems))
     if journey.errors:
@@ -103,8 +102,18 @@ def _left(kind: str) -> tuple[Objects, Plan]:
 
 def parse_resources(resources: list[dict], platform: Platform) -> Objects:
     """Parse the resources with the usual cluster, as this platform does."""
-    parse = _parse_objects if platform is Platform.KUBERNETES else _parse_files
-    return parse(usual_cluster(), [with_harmless_word(raw) for raw in resources], Trace())
+    harmless = [with_harmless_word(raw) for raw in resources]
+    return parser_of(platform)(usual_cluster(), harmless, Trace())
+
+
+def parser_of(platform: Platform) -> Callable[[dict, list[dict], Trace], Objects]:
+    return _parse_objects if platform is Platform.KUBERNETES else _parse_files
+
+
+def pods_and_services(trace: Trace) -> list[dict]:
+    """Return the specs of Kubernetes' own objects that the modules have sent."""
+    sent = trace.sent.objects
+    return [raw.get("spec", raw) for raw in sent if raw.get("kind") not in scenes.KINDS_BY_NAME]
 
 
 def parse_errors(odd: dict, kind: str) -> list[Problem]:

@@ -25,7 +25,18 @@ ODD_NAME, VALID_NAME, NAMESPACE, PLACEHOLDER = "odd", "sound", "rook-ceph", "TEX
 CLUSTER = "CephCluster"
 KINDS_BY_NAME = {kind.name: kind for kind in KINDS}
 _POOL = {"replicated": {"size": 3}}
-_IN_PAIRS = json.dumps({"size": 4, "replicasPerFailureDomain": 2, "subFailureDomain": "osd"})
+_CHUNKS = {"dataChunks": 2, "codingChunks": 1}
+_SHAPES = {
+    r"subFailureDomain|replicasPerFailureDomain": {
+        "replicated": {"size": 4, "replicasPerFailureDomain": 2, "subFailureDomain": "osd"}
+    },
+    r"requireSafeReplicaSize": {"replicated": {"size": 1}},
+    r"erasureCoded\.crush": {
+        "erasureCoded": _CHUNKS | {"crushNumFailureDomains": 3, "crushOSDsPerFailureDomain": 1}
+    },
+    r"erasureCoded\.": {"erasureCoded": _CHUNKS},
+}
+"""The pools in which these fields have an effect."""
 _POOLS = {"metadataPool": _POOL, "dataPool": _POOL}
 _FILES = {"metadataPool": _POOL, "dataPools": [_POOL], "metadataServer": {"activeCount": 1}}
 _OF_STORE = {"objectStoreName": "objects", "objectStoreNamespace": NAMESPACE}
@@ -208,6 +219,13 @@ _ONLY_WITH = {
         start: {"gateway": {"securePort": 443, "sslCertificateRef": "some"}}
         for start in ("gateway.sslCertificateRef", "security.cipher", "security.tlsGroups")
     },
+    "CephFilesystem": {
+        "preservePoolNames": {
+            "metadataPool": {**_POOL, "name": "first"},
+            "dataPools": [{**_POOL, "name": "second"}],
+        }
+    },
+    "CephObjectStoreUser": {"defaultStorageClass": {"defaultPlacement": "default-placement"}},
     "CephObjectZone": {"sharedPools": {"metadataPool": {}, "dataPool": {}}},
     CLUSTER: {
         "storage.nodes": {"storage": {"useAllNodes": False}},
@@ -246,8 +264,12 @@ def manifest_for_field(kind: str, field: str) -> dict:
     whole["metadata"]["annotations"] = _BESIDE.get(field.rpartition(".")[2], {})
     for start, sections in _ONLY_WITH.get(kind, {}).items():
         whole["spec"] = whole["spec"] | (sections if field.startswith(f"spec.{start}") else {})
-    if field.endswith(".subFailureDomain"):  # only pools with several replicas in a domain have one
-        whole = json.loads(json.dumps(whole).replace(json.dumps(_POOL["replicated"]), _IN_PAIRS))
+    for pattern, shape in _SHAPES.items():
+        if re.search(pattern, field):
+            section = field.split(".")[1]
+            pools = {"dataPools": [_POOL, shape]} if "[]" in section else {section: shape}
+            whole["spec"] = shape if kind == "CephBlockPool" else whole["spec"] | pools
+            break
     return whole
 
 

@@ -84,6 +84,8 @@ def _ceph() -> FakeCluster:
         "osd dump": {**ANSWERS["osd dump"], "pools": store},
         "osd crush rule dump": ANSWERS["osd crush rule dump"],
         "status": {},
+        "quorum_status": {"monmap": {}},
+        "auth ls": {"auth_dump": []},
         "config dump": [],
         "config-key dump": {},
         "auth get": ceph_error(errno.ENOENT, "no such user"),

@@ -115,6 +115,8 @@ def try_text(part: str, slot: Slot, text: str, platform: Platform) -> None:
     """Put the text into one slot of the facts, and check plans, statuses and output."""
     # The element that gets the text in each list on the way, modulo the list's length.
     (index,) = values.random_sample((slot.name, text[:9], platform), range(60), 1)
+    if slot.name == "daemons[].cannot_start" and platform is Platform.KUBERNETES:
+        return  # only hosts report it
     odd_facts = seen_with(
         part, schema(part).put(healthy_report(part, platform), slot, text, index), platform
     )
