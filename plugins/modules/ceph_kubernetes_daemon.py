@@ -130,7 +130,7 @@ from ..module_utils.kubernetes.updates import absence as kubernetes_absence
 from ..module_utils.kubernetes.updates import adoption as kubernetes_adoption
 from ..module_utils.kubernetes.updates import drift as kubernetes_drift
 from ..module_utils.kubernetes.updates import maintenance as kubernetes_maintenance
-from ..module_utils.kubernetes.updates import privileges
+from ..module_utils.kubernetes.updates import old_ports, privileges
 from ..module_utils.kubernetes.updates import renewal as kubernetes_renewal
 from ..module_utils.kubernetes.volumes import mon_claims as kubernetes_mon_claims
 from ..module_utils.shared import kube_names
@@ -199,7 +199,7 @@ class DaemonReconciler:
         self._next_osd_pods = next_pod.NextPinnedPods(self._api)
         self._ensured_programs: set[str] = set()
         # By daemon name, the Services that get other ports once that daemon's pods do.
-        self._services_with_new_ports: dict[str, dict[str, Any]] = {}
+        self._services_with_new_ports: list[tuple[Mapping[str, Any], dict[str, Any]]] = []
         self.run = Run()
 
     @cached_property
@@ -240,11 +240,11 @@ class DaemonReconciler:
                 self._ensure_deployment(daemon)
             else:
                 self.run.waiting.append(f"{daemon['type']}.{daemon['id']}")
-        self._change_ports_of_services()
         if osd_status_map:
             self._api.delete("ConfigMap", osd_status_map["metadata"]["name"])
         if not self._check:
             self._await_pods(daemons)
+        self._change_ports_of_services()
         if self.run.refused:
             raise kubernetes_api.ObjectsError(self.run.refused)
 
@@ -347,20 +347,25 @@ class DaemonReconciler:
     def _ensure_but_keep_ports(self, body: dict[str, Any], daemon: Mapping[str, Any]) -> None:
         """Write an object of this daemon. An existing Service keeps its ports for now.
 
-        If the update of the Deployment is refused, its pods go on listening on the old ports. The
+        If the new pods are refused or fail, the old ones go on listening on the old ports. The
         Service's other fields cannot wait: on OpenShift, an annotation brings the new pods' Secret.
         """
         is_service = body["kind"] == "Service"
         live = self._api.get("Service", body["metadata"]["name"]) if is_service else None
         if live and _port_pairs(live) != _port_pairs(body):
-            self._services_with_new_ports[f"{daemon['type']}.{daemon['id']}"] = body
-            body = {**body, "spec": {**body["spec"], "ports": live["spec"].get("ports") or []}}
+            self._services_with_new_ports.append((daemon, body))
+            body = old_ports.keep(body, live)
         self._ensure_object(body)
 
     def _change_ports_of_services(self) -> None:
+        """Give the Services their new ports, once all their pods are new."""
         keep_their_pods = {*self.run.waiting, *(failure.object for failure in self.run.refused)}
-        for name, service in self._services_with_new_ports.items():
-            if name not in keep_their_pods:
+        for daemon, service in self._services_with_new_ports:
+            if f"{daemon['type']}.{daemon['id']}" in keep_their_pods:
+                continue
+            name = kubernetes_cluster.deployment_name(daemon["type"], str(daemon["id"]))
+            deployment = self._api.get("Deployment", name)
+            if self._check or (deployment and kubernetes_desired.is_rolled_out(deployment)):
                 self._ensure_object(service)
 
     def _delete(self, kind: str, name: str) -> None:

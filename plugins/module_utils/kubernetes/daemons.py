@@ -29,7 +29,7 @@ from .pods import programs as kubernetes_programs
 from .pods import services as kubernetes_services
 from .updates import drift as kubernetes_drift
 from .updates import maintenance as kubernetes_maintenance
-from .updates import privileges
+from .updates import old_ports, privileges
 from .updates import rollout as kubernetes_rollout
 from .volumes import volume_claims as kubernetes_volume_claims
 
@@ -366,6 +366,7 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
     in_maintenance = snapshot.is_in_maintenance(kind, name)
     lost = _lost_keyrings(snapshot, kind, name)
     refusal = pending_pods.why_not_created(deployment)
+    supporting_objects = str(annotations.get(kubernetes_cluster.BESIDE) or "")
     report = {
         **_empty_report(kind, name),
         "data": True,
@@ -379,9 +380,8 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
             *_lost_owner(snapshot, deployment),
             *_shared_object_drift(snapshot, kind, name),
             *_lost_programs(snapshot, deployment),
-            *_supporting_object_drift(
-                snapshot, str(annotations.get(kubernetes_cluster.BESIDE) or "")
-            ),
+            *_supporting_object_drift(snapshot, supporting_objects),
+            *old_ports.drift(deployment, supporting_objects.split(","), snapshot.services),
         ],
         "left_alone": in_maintenance,
         "version": _ceph_version(deployment),
@@ -691,10 +691,12 @@ def _supporting_object_drift(snapshot: Snapshot, annotation: str) -> list[str]:
         kubernetes_cluster.BUDGET: snapshot.budgets,
         "ConfigMap": {name: {"metadata": {}} for name in snapshot.maps},  # users may edit the data
     }
+    references = [
+        reference.split("/", 1) for reference in annotation.split(",") if "/" in reference
+    ]
     return [
         complaint
-        for reference in filter(None, annotation.split(","))
-        for kind, __, name in [reference.partition("/")]
+        for kind, name in references
         for complaint in kubernetes_drift.describe_missing_or_edited(
             kind, [name], live_by_kind.get(kind, {})
         )

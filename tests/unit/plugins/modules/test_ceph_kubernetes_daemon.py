@@ -11,6 +11,9 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster as kubernetes_cluster,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
+    old_ports,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.shared.well_known import (
     DO_NOT_RECONCILE,
 )
@@ -277,12 +280,22 @@ def test_a_service_gets_new_ports_only_with_its_pods(
     )
     gateway = {**GATEWAYS["object"]["gateway"], "secure_port": 443, "certificate": "web"}
 
-    result = apply_daemons(
-        {**GATEWAYS, "record": "r2", "object": {**GATEWAYS["object"], "gateway": gateway}}
-    )
+    edited = {**GATEWAYS, "record": "r2", "object": {**GATEWAYS["object"], "gateway": gateway}}
+
+    def ports_and_drift():
+        service, deployment = server.find("Service", STORE), server.find("Deployment", f"{STORE}-a")
+        drift = old_ports.drift(deployment, [f"Service/{STORE}"], {STORE: service})
+        return [port["port"] for port in service["spec"]["ports"]], bool(drift)
+
+    result = apply_daemons(edited)
 
     assert ("insufficient memory" in result.get("msg", "")) == is_refused
-    assert [port["port"] for port in server.find("Service", STORE)["spec"]["ports"]] == ports
+    assert ports_and_drift() == ([80], False), "no new pod is ready"
+    counts = {"updatedReplicas": 1, "replicas": 1, "availableReplicas": 1}
+    server.find("Deployment", f"{STORE}-a")["status"] = {"observedGeneration": 9, **counts}
+    assert ports_and_drift() == ([80], True)
+    apply_daemons(edited)
+    assert ports_and_drift() == (ports, is_refused)
 
 
 def test_a_lost_service_comes_back_and_the_mime_types_are_the_users(apply_daemons, server):
