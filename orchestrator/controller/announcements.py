@@ -50,7 +50,8 @@ def announce(tell: EventWriter, raw: Raw, reasons: Iterable[Reason]) -> None:
     """Write one Event for each code and host. Split a text that is too long into several Events."""
     by_topic = grouped(dict.fromkeys(reasons), lambda reason: (reason.code, reason.host))
     for (code, host), topic_reasons in by_topic.items():
-        harmless = code in EXPECTED or all(reason.is_harmless for reason in topic_reasons)
+        are_waits = code != "NoQuorum" and all(reason.is_harmless for reason in topic_reasons)
+        harmless = code in EXPECTED or are_waits
         host_prefix = f"{host}: " if host else ""
         text = "; ".join(reason.message for reason in topic_reasons)
         parts = textwrap.wrap(text, LONGEST_MESSAGE - len(host_prefix), break_on_hyphens=False)

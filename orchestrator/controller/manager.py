@@ -395,6 +395,7 @@ class Manager:
             queue_pass=self.queue.add_respecting_backoff,
             is_mon_check_paused=lambda: self._is_mon_check_paused(key),
             metrics=self.inputs.metrics,
+            wake_resources=lambda: self._wake_child_reconcilers(key.namespace, frozenset()),
         )
         monitor.start()
         write_event = self.budget_loops[key].write_event

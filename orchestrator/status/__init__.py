@@ -5,7 +5,7 @@ status field is read separately from Ceph's output, with a JMESPath expression. 
 the output has an unexpected format, the other fields can still be read.
 
 The conditions behave as in Rook. The condition `Progressing` is temporary. The condition
-`Ready` stays in the status after it was first set.
+`Ready` stays in the status after it was first set, but is false while the cluster serves nobody.
 
 One `Condition` object describes two conditions in the status:
 
@@ -63,9 +63,8 @@ from orchestrator.model.plan import (
 )
 from orchestrator.model.spec import CephCluster
 from orchestrator.status import condition_times
-from orchestrator.status.condition_times import LONGEST_TEXT, Cause, Condition
+from orchestrator.status.condition_times import CREATED, LONGEST_TEXT, Cause, Condition
 
-CREATED = "Cluster created successfully"
 WRITER_VERSION = "orchestratorVersion"
 """The field with the version of the orchestrator that has written the phase and UpToDate."""
 EXPRESSIONS = {
@@ -116,6 +115,7 @@ MESSAGES: Mapping[type[Step], str] = {
 DELETING = "Deleting the CephCluster"
 _OUTAGES = frozenset({"NodeDrained", "NotServing"})
 """The codes of blockers and notices that are put at the start of the message of UpToDate."""
+_TOTAL_OUTAGES = frozenset({"NoQuorum", "ShutDown"})
 _FAILED_IN_THIS_RUN = frozenset({"StepFailed", "HostFailed"})
 _LAST_FAILURE = "; the last run has failed: "
 _ALARMS = {
@@ -193,6 +193,9 @@ def end_of_pass_condition(
         condition = _with_alarm(condition, plan, code, cause)
     # `lost` lists the objects, such as pools, that vanished from Ceph and that the plan recreates.
     condition = replace(condition, lost=losses.planned(plan.changes))
+    for reason in plan.blocked:
+        if reason.code in _TOTAL_OUTAGES:
+            condition = replace(condition, outage=reason.message)
     # If the plan has no steps, the condition's message already lists the blockers.
     unreported = (*(plan.blocked if plan.steps else ()), *plan.notices)
     outages = [format_reason(reason) for reason in unreported if reason.code in _OUTAGES]

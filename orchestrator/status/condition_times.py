@@ -27,6 +27,7 @@ from orchestrator.shared import wording
 
 # When a new Rook condition is set, older conditions with one of these reasons or types stay.
 SURVIVING_REASONS = frozenset({"ClusterCreated", "ClusterConnected"})
+CREATED = "Cluster created successfully"
 DELETION_IS_BLOCKED = "DeletionIsBlocked"
 PODS_PENDING = "PodsPending"
 VOLUMES_SERVED = "VolumesServed"
@@ -69,7 +70,7 @@ class Condition:
     A reconcile pass can succeed and still leave a problem, for example a refused disk. The text of
     `remaining_problem` becomes the message of the condition UpToDate. `lost` lists the objects,
     such as pools, that vanished from Ceph and that the plan recreates. `cause` becomes the reason
-    of the condition UpToDate.
+    of the condition UpToDate. `outage` says why the cluster serves nobody, if that is so.
     """
 
     type: str
@@ -81,6 +82,7 @@ class Condition:
     cause: Cause
     remaining_problem: str = ""
     lost: tuple[Loss, ...] = ()
+    outage: str = ""
 
 
 def status_fields(
@@ -93,22 +95,31 @@ def status_fields(
         "state": condition.state,
         "message": condition.message,
         "conditions": [
-            *_surviving_conditions(condition, before),
+            *_surviving_conditions(condition, before, now),
             *_new_entries(condition, before, now),
         ],
     }
 
 
 def _surviving_conditions(
-    new: Condition, old_conditions: Sequence[Mapping[str, Any]]
+    new: Condition, old_conditions: Sequence[Mapping[str, Any]], now: datetime
 ) -> list[dict[str, Any]]:
-    """Return the existing conditions that stay in the status when a new condition is added."""
-    return [
-        dict(entry)
-        for entry in old_conditions
-        if entry.get("type") not in {new.type, "UpToDate"}
-        and (entry.get("reason") in SURVIVING_REASONS or entry.get("type") in SURVIVING_TYPES)
-    ]
+    """Return the existing conditions that stay in the status when a new condition is added.
+
+    `Ready` stays as in Rook, but is false during an outage.
+    """
+    surviving = []
+    for entry in old_conditions:
+        is_kept = entry.get("reason") in SURVIVING_REASONS or entry.get("type") in SURVIVING_TYPES
+        if not is_kept or entry.get("type") in {new.type, "UpToDate"}:
+            continue
+        if entry.get("type") == "Ready" and (new.outage or entry.get("status") == "False"):
+            text = new.outage or CREATED
+            ready = condition_entry("Ready", str(not new.outage), entry["reason"], text)
+            surviving.append(add_or_keep_timestamps(ready, old_conditions, now))
+        else:
+            surviving.append(dict(entry))
+    return surviving
 
 
 def _new_entries(

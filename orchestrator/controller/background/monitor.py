@@ -48,7 +48,8 @@ class Monitor:
     """Runs the health checks of one CephCluster.
 
     The checks end when the CephCluster is deleted or the operator stops. `is_mon_check_paused`
-    returns True while missing mons must be ignored.
+    returns True while missing mons must be ignored. `wake_resources` starts a pass over the pools
+    and the other resources.
 
     `managed` is the operator's state for this cluster. Its `health()` asks Ceph, and its `world`
     has the clock and the cached facts of the last pass.
@@ -59,9 +60,11 @@ class Monitor:
     queue_pass: Callable[[ClusterKey], None]
     is_mon_check_paused: Callable[[], bool]
     metrics: Metrics
+    wake_resources: Callable[[], None] = lambda: None
     clock: Callable[[], float] = time.monotonic
     _last_data_state: DataState = field(default_factory=DataState)
     _last_quorum: frozenset[str] = frozenset()
+    _has_answered: bool = True
     _thread: threading.Thread | None = None
     _last_check_times: dict[str, float] = field(default_factory=dict)
 
@@ -127,6 +130,9 @@ class Monitor:
             return
         if "status" in due:
             self._write_health(cluster, why)
+            if self._has_answered != (cluster is not None):
+                self._has_answered = cluster is not None
+                self.wake_resources()  # their statuses say whether the mons answer
         if "mon" in due and self._has_missing_mons(cluster) and not self.is_mon_check_paused():
             log.info("mons are out of quorum: a pass is made")
             self.queue_pass(self.managed.key)

@@ -37,3 +37,8 @@ def is_ceph_usable(cluster_status: Mapping[str, Any]) -> bool:
     if ceph.get("health") == "HEALTH_ERR":
         return bool(errors) and harmless
     return ceph.get("health") in USABLE
+
+
+def is_unanswered(cluster_status: Mapping[str, Any]) -> bool:
+    """Return whether the last health check got no answer from the mons."""
+    return "error" in ((cluster_status.get("ceph") or {}).get("details") or {})

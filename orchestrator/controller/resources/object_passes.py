@@ -20,7 +20,7 @@ from orchestrator.controller.object_changes import cluster_view
 from orchestrator.controller.process.logs import log
 from orchestrator.controller.resources import invalid_references
 from orchestrator.controller.resources.affected_claims import Claims
-from orchestrator.controller.resources.ceph_health import is_ceph_usable
+from orchestrator.controller.resources.ceph_health import is_ceph_usable, is_unanswered
 from orchestrator.controller.resources.external_objects import reconcile_without_ceph
 from orchestrator.controller.resources.object_removals import Removals
 from orchestrator.controller.resources.object_reports import Reporter, write_replication
@@ -35,8 +35,9 @@ from orchestrator.model.facts import USUAL_QUERY, FactsQuery
 from orchestrator.model.manifest import SpecError, parse_object
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.outcome import Failure
-from orchestrator.model.spec import CephCluster
+from orchestrator.model.spec import CephCluster, CephClusterSpec
 from orchestrator.planning.keys import members
+from orchestrator.shared.well_known import SHUT_DOWN
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes import objects
 from orchestrator.stores.kubernetes.clusters import key_of, uid_of
@@ -56,6 +57,12 @@ NEXT_PART_SECONDS = 1.0
 """The pause between two stages of an upgrade, such as the MDS stage and the gateway stage."""
 
 WAITING = State(phase=Phase.PROGRESSING, message="the CephCluster is not ready yet")
+UNANSWERED = State(phase=Phase.PROGRESSING, message="the mons do not answer; see the CephCluster")
+CLUSTER_SHUT_DOWN = State(phase=Phase.PROGRESSING, message="the cluster is shut down")
+CLUSTER_INVALID = State(
+    phase=Phase.PROGRESSING, message="the CephCluster has a mistake, which its status names"
+)
+_OUTAGE_MESSAGES = (UNANSWERED.message, CLUSTER_SHUT_DOWN.message)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -97,13 +104,15 @@ class ObjectPasses:
         raw = self.objects.connection.get(CEPH_CLUSTER, managed.key.namespace, managed.key.name)
         if raw is None or uid_of(raw) != managed.uid:
             return RESYNC_SECONDS
+        if SHUT_DOWN in dict(cluster_view(raw).annotations):
+            return _report_outage(writer, self._read_without_spec(managed), CLUSTER_SHUT_DOWN)
         if cluster_view(raw).do_not_reconcile:
             return WAITING_SECONDS  # nothing wakes this thread when the label is removed
         try:
             source = f"CephCluster {managed.key}"
             cluster = parse_object(managed.source.as_planned(raw), source=source).cluster
         except SpecError:  # the pass over the CephCluster reports this error
-            return WAITING_SECONDS
+            return _report_wait(writer, self._read_without_spec(managed), CLUSTER_INVALID)
         usable = is_ceph_usable(raw.get("status") or {})
         is_external = cluster.spec.external.enable
         if not is_external and (
@@ -116,6 +125,8 @@ class ObjectPasses:
         else:
             query = USUAL_QUERY
             resources, list_error = self._read_all(managed, cluster)
+        if not is_external and is_unanswered(raw.get("status") or {}):
+            _report_outage(writer, resources, UNANSWERED)
         if is_external:
             resources, usable = reconcile_without_ceph(writer, cluster, resources), True
             if not resources:
@@ -129,6 +140,11 @@ class ObjectPasses:
             query=query,
         )
         return _reconcile(work, resources, usable=usable)
+
+    def _read_without_spec(self, managed: ManagedCluster) -> Sequence[ChildResource]:
+        """Return the resources that are not tenants', only to write their statuses."""
+        cluster = CephCluster(key=managed.key, spec=CephClusterSpec())
+        return self.objects.found(cluster, {kind.name: () for kind in TENANT_KINDS})
 
     def _read_only_changed_claims(
         self, managed: ManagedCluster, cluster: CephCluster, claims: Claims
@@ -202,11 +218,36 @@ def _reconcile(
 
 
 def _wait_for_ceph(work: ObjectWork, resources: Sequence[ChildResource]) -> float:
-    """Tell new and edited resources that Ceph is not ready. Returns the seconds to wait."""
-    for resource in resources:
+    """Say that Ceph is not ready, also where a status names an outage that has ended."""
+    if not is_unanswered(work.managed.statuses.get(work.managed.key)):
+        for resource in resources:
+            if resource.message in _OUTAGE_MESSAGES:
+                work.writer.write_status(resource, WAITING)
+    return _report_wait(work.writer, resources, WAITING)
+
+
+def _report_wait(writer: ObjectWriter, resources: Sequence[ChildResource], why: State) -> float:
+    """Tell new and edited resources why they wait. Returns the seconds to wait."""
+    for resource in filter(_is_reconciled, resources):
         if resource.has_outdated_status:
-            work.writer.write_status(resource, WAITING)
+            writer.write_status(resource, why)
     return WAITING_SECONDS
+
+
+def _report_outage(writer: ObjectWriter, resources: Sequence[ChildResource], why: State) -> float:
+    """Take `Ready` from the resources, as none can serve. Returns the seconds to wait.
+
+    Tenants' resources keep their status: there may be thousands, and an OBC stays bound.
+    """
+    for resource in filter(_is_reconciled, resources):
+        is_tenants = resource.kind.cluster_namespace is not None
+        if not is_tenants and (resource.ready or resource.message in _OUTAGE_MESSAGES):
+            writer.write_status(resource, why)
+    return WAITING_SECONDS
+
+
+def _is_reconciled(resource: ChildResource) -> bool:
+    return not (resource.deleting or cluster_view(resource.raw).do_not_reconcile)
 
 
 def _apply_and_remove(

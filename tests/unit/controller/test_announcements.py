@@ -61,3 +61,8 @@ def test_a_deleted_claim_is_a_condition_too():
     condition = status.end_of_pass_condition(plan, None)
     # `remaining_problem` is the text that says what is still wrong.
     assert (condition.cause, condition.remaining_problem) == ("VolumesAtRisk", "save it")
+
+
+def test_a_lost_quorum_is_a_warning_although_it_may_pass():
+    reasons = (Reason(code="NoQuorum", message="none", transient=True),)
+    assert announced_events(blocked=reasons) == [("Warning", "NoQuorum", "none")]

@@ -5,6 +5,7 @@ claim by kind, and `store_on_fake_api` a store that reads them. `tell` writes an
 """
 
 from types import SimpleNamespace
+from unittest import mock
 
 import pytest
 
@@ -14,10 +15,13 @@ from orchestrator.controller.resources import (
     object_passes,
     object_writer,
 )
+from orchestrator.controller.resources.object_removals import Removals
 from orchestrator.controller.resources.object_writer import ObjectWriter
 from orchestrator.kinds import states
+from orchestrator.kinds.buckets import CLAIM
 from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.kinds.states import Phase, State
+from orchestrator.shared import well_known
 from orchestrator.stores.kubernetes.objects import ChildResource
 from tests.fakes.bucket_claims import objects_bound_by_rook
 from tests.fakes.clusters import make_ceph_cluster
@@ -104,3 +108,48 @@ def test_a_claim_that_an_external_cluster_keeps_is_not_released_in_silence():
     )
     assert [event[:2] for event in events] == [("Warning", "LeftInCeph")]
     assert objects_by_kind["ObjectBucketClaim"]["metadata"]["finalizers"] == []
+
+
+def pool_with_status(phase, message="", *, observed=1, kind=BLOCK_POOL):
+    ready = {"type": "Ready", "status": str(phase == "Ready"), "message": message}
+    status = {"phase": phase, "observedGeneration": observed, "conditions": [ready]}
+    raw = {"metadata": {**RAW["metadata"], "generation": 1}, "status": status}
+    return ChildResource(kind=kind, raw=raw, child=make_pool("images"))
+
+
+SHUT_DOWN = {"metadata": {"annotations": {well_known.SHUT_DOWN: "by anna"}}}
+NO_ANSWER = {"status": {"ceph": {"health": "HEALTH_ERR", "details": {"error": {}}}}}
+FULL = {"status": {"ceph": {"health": "HEALTH_ERR", "details": {"OSD_FULL": {}}}}}
+INVALID = {"spec": {"mon": {"count": "many"}}}
+
+
+@pytest.mark.parametrize(
+    ("cluster", "resource", "expected"),
+    [
+        (SHUT_DOWN, pool_with_status("Ready"), [object_passes.CLUSTER_SHUT_DOWN]),
+        (NO_ANSWER, pool_with_status("Ready"), [object_passes.UNANSWERED]),
+        (NO_ANSWER, pool_with_status("Failure", "its own mistake"), []),
+        (NO_ANSWER, pool_with_status("Bound", kind=CLAIM), []),
+        (FULL, pool_with_status("Ready"), []),
+        (
+            FULL,
+            pool_with_status("Progressing", object_passes.UNANSWERED.message),
+            [object_passes.WAITING],
+        ),
+        (INVALID, pool_with_status("Ready"), []),
+        (INVALID, pool_with_status("Ready", observed=0), [object_passes.CLUSTER_INVALID]),
+    ],
+)
+def test_a_resource_says_when_its_cluster_holds_it_up(cluster, resource, expected):
+    spec = {"cephVersion": {"image": "quay.io/ceph/ceph:v20"}, "dataDirHostPath": "/var/lib/rook"}
+    raw = {"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster", "spec": spec, **cluster}
+    raw["metadata"] = {"namespace": "rook-ceph", "name": "c", "uid": "1", **raw.get("metadata", {})}
+    store, managed = mock.MagicMock(), mock.MagicMock(uid="1")
+    store.connection.get.return_value, store.found.return_value = raw, [resource]
+    managed.source.as_planned, managed.statuses.get.return_value = dict, raw.get("status", {})
+
+    with mock.patch.object(Removals, "indirect_deletions") as deletions:
+        deletions.deleted_on_purpose = deletions.adopt = list
+        object_passes.ObjectPasses(objects=store, write_event=mock.Mock()).run(managed)
+
+    assert [call.args[1] for call in store.write_status.call_args_list] == expected

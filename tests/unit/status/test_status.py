@@ -484,3 +484,20 @@ def test_the_new_image_is_reported_as_soon_as_one_mon_runs_it(of_mons, image):
     )
     wanted = SimpleNamespace(spec=facts.make_spec(cephVersion={"image": "new"}))
     assert status._version(wanted, gathered, {"image": "old"})["image"] == image
+
+
+@pytest.mark.parametrize("code", ["NoQuorum", "ShutDown"])
+def test_ready_is_false_only_while_the_cluster_serves_nobody(code):
+    def after(previous, blocker_code):
+        plan = Plan(blocked=(Reason(code=blocker_code, message="why", transient=True),))
+        condition = status.end_of_pass_condition(plan, None)
+        return build_status(running_cluster_facts(), condition, previous)
+
+    down = after(build_status(running_cluster_facts()), code)
+    back = after(down, "OsdStarting")
+
+    readiness = [condition_of_type(reported, "Ready") for reported in (down, back)]
+    assert [(ready["status"], ready["message"]) for ready in readiness] == [
+        ("False", "why"),
+        ("True", "Cluster created successfully"),
+    ]
