@@ -63,10 +63,12 @@ def _status_from_kubernetes(target: options.Target, wait_seconds: float) -> Stat
     The operator updates this status.
     """
     from orchestrator.cli.common import kubernetes
+    from orchestrator.console import statuses
 
     def read_status() -> StatusReading:
         key, cluster_status = kubernetes.status(target)
-        is_healthy = (cluster_status.get("ceph") or {}).get("health") == HEALTHY
+        ceph = cluster_status.get("ceph") or {}
+        is_healthy = ceph.get("health") == HEALTHY and not statuses.is_outdated(ceph)
         return key, cluster_status, is_healthy or not wait_seconds
 
     return polling.wait_until(read_status, wait_seconds, 1.0, done=lambda reading: reading[-1])

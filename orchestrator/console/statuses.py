@@ -18,7 +18,7 @@ from orchestrator.model import shutdown_note
 from orchestrator.model.daemons import overview
 from orchestrator.model.names import ClusterKey
 from orchestrator.shared import wording
-from orchestrator.status import CREATED
+from orchestrator.status.condition_times import CREATED
 
 HEALTH_STYLES = {"HEALTH_OK": "green", "HEALTH_WARN": "yellow", "HEALTH_ERR": "red"}
 _TWO_HOURS = 7200
@@ -50,6 +50,11 @@ def status_table(key: ClusterKey, status: Mapping[str, Any], not_ready: str = ""
         details = [row for row in details if row[0] == "fsid"]
     message_row = ("", f"\n{escaping.quoted(message)}\n" if message else "")
     return Group(table, Rows([message_row]), Rows(details))
+
+
+def is_outdated(ceph: Mapping[str, Any]) -> bool:
+    """Return whether `status.ceph` is so old that nobody seems to check the health any more."""
+    return (_seconds_since(ceph.get("lastChecked", "")) or 0) > _FRESH_SECONDS
 
 
 def _is_unreachable(ceph: Mapping[str, Any]) -> bool:
