@@ -35,6 +35,11 @@ class Place:
     namespace: str
     operator_namespace: str
 
+    @property
+    def class_prefix(self) -> str:
+        """StorageClasses have no namespace, and two Ceph clusters may have pools of one name."""
+        return "" if self.namespace == self.operator_namespace else f"{self.namespace}-"
+
 
 def build(
     place: Place, offer: Offer, spec: CephClusterSpec, cluster: Cluster, keys: Keys
@@ -100,9 +105,11 @@ def _volume_classes(place: Place, offer: Offer) -> Iterator[Object]:
         if pool.erasure_coded:
             replicated = next(other for other in offer.pools if not other.erasure_coded)
             parameters |= {"pool": replicated.name, "dataPool": pool.name}
-        yield _volume_class(place, "rbd", f"ceph-rbd-{pool.name}", parameters)
+        yield _volume_class(place, "rbd", f"{place.class_prefix}ceph-rbd-{pool.name}", parameters)
     for filesystem in offer.filesystems:
-        yield _volume_class(place, "cephfs", f"cephfs-{filesystem}", {"fsName": filesystem})
+        yield _volume_class(
+            place, "cephfs", f"{place.class_prefix}cephfs-{filesystem}", {"fsName": filesystem}
+        )
 
 
 def _volume_class(place: Place, driver: str, name: str, parameters: Mapping[str, str]) -> Object:
@@ -126,7 +133,9 @@ def _object_store(place: Place, offer: Offer) -> Iterator[Object]:
     yield _object(place, "ceph.rook.io/v1", "CephObjectStore", name, spec={"gateway": gateway})
     parameters = {"objectStoreName": name, "objectStoreNamespace": place.namespace}
     yield _storage_class(
-        f"ceph-bucket-{name}", f"{place.namespace}.ceph.rook.io/bucket", parameters
+        f"{place.class_prefix}ceph-bucket-{name}",
+        f"{place.namespace}.ceph.rook.io/bucket",
+        parameters,
     )
 
 
