@@ -2,6 +2,7 @@
 
 import copy
 import random
+from datetime import timedelta
 from unittest import mock
 
 import pytest
@@ -91,6 +92,37 @@ def test_a_limit_keeps_an_edit_from_the_osds_of_other_hosts(life, edit):
     assert {name for name in restarted if name.startswith("osd.")} == {"osd.3"}
     assert "RolloutLimited" in codes(life)
     life.end()
+
+
+@pytest.mark.parametrize("edit", ["edit_osds", "upgrade"])
+def test_work_rests_when_its_hours_end_and_goes_on_the_next_day(life, edit):
+    now = life.world().now()
+    life.pace[terms.RESTART_HOURS] = f"{now:%H}:00-{now + timedelta(hours=1):%H}:00"
+    everything, note_act = running(life), life.ceph.after_act
+
+    def take_an_hour_for_the_first_osd():
+        note_act()
+        if life.ceph.acts[-1] == "the restart of osd.0":
+            life.ceph.wait(3600)
+
+    life.ceph.after_act = take_an_hour_for_the_first_osd
+    restarted = play(life, f"{edit} run run")
+
+    assert {name for name in restarted if name.startswith("osd.")} == {"osd.0"}
+    assert (codes(life), running(life)) == ({"OutsideRestartHours"}, everything)
+    assert "noout" not in life.ceph.data.flags
+
+    life.ceph.wait((now + timedelta(days=1) - life.world().now()).total_seconds())
+    assert play(life, "run run") == {"osd.1", "osd.2", "osd.3"}
+    assert life.run().plan.converged
+
+
+def test_a_mgr_module_waits_while_a_mgr_is_outside_of_the_limit(life):
+    play(life, "limit:3")
+    life.spec["mgr"] = {"count": 2, "modules": [{"name": "prometheus", "enabled": False}]}
+    life.spec["monitoring"] = {"metricsDisabled": True}
+
+    assert codes(life) == {"RolloutLimited"}
 
 
 def test_an_approval_ends_with_the_next_edit_and_cannot_be_used_twice(life):
