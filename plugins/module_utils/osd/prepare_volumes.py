@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
     from . import prepare_records
 
-_SECONDS = 120.0
+_TIMEOUT_SECONDS = 120.0
 _OSD_UUID_TAG = "ceph.osd_fsid="
 
 
@@ -49,11 +49,13 @@ def destroy_unfinished(
     options = [] if record.mode == "volume" else ["--destroy"]
     with blanking_freed_disks(record.groups()):
         for uuid in uuids_to_destroy:
-            program.run(["ceph-volume", "lvm", "zap", "--osd-fsid", uuid, *options], _SECONDS)
+            program.run(
+                ["ceph-volume", "lvm", "zap", "--osd-fsid", uuid, *options], _TIMEOUT_SECONDS
+            )
         for argv in cleanup_commands(
             record.volumes(), record.groups(), osds_to_keep, read_volume_tags(), read_group_disks()
         ):
-            program.run(argv, _SECONDS)
+            program.run(argv, _TIMEOUT_SECONDS)
     complete_count = len(mkfs_finished.keys() & osds_to_keep)
     outcome = (
         f"{complete_count} of {len(uuids)} OSDs are complete" if uuids else "it had made no OSD yet"
@@ -90,7 +92,7 @@ def clear_head(disk: str) -> None:
             os.close(descriptor)
     except OSError as error:
         raise HostError(f"{disk}: cannot be made blank: {error.strerror}") from None
-    systemctl.trigger_udev([disk], _SECONDS)
+    systemctl.trigger_udev([disk], _TIMEOUT_SECONDS)
 
 
 def _is_mkfs_complete(osd: lvm_list.LvmOsd) -> bool | None:
@@ -107,10 +109,11 @@ def _is_mkfs_complete(osd: lvm_list.LvmOsd) -> bool | None:
 def read_volume_tags() -> dict[str, list[str]]:
     """Map every volume, as group/name, to its tags."""
     options = ["--reportformat", "json", "--options", "vg_name,lv_name,lv_tags"]
-    return parse(program.run(["lvs", *options], _SECONDS))
+    return parse(program.run(["lvs", *options], _TIMEOUT_SECONDS))
 
 
 def parse(text: str) -> dict[str, list[str]]:
+    """Parse the JSON report of `lvs` into the tags of each volume."""
     rows = json.loads(text)["report"][0]["lv"]
     return {
         f"{row['vg_name']}/{row['lv_name']}": [tag for tag in row["lv_tags"].split(",") if tag]
@@ -121,14 +124,14 @@ def parse(text: str) -> dict[str, list[str]]:
 def read_group_disks() -> dict[str, list[str]]:
     """Map every volume group to the present paths of its disks."""
     options = ["--reportformat", "json", "--options", "pv_name,vg_name"]
-    return parse_group_disks(program.run(["pvs", *options], _SECONDS))
+    return parse_group_disks(program.run(["pvs", *options], _TIMEOUT_SECONDS))
 
 
 def parse_group_disks(text: str) -> dict[str, list[str]]:
     disks_by_group: dict[str, list[str]] = {}
     for row in json.loads(text)["report"][0]["pv"]:
         disks_by_group.setdefault(row["vg_name"], []).append(row["pv_name"])
-    disks_by_group.pop("", None)
+    disks_by_group.pop("", None)  # the disks that are in no volume group
     return disks_by_group
 
 
@@ -152,8 +155,8 @@ def cleanup_commands(
     ]
     commands = [["lvremove", "--yes", name] for name in to_remove]
     for group in created_groups:
-        inside = [name for name in existing_volumes if name.split("/")[0] == group]
-        if group in disks_by_group and all(name in to_remove for name in inside):
+        group_volumes = [name for name in existing_volumes if name.split("/")[0] == group]
+        if group in disks_by_group and all(name in to_remove for name in group_volumes):
             commands.append(["vgremove", "--yes", group])
             commands += [["pvremove", "--yes", disk] for disk in disks_by_group[group]]
     return commands

@@ -32,10 +32,10 @@ _ENVIRONMENT = {
     "NEEDRESTART_SUSPEND": "1",
 }
 _KEEP_CONFIGURATION = ("--force-confdef", "--force-confold")
-_LIBRARY = re.compile(r"(.*/)?(libs|oldlibs)")
+_LIBRARY_SECTION = re.compile(r"(.*/)?(libs|oldlibs)")
 # A wrapper for systemctl. We do not use policy-rc.d, because it does not affect scripts that call
 # systemctl directly. It would also stay on the host after a power cut.
-_SYSTEMCTL = """\
+_SYSTEMCTL_WRAPPER = """\
 #!/bin/sh
 case " $* " in
   *" start "* | *" stop "* | *"restart "*)
@@ -77,8 +77,8 @@ class Apt:
         its distribution's Ceph.
         """
         (self._cache / "lists" / "partial").mkdir(parents=True, exist_ok=True)
-        self._write_config_copy("sources.list", "")
-        self._write_config_copy("preferences", "")
+        self._write_config_copy("sources.list", our_text="")
+        self._write_config_copy("preferences", our_text="")
         if self._repository:
             source = self._source_line(self._repository)
             self._update_ceph_repository(source)
@@ -101,8 +101,9 @@ class Apt:
 
     def _host_has_ceph_repository(self) -> bool:
         """Return whether the host's own apt sources already list the Ceph repository."""
-        form = "--format=$(REPO_URI) $(RELEASE) $(COMPONENT)"
-        listing = ("apt-get", "indextargets", "--no-release-info", form, "Created-By: Packages")
+        format_option = "--format=$(REPO_URI) $(RELEASE) $(COMPONENT)"
+        packages_only = "Created-By: Packages"
+        listing = ("apt-get", "indextargets", "--no-release-info", format_option, packages_only)
         ceph_indexes = self._apt(*listing, *self._only_ceph_repository_options).splitlines()
         return set(ceph_indexes) <= set(self._apt(*listing).splitlines())
 
@@ -149,7 +150,8 @@ class Apt:
 
     def _pin(self, wanted: Mapping[str, str]) -> None:
         """Pin all Ceph packages to the wanted version, so apt does not choose newer libraries."""
-        pin = f"Package: src:ceph\nPin: version {next(iter(wanted.values()))}\nPin-Priority: 1001\n"
+        ceph_version = next(iter(wanted.values()))  # Ceph's packages come first
+        pin = f"Package: src:ceph\nPin: version {ceph_version}\nPin-Priority: 1001\n"
         self._write_config_copy("preferences", pin)
 
     def _refuse_removals(self, simulated: str) -> None:
@@ -158,9 +160,9 @@ class Apt:
         if not removed:
             return
         removed &= set(self._apt("apt-mark", "showmanual").split())
-        removed -= {
-            row[0] for row in self._query("Package", "Section") if _LIBRARY.fullmatch(row[1])
-        }
+        sections = self._query("Package", "Section")
+        libraries = {row[0] for row in sections if _LIBRARY_SECTION.fullmatch(row[1])}
+        removed -= libraries
         if removed:
             raise HostError(
                 f"apt would remove {', '.join(sorted(removed))} to install Ceph; upgrade or remove "
@@ -184,7 +186,10 @@ class Apt:
         trust = "[trusted=yes] " if ceph_repository.trusted else ""
         if ceph_repository.key:
             trust = f"[signed-by={self._fetch_key(ceph_repository.key)}] "
-        suite = ceph_repository.suite or ("./" if ceph_repository.is_folder else _codename())
+        suite = ceph_repository.suite
+        if not suite:
+            suite = "./" if ceph_repository.is_folder else _codename()
+        # A suite that ends with a slash is a flat repository, which has no components.
         component = "" if suite.endswith("/") else ceph_repository.component
         return f"deb {trust}{ceph_repository.url} {suite} {component}\n"
 
@@ -215,7 +220,7 @@ class Apt:
         for changed in managed_file.outdated_files([file]):
             managed_file.write(changed)
 
-    def _apt(self, command: str, *words: str) -> str:
+    def _apt(self, command: str, *arguments: str) -> str:
         options = {
             "Dir::State::Lists": self._cache / "lists",
             "Dir::Etc::SourceList": self._cache / "sources.list",
@@ -225,12 +230,14 @@ class Apt:
             "Acquire::Languages": "none",
             "DPkg::Lock::Timeout": 300,
         }
-        given = (f"--option={name}={value}" for name, value in options.items())
-        return program.run([command, *given, *words], self._seconds, _ENVIRONMENT)
+        option_arguments = (f"--option={name}={value}" for name, value in options.items())
+        return program.run([command, *option_arguments, *arguments], self._seconds, _ENVIRONMENT)
 
     def _query(self, *fields: str) -> list[list[str]]:
-        form = "\t".join(f"${{{name}}}" for name in fields)
-        listed = program.run(["dpkg-query", "--show", f"--showformat={form}\n"], self._seconds)
+        output_format = "\t".join(f"${{{name}}}" for name in fields)
+        listed = program.run(
+            ["dpkg-query", "--show", f"--showformat={output_format}\n"], self._seconds
+        )
         return [line.split("\t") for line in listed.splitlines()]
 
 
@@ -242,7 +249,7 @@ def _path_without_restarts(folder: str) -> str:
     services, such as sshd, restart as usual.
     """
     wrapper = Path(folder) / "systemctl"
-    wrapper.write_text(_SYSTEMCTL)
+    wrapper.write_text(_SYSTEMCTL_WRAPPER)
     wrapper.chmod(0o700)
     if not os.access(wrapper, os.X_OK):
         raise HostError(f"{records.FOLDER} is mounted noexec, so restarts cannot be prevented")

@@ -56,12 +56,12 @@ class Dnf:
         """List (name, version) for each available version of the packages, newest first."""
         listed = self._dnf("repoquery", "--queryformat", "%{name} %{evr}\n", *names)
         rows = re.findall(r"^(\S+) (\d\S*)$", listed, re.MULTILINE)
-        return sorted(rows, key=lambda row: [*map(int, re.findall(r"\d+", row[1]))], reverse=True)
+        return sorted(rows, key=lambda row: _version_numbers(row[1]), reverse=True)
 
     def resolve(self, wanted: Mapping[str, str]) -> None:
         """Raise HostError if the dependencies cannot be resolved. Nothing is downloaded."""
         try:
-            self._dnf("install", "--assumeno", *_specs(wanted))
+            self._dnf("install", "--assumeno", *_package_specs(wanted))
         except HostError as error:
             # dnf has no dry run, so we answer "no" to its prompt. It then exits with the same code
             # as for an impossible installation, and only the message differs.
@@ -69,10 +69,10 @@ class Dnf:
                 raise
 
     def download(self, wanted: Mapping[str, str]) -> None:
-        self._dnf("install", "--downloadonly", *_specs(wanted))
+        self._dnf("install", "--downloadonly", *_package_specs(wanted))
 
     def install(self, wanted: Mapping[str, str]) -> None:
-        self._dnf("install", *_specs(wanted))
+        self._dnf("install", *_package_specs(wanted))
 
     def repair(self, wanted: Mapping[str, str]) -> None:
         """Raise HostError if an interrupted transaction left two versions of a Ceph package.
@@ -87,17 +87,19 @@ class Dnf:
                 "`SYSTEMD_OFFLINE=1 dnf remove --duplicates`"
             )
 
-    def _dnf(self, verb: str, *words: str) -> str:
-        answer = () if "--assumeno" in words else ("--assumeyes",)
+    def _dnf(self, verb: str, *arguments: str) -> str:
+        answer = () if "--assumeno" in arguments else ("--assumeyes",)
         command = ["dnf", *answer, "--quiet", "--setopt=install_weak_deps=False"]
         try:
             return program.run(
-                [*command, *self._sources(), verb, *words], self._seconds, _NO_RESTARTS
+                [*command, *self._repository_options(), verb, *arguments],
+                self._seconds,
+                _NO_RESTARTS,
             )
         except program.ProgramError as error:
             raise HostError(f"dnf {verb}: {program.last_output_lines(error.output)}") from error
 
-    def _sources(self) -> Iterator[str]:
+    def _repository_options(self) -> Iterator[str]:
         """Yield the options that add the inventory's Ceph repository for one dnf command."""
         source = self._repository
         if source is None:
@@ -112,5 +114,9 @@ class Dnf:
                 yield f"--setopt={name}.gpgkey={source.key}"
 
 
-def _specs(wanted: Mapping[str, str]) -> list[str]:
+def _version_numbers(version: str) -> list[int]:
+    return [int(number) for number in re.findall(r"\d+", version)]
+
+
+def _package_specs(wanted: Mapping[str, str]) -> list[str]:
     return [f"{name}-{version}" for name, version in wanted.items()]

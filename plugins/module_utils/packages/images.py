@@ -27,9 +27,9 @@ if TYPE_CHECKING:
 
 _SECONDS = 120.0
 _CEPHADM_AUTH_FILE = Path("/etc/ceph/podman-auth.json")
-_INIT = Path("/usr/libexec/podman/catatonit")
+_CATATONIT = Path("/usr/libexec/podman/catatonit")
 _TAG = re.compile(r":v?(\d\d(?:\.\d+){0,2})(?:[-@]|$)")
-_PROCESSORS = {"x86_64": "amd64", "aarch64": "arm64"}
+_IMAGE_ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64"}
 _REMEDY = "name another image in spec.cephVersion.image"
 _USABLE_PYTHON = "import sys, rados; sys.exit(sys.version_info < (3, 9))"
 
@@ -40,12 +40,13 @@ def missing_packages() -> list[str]:
     ceph-volume uses the host's LVM. Debian's container engines only recommend the other packages.
     Docker's client may be a separate package. We can detect that only after dockerd is installed.
     """
-    path_of, is_debian = Programs().path_of, installation.manager_name() == "apt"
+    path_of = Programs().path_of
+    is_debian = installation.manager_name() == "apt"
     engine = path_of(layout.engine())
     # Each dict maps a package to a value that is true if the package is present or not needed.
     podman_packages = {
         "podman": engine,
-        "catatonit": not is_debian or path_of("catatonit") or _INIT.exists(),
+        "catatonit": not is_debian or path_of("catatonit") or _CATATONIT.exists(),
     }
     docker_packages = {
         "docker.io" if is_debian else "docker-ce": engine or path_of("dockerd"),
@@ -60,6 +61,7 @@ def missing_packages() -> list[str]:
 
 
 def repository(name: str) -> str:
+    """Return an image's name without its tag and digest."""
     path, slash, last = name.partition("@")[0].rpartition("/")
     return f"{path}{slash}{last.partition(':')[0]}"
 
@@ -80,14 +82,15 @@ def pull(name: str, digest: str, login: Mapping[str, str], seconds: float) -> di
     details_before_pull = _inspect(source)
     if is_tag_only or not details_before_pull:
         _download(source, login, seconds)
-    details, host_state = _inspect(source), host_image.read_state_file()
+    details = _inspect(source)
+    host_state = host_image.read_state_file()
     pinned = source if "@" in source else f"{repository(source)}@{_digest(source, details)}"
     if details["Id"] != details_before_pull.get("Id"):
         update_state_file(known=sorted({*host_state.get("known", ()), pinned}))
     machine = os.uname().machine
-    wanted = _PROCESSORS.get(machine, machine)
-    if details["Architecture"] != wanted:
-        text = f"is for {details['Architecture']} processors, and this host has {wanted}"
+    host_architecture = _IMAGE_ARCHITECTURES.get(machine, machine)
+    if details["Architecture"] != host_architecture:
+        text = f"is for {details['Architecture']} processors, and this host has {host_architecture}"
         raise HostError(f"the image {name} {text}; {_REMEDY}")
     # Mount the image. `root` is the folder with its files.
     root = image_view.root_of(pinned, layout.engine())
@@ -177,18 +180,20 @@ def _failure(root: Path, *command: str) -> str:
         )
     except (OSError, subprocess.TimeoutExpired) as error:
         return str(error)
-    return str(done.stderr.strip() or f"exit code {done.returncode}") if done.returncode else ""
+    if done.returncode == 0:
+        return ""
+    return str(done.stderr.strip() or f"exit code {done.returncode}")
 
 
 def set_host_image(image: Mapping[str, Any]) -> None:
     """Make `image` the host's image. Containers that run it under another name need no restart."""
-    host_state, image_id = host_image.read_state_file(), _inspect(image["digest"])["Id"]
-    # A `place` describes one daemon's folder and container, including the image that it uses.
-    names = {place.image for place in layout.containers() if place.image}
+    host_state = host_image.read_state_file()
+    image_id = _inspect(image["digest"])["Id"]
+    names = {container.image for container in layout.containers() if container.image}
     # When we adopt a host and keep its image, all its containers count as running that image.
     is_take_over = "image" not in host_state and image["name"] == host_image.name()
     aliases = [name for name in names if is_take_over or _inspect(name).get("Id") == image_id]
-    former_images = {place.image for place in layout.daemons_with_data_folder() if place.image}
+    former_images = {daemon.image for daemon in layout.daemons_with_data_folder() if daemon.image}
     known = sorted({*host_state.get("known", ()), *former_images, image["digest"]})
     update_state_file(image=image, pulled=None, packages=None, aliases=sorted(aliases), known=known)
 
@@ -204,14 +209,15 @@ def update_state_file(**fields: object) -> None:
 
 
 def _images_in_use() -> set[str]:
-    host_state, containers = host_image.read_state_file(), layout.containers()
+    host_state = host_image.read_state_file()
+    containers = layout.containers()
     switched_to_packages = host_state.get("packages") and not containers
     images = {container.image for container in containers}
     if not switched_to_packages:
         images.update(
             host_state[field]["digest"] for field in ("image", "pulled") if host_state.get(field)
         )
-    return images - {""}
+    return {image for image in images if image}
 
 
 def unused_images() -> list[str]:
@@ -220,7 +226,8 @@ def unused_images() -> list[str]:
 
 
 def remove_unused() -> None:
-    needed_ids, to_remove = {_inspect(name).get("Id") for name in _images_in_use()}, unused_images()
+    needed_ids = {_inspect(name).get("Id") for name in _images_in_use()}
+    to_remove = unused_images()
     for name in to_remove:
         details = _inspect(name)
         if details and details["Id"] not in needed_ids:

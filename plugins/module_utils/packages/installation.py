@@ -2,7 +2,7 @@
 
 `names` are Ceph's own packages. `others` are packages of other projects, such as NFS-Ganesha.
 
-A `version` is one of Ceph, such as `18.2.7`. A `full` version is that of a package, such as
+A `version` is one of Ceph, such as `18.2.7`. A `full_version` is that of a package, such as
 `18.2.7-1`. `source` is the user's setting for an additional repository, and `release` replaces
 `{release}` in its URL. The result `named_failed` means that this repository could not be read.
 """
@@ -35,7 +35,7 @@ While an installation is unfinished, the file names the Ceph version being insta
 
 _VERSION = re.compile(r"(?:\d+:)?(\d+\.\d+\.\d+)")
 _QUERY_SECONDS = 600.0
-_CRASH = "ceph-crash.service"
+_CRASH_UNIT = "ceph-crash.service"
 _UNUSED_UNITS = ("nfs-ganesha.service", "rpcbind.socket", "rpcbind.service")
 """Systemd units that we do not use, but that Debian enables when it installs NFS-Ganesha.
 
@@ -55,7 +55,7 @@ def facts() -> dict[str, Any]:
     return {
         "manager": manager_name(),
         "ours": RECORD.exists(),
-        "unfinished": _unfinished(),
+        "unfinished": _unfinished_version(),
         "offers": None,
     }
 
@@ -73,7 +73,8 @@ def available_versions(query: Mapping[str, Any], source: object) -> dict[str, An
     """
     try:
         with locked_package_manager(source, query["release"], _QUERY_SECONDS) as manager:
-            error, installed = manager.refresh(), manager.installed()
+            error = manager.refresh()
+            installed = manager.installed()
             versions = _versions(manager, query["names"], installed) if query["names"] else {}
             other_names = query.get("others") or ()
             offered_others = _newest(manager, other_names)
@@ -82,7 +83,9 @@ def available_versions(query: Mapping[str, Any], source: object) -> dict[str, An
                 version for version in versions if _needs_dry_run(version, query)
             ]
             lacking_others = {
-                name: full for name, full in offered_others.items() if name not in installed_others
+                name: full_version
+                for name, full_version in offered_others.items()
+                if name not in installed_others
             }
             conflicts = {
                 version: _conflict(
@@ -109,7 +112,7 @@ def available_versions(query: Mapping[str, Any], source: object) -> dict[str, An
 
 def _needs_dry_run(version: str, query: Mapping[str, Any]) -> bool:
     # After an interrupted installation, every dry run fails until it is repaired.
-    if "resolve" not in query or _unfinished():
+    if "resolve" not in query or _unfinished_version():
         return False
     return not query["resolve"] or f"{version}.".startswith(f"{query['resolve']}.")
 
@@ -176,13 +179,13 @@ def _versions(
     installed_builds_first = sorted(
         [*offered, *installed.items()], key=lambda row: row[1] not in installed.values()
     )
-    for name, full in installed_builds_first:
-        by_version.setdefault(_ceph_version(full), {}).setdefault(name, full)
+    for name, full_version in installed_builds_first:
+        by_version.setdefault(_ceph_version(full_version), {}).setdefault(name, full_version)
     return {version: packages for version, packages in by_version.items() if version}
 
 
-def _ceph_version(full: str) -> str:
-    match = _VERSION.match(full)
+def _ceph_version(full_version: str) -> str:
+    match = _VERSION.match(full_version)
     return match[1] if match else ""
 
 
@@ -199,13 +202,15 @@ def ensure(
     `others` lists packages that are not part of Ceph. They are installed if they are
     missing, but never upgraded. Return the result for the Ansible module.
     """
-    before, interrupted = manager.installed(), bool(_unfinished())
+    before = manager.installed()
+    interrupted = bool(_unfinished_version())
     lacking = sorted(set(others) - set(manager.installed_of(others)))
     has_wanted_version = all(_ceph_version(before.get(name, "")) == version for name in names)
     if has_wanted_version and not interrupted and not lacking:
         return {"changed": False, "packages": before}
     _refuse_older_release(before, version)
-    wanted = _packages_to_install(manager, names, version, before, manager.refresh())
+    refresh_error = manager.refresh()
+    wanted = _packages_to_install(manager, names, version, before, refresh_error)
     # These must come last, because apt takes the version for Ceph's packages from the first entry.
     wanted |= _others_to_install(manager, lacking)
     if check and not interrupted:
@@ -213,7 +218,7 @@ def ensure(
     if not check:
         # Find the `_UNUSED_UNITS` that this installation adds, or that an interrupted one has
         # added. They are disabled after the installation.
-        new_units = set(_record().get("new_units", ()))
+        new_units = set(_read_record().get("new_units", ()))
         if lacking:
             new_units.update(_units_not_yet_installed())
         unused = sorted(new_units)
@@ -224,19 +229,19 @@ def ensure(
         manager.install(wanted)
         _reload_units()
         _disable(unused)
-        _record_unfinished_version("")
+        _record_unfinished_version(unfinished="")
     after = {**before, **wanted} if check else manager.installed()
     return {"changed": True, "packages": after, "diff": {"before": before, "after": after}}
 
 
 def missing_packages(names: Sequence[str]) -> list[str]:
-    with locked_package_manager(None, "", _QUERY_SECONDS) as manager:
+    with locked_package_manager(source=None, release="", seconds=_QUERY_SECONDS) as manager:
         return sorted(set(names) - set(manager.installed_of(names)))
 
 
 def install_from_host_repositories(names: Sequence[str]) -> None:
     """Install packages from the host's own repositories."""
-    with locked_package_manager(None, "", _QUERY_SECONDS) as manager:
+    with locked_package_manager(source=None, release="", seconds=_QUERY_SECONDS) as manager:
         manager.refresh()
         wanted = _others_to_install(manager, names)
         manager.download(wanted)
@@ -253,7 +258,9 @@ def install_without_starting(names: Sequence[str], source: object, release: str)
         manager.refresh()
         ceph = manager.installed_of(["ceph-common"])
         matching_ceph_version = {
-            name: full for name, full in manager.offered(names) if full in ceph.values()
+            name: full_version
+            for name, full_version in manager.offered(names)
+            if full_version in ceph.values()
         }
         wanted = {**ceph, **_others_to_install(manager, names), **matching_ceph_version}
         manager.download(wanted)
@@ -292,7 +299,7 @@ def _packages_to_install(
         )
     builds = {offered[name] for name in names}
     if len(builds) > 1:  # the repositories no longer have the installed build
-        offered = _versions(manager, [*names, *installed], {})[version]
+        offered = _versions(manager, [*names, *installed], installed={})[version]
     return {name: offered[name] for name in (*names, *installed) if name in offered}
 
 
@@ -325,20 +332,23 @@ def _reload_units() -> None:
     """
     if systemctl.is_systemd_running():
         systemctl.run("daemon-reload")
-        units = systemctl.show([_CRASH])
+        units = systemctl.show([_CRASH_UNIT])
         systemctl.restart([name for name, unit in units.items() if unit.running])
 
 
 def _record_unfinished_version(unfinished: str, new_units: Sequence[str] = ()) -> None:
-    text = json.dumps({"unfinished": unfinished, **({"new_units": new_units} if new_units else {})})
+    record: dict[str, object] = {"unfinished": unfinished}
+    if new_units:
+        record["new_units"] = new_units
+    text = json.dumps(record)
     managed_file.write(managed_file.ManagedFile(str(RECORD), f"{text}\n"))
 
 
-def _unfinished() -> str:
-    return str(_record().get("unfinished", ""))
+def _unfinished_version() -> str:
+    return str(_read_record().get("unfinished", ""))
 
 
-def _record() -> dict[str, Any]:
+def _read_record() -> dict[str, Any]:
     try:
         return dict(json.loads(RECORD.read_text()))
     except (OSError, ValueError, TypeError):

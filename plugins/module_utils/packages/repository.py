@@ -40,25 +40,25 @@ class Repository:
         return self.url.startswith("file:")
 
 
-def parse(given: object, manager: str, release: str) -> Repository | None:
+def parse(setting: object, manager: str, release: str) -> Repository | None:
     """Parse a repository setting: a URL, a path, `upstream` or a dict. Return None if empty.
 
     `release`, such as `18.2.7` or `reef`, replaces `{release}` in the URL. Raise HostError if
     the setting is invalid.
     """
-    if not given:
+    if not setting:
         return None
-    values: dict[str, Any] = dict(given) if isinstance(given, dict) else {"url": given}
-    known = [field.name for field in fields(Repository)]
-    if "url" not in values or not set(values) <= set(known):
-        raise HostError(f"the repository needs a url, and its fields are {', '.join(known)}")
+    values: dict[str, Any] = dict(setting) if isinstance(setting, dict) else {"url": setting}
+    field_names = [field.name for field in fields(Repository)]
+    if "url" not in values or not set(values) <= set(field_names):
+        raise HostError(f"the repository needs a url, and its fields are {', '.join(field_names)}")
     if values["url"] == "upstream":
         values = {"key": UPSTREAM_KEY, **values, "url": UPSTREAM[manager]}
     parsed = Repository(**values)
     if "{release}" in str(parsed.url) and not release:
         raise HostError("the repository's URL depends on the release, and no release is named")
-    url = _url(str(parsed.url).replace("{release}", release))
-    key = _url(parsed.key) if parsed.key else parsed.key
+    url = _checked_url(str(parsed.url).replace("{release}", release))
+    key = _checked_url(parsed.key) if parsed.key else parsed.key
     if "{major}" in url:  # dnf's $releasever is 9.4 on a host that is locked to that minor release
         version = os_release("VERSION_ID", "write the repository's URL in full")
         url = url.replace("{major}", version.partition(".")[0])
@@ -75,7 +75,7 @@ def os_release(field: str, remedy: str) -> str:
     return value[1]
 
 
-def _url(path_or_url: str) -> str:
+def _checked_url(path_or_url: str) -> str:
     url = f"file://{path_or_url}" if path_or_url.startswith("/") else path_or_url
     if not _ALLOWED_URL.fullmatch(url):
         raise HostError("a repository and its key need an absolute path, or a URL without password")

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     Json = Mapping[str, Any]
     Attempts = Sequence[tuple[int, int]]
 
-_ONE = 0x10000  # the weight 1.0 in Ceph's 16.16 fixed-point format
+_WEIGHT_ONE = 0x10000  # the weight 1.0 in Ceph's 16.16 fixed-point format
 _DRAWS_AT_ONCE = 4096  # more would not fit the processor's cache
 
 
@@ -36,9 +36,8 @@ class Bucket:
         self._weights: list[int] = [item["weight"] for item in dump["items"]]
         self._hashed_ids = overrides.get("ids") or self.items  # the ids that straw2 hashes
         # A weight set can have other weights for each position in a PG's list of OSDs.
-        self._weights_by_position = [
-            [round(weight * _ONE) for weight in row] for row in overrides.get("weight_set", ())
-        ] or [self._weights]
+        weight_set = [_to_fixed_point(row) for row in overrides.get("weight_set", ())]
+        self._weights_by_position = weight_set or [self._weights]
         self.last_position = len(self._weights_by_position) - 1
         self._straw_calc_version = straw_calc_version
         self._known_choices: dict[int, dict[tuple[int, int], int]] = defaultdict(dict)
@@ -71,7 +70,8 @@ class Bucket:
         all_items = zip(self.items, self._hashed_ids, self._weights_by_position[position])
         weighted = [(item, hashed_id, weight) for item, hashed_id, weight in all_items if weight]
         if len(weighted) <= 1:
-            return [weighted[0][0] if weighted else self.items[0]] * len(attempts)
+            winner = weighted[0][0] if weighted else self.items[0]
+            return [winner] * len(attempts)
         items, hashed_ids, weights = zip(*weighted)
         all_draws = draws(attempts, hashed_ids)
         if len(set(weights)) == 1:
@@ -93,21 +93,25 @@ class Bucket:
         is_legacy = not self._straw_calc_version
         ascending = sorted(weight for weight in self._weights if weight)
         remaining = len(self._weights if is_legacy else ascending)
-        straw, below, previous = 1.0, 0.0, 0
-        straws = {0: 0, **dict.fromkeys(ascending[:1], _ONE)}
+        straw = 1.0
+        weight_below = 0.0
+        previous_weight = 0
+        straws = {0: 0, **dict.fromkeys(ascending[:1], _WEIGHT_ONE)}
         for weight, heavier in zip(ascending, ascending[1:]):
             if is_legacy and weight == heavier:
                 continue
-            below += (weight - previous) * remaining
+            weight_below += (weight - previous_weight) * remaining
             remaining -= ascending.count(heavier) if is_legacy else 1
-            above = remaining * (heavier - weight) % 2**32
-            straw *= (1 / (below / (below + above))) ** (1 / remaining)
-            straws[heavier], previous = int(straw * _ONE), weight
+            weight_above = remaining * (heavier - weight) % 2**32
+            straw *= (1 / (weight_below / (weight_below + weight_above))) ** (1 / remaining)
+            straws[heavier] = int(straw * _WEIGHT_ONE)
+            previous_weight = weight
         return [straws[weight] for weight in self._weights]
 
     def by_permutation(self, x: int, r: int) -> int:
         """Choose item number r of a shuffled list, ignoring the weights."""
-        shuffled, wanted = list(self.items), r % len(self.items)
+        shuffled = list(self.items)
+        wanted = r % len(self.items)
         for index in range(wanted + 1):
             other = index + hash_of(x, self.id, index) % (len(shuffled) - index)
             shuffled[index], shuffled[other] = shuffled[other], shuffled[index]
@@ -130,14 +134,20 @@ class Bucket:
         The current subtree has `width` leaves, starting with the item at index `first`. At each
         node, a hash picks the left or the right half in proportion to their weights.
         """
-        first, width = 0, 1 << (len(self.items) - 1).bit_length()
+        first = 0
+        width = 1 << (len(self.items) - 1).bit_length()
         while width > 1:
-            node, weight = 2 * first + width, sum(self._weights[first : first + width])
+            node = 2 * first + width
+            weight = sum(self._weights[first : first + width])
             width //= 2
             left_weight = sum(self._weights[first : first + width])
             if hash_of(x, node, r, self.id) * weight >> 32 >= left_weight:
                 first += width
         return self.items[min(first, len(self.items) - 1)]
+
+
+def _to_fixed_point(weights: Iterable[float]) -> list[int]:
+    return [round(weight * _WEIGHT_ONE) for weight in weights]
 
 
 def _winners(
@@ -157,7 +167,8 @@ def _highest_draw(row: Sequence[int], weight: int) -> int:
 
     The highest draw wins, unless Ceph's rounded logarithm cannot tell it from the next one.
     """
-    logs, ascending = negative_logs(), sorted(row)
+    logs = negative_logs()
+    ascending = sorted(row)
     if logs[ascending[-2]] - logs[ascending[-1]] >= weight:
         return row.index(ascending[-1])
     scores = [logs[draw] // weight for draw in row]

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
     Json = Mapping[str, Any]
 
-_ONE = 0x10000  # the weight 1.0 in CRUSH's fixed-point format
+_WEIGHT_ONE = 0x10000  # the weight 1.0 in CRUSH's fixed-point format
 _STRAW2_BIT = 1 << 5
 
 
@@ -54,16 +54,16 @@ def add_rule(crush: Json, name: str, steps: Sequence[str]) -> Json:
 
 
 def _parse_step(step: str, bucket_ids: Mapping[str, int]) -> Json:
-    verb, *words = step.split()
+    verb, *arguments = step.split()
     if verb == "take":
-        name = "~".join(words[::2])  # the words are ROOT, or ROOT class CLASS
+        name = "~".join(arguments[::2])  # they are ROOT, or ROOT class CLASS
         if name not in bucket_ids:
-            raise HostError(f"the CRUSH map has no {' '.join(words)}")
+            raise HostError(f"the CRUSH map has no {' '.join(arguments)}")
         return {"op": verb, "item": bucket_ids[name], "item_name": name}
     if verb in ("choose", "chooseleaf"):
-        mode, number, __, bucket_type = words
+        mode, number, __, bucket_type = arguments
         return {"op": f"{verb}_{mode}", "num": int(number), "type": bucket_type}
-    return {"op": verb, "num": int(words[0])} if words else {"op": verb}
+    return {"op": verb, "num": int(arguments[0])} if arguments else {"op": verb}
 
 
 class _Tree:
@@ -79,11 +79,7 @@ class _Tree:
         real = (bucket for bucket in crush["buckets"] if "~" not in bucket["name"])
         self._buckets = {bucket["id"]: deepcopy(bucket) for bucket in real}
         self._weight_sets = {
-            name: {
-                entry["bucket_id"]: deepcopy(entry)
-                for entry in entries
-                if entry["bucket_id"] in self._buckets and entry.get("weight_set")
-            }
+            name: self._copy_weight_set(entries)
             for name, entries in crush.get("choose_args", {}).items()
         }
         self.classes = {
@@ -95,6 +91,14 @@ class _Tree:
         # in which the classes got them.
         by_age = sorted(self._ids, key=self._ids.__getitem__, reverse=True)
         self.class_order = list(dict.fromkeys(name.partition("~")[2] for name in by_age))
+
+    def _copy_weight_set(self, entries: Sequence[Json]) -> dict[int, Any]:
+        """Copy the entries that give weights to a real bucket, by bucket id."""
+        return {
+            entry["bucket_id"]: deepcopy(entry)
+            for entry in entries
+            if entry["bucket_id"] in self._buckets and entry.get("weight_set")
+        }
 
     def move(self, item: int, location: Mapping[str, str]) -> None:
         """Put an item into the narrowest bucket of `location`. Missing buckets are created."""
@@ -120,7 +124,7 @@ class _Tree:
                 raise HostError(f"Ceph would refuse the move to {level['name']}={name}")
             parent["items"].append({"id": item, "weight": weight})
             for row in self._weight_rows(parent["id"]):
-                row.append(weight / _ONE)
+                row.append(weight / _WEIGHT_ONE)
             if exists:
                 return
             item = parent["id"]
@@ -129,14 +133,14 @@ class _Tree:
         for parent, index in self._parents(osd):
             parent["items"][index]["weight"] = weight
             for row in self._weight_rows(parent["id"]):
-                row[index] = weight / _ONE
+                row[index] = weight / _WEIGHT_ONE
 
     def _parents(self, item: int) -> Iterator[tuple[dict[str, Any], int]]:
         """Yield each bucket that has the item, with the item's index in it."""
         for bucket in self._buckets.values():
-            yield from (
-                (bucket, i) for i, child in enumerate(bucket["items"]) if child["id"] == item
-            )
+            for index, child in enumerate(bucket["items"]):
+                if child["id"] == item:
+                    yield bucket, index
 
     def _contains(self, item: int, bucket: int) -> bool:
         children = self._buckets[item]["items"] if item < 0 else ()
@@ -149,25 +153,30 @@ class _Tree:
     def _id_for(self, name: str) -> int:
         """Return the id of the bucket with this name. A new name gets the first free id."""
         if name not in self._ids:
-            taken = set(self._ids.values())
-            self._ids[name] = next(number for number in count(-1, -1) if number not in taken)
+            used_ids = set(self._ids.values())
+            self._ids[name] = next(number for number in count(-1, -1) if number not in used_ids)
         return int(self._ids[name])
 
     def _create(self, name: str, crush_type: Json) -> dict[str, Any]:
         has_straw2 = self._crush["tunables"].get("allowed_bucket_algs", 0) & _STRAW2_BIT
-        number = self._id_for(name)
-        self._buckets[number] = {
-            "id": number,
+        bucket_id = self._id_for(name)
+        self._buckets[bucket_id] = {
+            "id": bucket_id,
             "name": name,
             "type_id": crush_type["type_id"],
             "type_name": crush_type["name"],
             "alg": "straw2" if has_straw2 else "straw",
             "items": [],
         }
-        for entries in filter(None, self._weight_sets.values()):
+        for entries in self._weight_sets.values():
+            if not entries:
+                continue
             positions = len(next(iter(entries.values()))["weight_set"])
-            entries[number] = {"bucket_id": number, "weight_set": [[] for __ in range(positions)]}
-        return dict(self._buckets[number])
+            entries[bucket_id] = {
+                "bucket_id": bucket_id,
+                "weight_set": [[] for __ in range(positions)],
+            }
+        return dict(self._buckets[bucket_id])
 
     def dump(self) -> Json:
         children = {item["id"] for bucket in self._buckets.values() for item in bucket["items"]}
@@ -210,10 +219,10 @@ class _Tree:
             elif self.classes.get(item["id"]) == device_class:
                 items_by_index[index] = dict(item)
         name = f"{bucket['name']}~{device_class}"
-        number = self._id_for(name)
-        self._buckets[number] = {
+        bucket_id = self._id_for(name)
+        self._buckets[bucket_id] = {
             **bucket,
-            "id": number,
+            "id": bucket_id,
             "name": name,
             "items": [*items_by_index.values()],
         }
@@ -222,6 +231,6 @@ class _Tree:
                 rows = [
                     [row[i] for i in items_by_index] for row in entries[bucket["id"]]["weight_set"]
                 ]
-                entries[number] = {"bucket_id": number, "weight_set": rows}
-        self._sum_up(self._buckets[number])
-        return number
+                entries[bucket_id] = {"bucket_id": bucket_id, "weight_set": rows}
+        self._sum_up(self._buckets[bucket_id])
+        return bucket_id

@@ -16,10 +16,16 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-_SEED, _X, _Y = 1315423911, 231232, 1232
+# These are the constants of Ceph's `crush/hash.c`.
+_SEED = 1315423911
+_X = 231232
+_Y = 1232
 _MASK = 0xFFFFFFFF
 _LANE_BYTES = 6
-"""The room for one packed number: 32 bits, and 16 spare ones that catch shifts and borrows."""
+"""The size of a "lane", the room for one packed number.
+
+It has 32 bits, and 16 spare ones that catch shifts and borrows.
+"""
 
 _MIXED_VARIABLES = {
     2: ("abh", "xah", "byh"),
@@ -47,7 +53,7 @@ _LAST_COARSE_LOG_ERROR = -(1 << 32)
 
 def hash_of(*numbers: int) -> int:
     """Return the 32-bit hash `rjenkins1` of two, three or four numbers."""
-    return _hash_lanes([number & _MASK for number in numbers], 1)
+    return _hash_lanes([number & _MASK for number in numbers], ones=1)
 
 
 def hash_each(numbers: Sequence[int], second: int) -> list[int]:
@@ -71,10 +77,10 @@ def draws(attempts: Sequence[tuple[int, int]], items: Sequence[int]) -> array[in
     )
     ones = int.from_bytes(_lane(1) * (len(attempts) * len(items)), "little")
     hashes = _hash_lanes([int.from_bytes(column, "little") for column in columns], ones)
-    words = array("H", hashes.to_bytes(len(columns[0]), "little"))
+    uint16s = array("H", hashes.to_bytes(len(columns[0]), "little"))
     if sys.byteorder == "big":
-        words.byteswap()
-    return words[:: _LANE_BYTES // words.itemsize]
+        uint16s.byteswap()
+    return uint16s[:: _LANE_BYTES // uint16s.itemsize]
 
 
 def _lane(number: int) -> bytes:
@@ -86,7 +92,8 @@ def _hash_lanes(inputs: Sequence[int], ones: int) -> int:
     values = {**dict(zip("abcd", inputs)), "x": _X * ones, "y": _Y * ones, "h": _SEED * ones}
     for packed in inputs:
         values["h"] ^= packed
-    mask, borrow = _MASK * ones, ones << 33
+    mask = _MASK * ones
+    borrow = ones << 33  # a spare bit in each lane, so that no subtraction affects the next lane
     for first, second, third in map(tuple, _MIXED_VARIABLES[len(inputs)]):
         a, b, c = values[first], values[second], values[third]
         for a_shift, b_shift, c_shift in _SHIFTS:

@@ -46,9 +46,8 @@ class CrushMap:
 
     @cached_property
     def dump(self) -> Json:
-        return dict(
-            json.JSONDecoder().raw_decode(_run_crushtool(self.compiled, "--dump").lstrip())[0]
-        )
+        output = _run_crushtool(self.compiled, "--dump").lstrip()
+        return dict(json.JSONDecoder().raw_decode(output)[0])  # ignores any text after the JSON
 
     @cached_property
     def buckets(self) -> dict[int, Json]:
@@ -160,17 +159,18 @@ class CrushMap:
         # CRUSH's input is a hash of PG number and pool id, or without this flag their sum.
         hashed = "hashpspool" in pool["flags_names"]
         first = seeds.start + (0 if hashed else pool["pool"])
-        text = _run_crushtool(
-            self.compiled,
-            *("--test", "--show-mappings", f"--rule={pool['crush_rule']}"),
-            *(f"--num-rep={pool['size']}", f"--min-x={first}", f"--max-x={first + len(seeds) - 1}"),
-            *([f"--pool-id={pool['pool']}"] if hashed else []),
-            *(str(word) for pair in reweights.items() for word in ("--weight", *pair)),
-        )
+        last = first + len(seeds) - 1
+        arguments = ["--test", "--show-mappings", f"--rule={pool['crush_rule']}"]
+        arguments += [f"--num-rep={pool['size']}", f"--min-x={first}", f"--max-x={last}"]
+        if hashed:
+            arguments.append(f"--pool-id={pool['pool']}")
+        for osd, reweight in reweights.items():
+            arguments += ["--weight", str(osd), str(reweight)]
+        text = _run_crushtool(self.compiled, *arguments)
         return list(json.loads(f"[{','.join(_OSD_LIST.findall(text))}]"))
 
-    def _edited(self, *words: str) -> CrushMap:
-        return CrushMap(_convert(self.compiled, "-i", *words))
+    def _edited(self, *arguments: str) -> CrushMap:
+        return CrushMap(_convert(self.compiled, "-i", *arguments))
 
     def _text(self) -> str:
         """Decompile the map with exact weights. crushtool rounds them, which would move PGs."""
@@ -197,17 +197,19 @@ def from_text(text: str) -> CrushMap:
     return CrushMap(_convert(text.encode(), "-c"))
 
 
-def _convert(content: bytes, verb: str, *words: str) -> bytes:
+def _convert(content: bytes, input_option: str, *arguments: str) -> bytes:
     """Run crushtool on `content`, and return the file that it writes.
 
-    `verb` is the option for the input file: `-i` reads a map, `-c` compiles, `-d` decompiles.
+    `input_option` is `-i` to read a map, `-c` to compile, or `-d` to decompile.
     """
     with tempfile.NamedTemporaryFile() as result:
-        _run_crushtool(content, *words, "-o", result.name, verb=verb)
+        _run_crushtool(content, *arguments, "-o", result.name, input_option=input_option)
         return Path(result.name).read_bytes() or content  # it writes no map that is unchanged
 
 
-def _run_crushtool(content: bytes, *words: str, verb: str = "-i") -> str:
-    with tempfile.NamedTemporaryFile() as given:
-        Path(given.name).write_bytes(content)
-        return program.run([crush_text.PROGRAM, verb, given.name, *words], _TIMEOUT_SECONDS)
+def _run_crushtool(content: bytes, *arguments: str, input_option: str = "-i") -> str:
+    with tempfile.NamedTemporaryFile() as input_file:
+        Path(input_file.name).write_bytes(content)
+        return program.run(
+            [crush_text.PROGRAM, input_option, input_file.name, *arguments], _TIMEOUT_SECONDS
+        )

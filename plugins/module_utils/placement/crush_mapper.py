@@ -36,7 +36,7 @@ UNNAMED_STEPS = {
 }
 """Ceph dumps these steps with a number in place of their name."""
 
-_ONE = 0x10000  # the weight 1.0 in CRUSH's fixed-point format
+_WEIGHT_ONE = 0x10000  # the weight 1.0 in CRUSH's fixed-point format
 _PGS_AT_ONCE = 4096
 _DEFAULT_WEIGHT_SET = "-1"
 _OSD_TYPE = 0
@@ -92,7 +92,7 @@ class Mapper:
 
     def map_pgs(self, inputs: Sequence[int], reweights: Mapping[int, float]) -> list[list[int]]:
         """Return the OSDs for each x in `inputs`. `reweights` has the reweights below 1."""
-        self._reweights = {osd: round(weight * _ONE) for osd, weight in reweights.items()}
+        self._reweights = {osd: round(weight * _WEIGHT_ONE) for osd, weight in reweights.items()}
         self._out = {osd for osd, reweight in self._reweights.items() if not reweight}
         for bucket in self._buckets_bottom_up:
             if self._out.issuperset(self._buckets[bucket].items):
@@ -121,7 +121,7 @@ class Mapper:
                 else:
                     # A bucket may have a row of weights for each replica position. Later positions
                     # use its last row.
-                    weight_row = bucket.last_position and min(position, bucket.last_position)
+                    weight_row = min(position, bucket.last_position) if bucket.last_position else 0
                     waiting[bucket, weight_row].append((index, r))
             answers = []
             for (bucket, weight_row), requests in waiting.items():
@@ -138,22 +138,22 @@ class Mapper:
             if isinstance(step, _Choice):
                 parents, current = current, []
                 for parent in filter(None, map(self._buckets.get, parents)):
-                    room = min(step.count, self._size - len(current))
+                    max_items = min(step.count, self._size - len(current))
                     choose = self._first_n if step.is_firstn else self._independent
-                    current += yield from choose(step, parent, x, room)
+                    current += yield from choose(step, parent, x, max_items)
             elif step is None:  # `emit`
                 osds, current = osds + current, []
             else:  # `take`: the step is the id of an item
                 current = [step]
         return osds[: self._size]
 
-    def _first_n(self, step: _Choice, parent: Bucket, x: int, room: int) -> Choosing:
+    def _first_n(self, step: _Choice, parent: Bucket, x: int, max_items: int) -> Choosing:
         """Choose distinct items for a replicated pool. Later ones move up if one is not found."""
         items: list[int] = []
         leaves: list[int] = []
-        room = min(room, self._count_usable(step, parent))
+        max_items = min(max_items, self._count_usable(step, parent))
         for replica in range(step.count):
-            if len(items) >= room:
+            if len(items) >= max_items:
                 break
             yield from self._append_item(step, parent, x, replica, items, leaves)
         return leaves if step.wants_leaves else items
@@ -172,9 +172,11 @@ class Mapper:
         This follows the retry loop of Ceph's `crush_choose_firstn`. `failures` counts all rejected
         items, and `local_failures` those since the descent last started at `parent`.
         """
-        bucket, failures, local_failures = parent, 0, 0
+        bucket = parent
+        failures = local_failures = 0
         while True:
-            r, collides = first_r + failures, False
+            r = first_r + failures
+            collides = False
             if bucket.items:
                 if local_failures and _must_try_all_items(step, bucket, local_failures):
                     item = bucket.by_permutation(x, r)
@@ -198,32 +200,33 @@ class Mapper:
                     leaf_r = r >> (step.vary_r - 1) if step.vary_r else 0
                     leaf_r += 0 if step.is_stable else len(items)
                     is_usable = yield from self._append_item(
-                        step.of_leaf, self._buckets[item], x, leaf_r, leaves, []
+                        step.of_leaf, self._buckets[item], x, leaf_r, items=leaves, leaves=[]
                     )
                 else:
                     is_usable = True
                 if is_usable:
                     items.append(item)
                     return True
-            failures, local_failures = failures + 1, local_failures + 1
+            failures += 1
+            local_failures += 1
             if not _retries_in_bucket(step, bucket, local_failures, collides=collides):
                 if failures >= step.tries:
                     return False
                 bucket, local_failures = parent, 0
 
-    def _independent(self, step: _Choice, parent: Bucket, x: int, room: int) -> Choosing:
+    def _independent(self, step: _Choice, parent: Bucket, x: int, max_items: int) -> Choosing:
         """Choose distinct items for an erasure-coded pool. One that is not found leaves a hole."""
         items: dict[int, int] = {}
-        taken: set[int] = set()
-        leaves = [HOLE] * room
+        chosen: set[int] = set()
+        leaves = [HOLE] * max_items
         usable = self._count_usable(step, parent)
-        open_shards: Sequence[int] = range(room)  # the shards that have no item yet
+        open_shards: Sequence[int] = range(max_items)  # the shards that have no item yet
         for failures in range(step.tries):
-            if not open_shards or (usable < room and len(taken) == usable):
+            if not open_shards or (usable < max_items and len(chosen) == usable):
                 break
             for shard in open_shards:
-                item, r = yield from self._descend(step, parent, (shard, failures), 0)
-                if item is None or item in taken:
+                item, r = yield from self._descend(step, parent, (shard, failures), position=0)
+                if item is None or item in chosen:
                     continue
                 if item == HOLE:
                     items[shard] = leaves[shard] = HOLE
@@ -238,9 +241,11 @@ class Mapper:
                     is_usable = True
                 if is_usable:
                     items[shard] = item
-                    taken.add(item)
+                    chosen.add(item)
             open_shards = [shard for shard in open_shards if shard not in items]
-        return leaves if step.wants_leaves else [items.get(shard, HOLE) for shard in range(room)]
+        return (
+            leaves if step.wants_leaves else [items.get(shard, HOLE) for shard in range(max_items)]
+        )
 
     def _leaf(
         self, step: _Choice, bucket: int, x: int, shard: int, parent_r: int
@@ -267,7 +272,8 @@ class Mapper:
             # In a uniform bucket whose size is a multiple of the count, steps of `count` would
             # reach the same items again. Ceph then adds 1 to the step.
             would_repeat = bucket.algorithm == "uniform" and not len(bucket.items) % step.count
-            r = first_r + (step.count + would_repeat) * failures
+            stride = step.count + 1 if would_repeat else step.count
+            r = first_r + stride * failures
             item = yield bucket, position, r
             if self._types.get(item, _OSD_TYPE) == step.type_id:
                 return item, r
@@ -296,8 +302,8 @@ class Mapper:
 
     def _accepts(self, osd: int, x: int) -> bool:
         """Return whether an OSD takes this PG. Its reweight is the share of PGs that it takes."""
-        reweight = self._reweights.get(osd, _ONE)
-        return reweight >= _ONE or (reweight > 0 and hash_of(x, osd) & 0xFFFF < reweight)
+        reweight = self._reweights.get(osd, _WEIGHT_ONE)
+        return reweight >= _WEIGHT_ONE or (reweight > 0 and hash_of(x, osd) & 0xFFFF < reweight)
 
 
 def _must_try_all_items(step: _Choice, bucket: Bucket, local_failures: int) -> bool:

@@ -65,11 +65,12 @@ class DumpedCrush(CrushMap):
     seeds_at_once = 2**32
 
     def __init__(self, dump: Json, reweights: Mapping[int, float] | None = None) -> None:
-        self.dump, self._reweights = dump, reweights or {}
+        self.dump = dump
+        self._reweights = reweights or {}
         self._mapped: dict[_CacheKey, _Mapping] = {}
 
     def with_weight(self, osd: int, weight: float) -> CrushMap:
-        return self.with_osd(osd, weight, {})
+        return self.with_osd(osd, weight, location={})
 
     def with_osd(self, osd: int, weight: float, location: Mapping[str, str]) -> CrushMap:
         return DumpedCrush(
@@ -78,7 +79,8 @@ class DumpedCrush(CrushMap):
 
     def with_bucket_at(self, name: str, location: Mapping[str, str]) -> CrushMap:
         return DumpedCrush(
-            crush_edits.place_item(self.dump, self.ids[name], 0, location), self._reweights
+            crush_edits.place_item(self.dump, self.ids[name], weight=0, location=location),
+            self._reweights,
         )
 
     def with_classes(self, changed: Mapping[int, str], order: Sequence[str]) -> CrushMap:
@@ -126,7 +128,7 @@ class DumpedCrush(CrushMap):
         if key not in self._mapped:
             replicas_so_far = key.replicas + sum(earlier.replicas for earlier in self._mapped)
             mapper = Mapper(self.dump, pool, caches_choices=replicas_so_far <= _MAX_CACHED_REPLICAS)
-            inputs = _inputs(pool, seeds)
+            inputs = _crush_inputs(pool, seeds)
             osds_by_pg = self._by_crushtool(pool, seeds) or mapper.map_pgs(inputs, self._reweights)
             self._mapped[key] = _Mapping(mapper, inputs, osds_by_pg)
             # Later calls mostly map only the few PGs of lost OSDs, so the cache can be afforded.
@@ -164,7 +166,7 @@ class DumpedCrush(CrushMap):
             yield from _rule_lines(rule)
         # The text format has no negative ids, so the weight set -1 is written as unsigned.
         for name, buckets in self.dump.get("choose_args", {}).items():
-            yield from (f"choose_args {int(name) % 2**64} {{", *map(_weight_set, buckets), "}")
+            yield from (f"choose_args {int(name) % 2**64} {{", *map(_weight_set_text, buckets), "}")
         yield ""
 
     def _height(self, item: int) -> int:
@@ -190,10 +192,11 @@ class DumpedCrush(CrushMap):
     @cached_property
     def _shadow_classes(self) -> list[str]:
         """The device classes that have shadow buckets, such as `ssd` for `default~ssd`."""
-        return sorted({name.partition("~")[2] for name in self.ids} - {""})
+        suffixes = {name.partition("~")[2] for name in self.ids}
+        return sorted(suffix for suffix in suffixes if suffix)
 
 
-def _inputs(pool: Json, seeds: range) -> Sequence[int]:
+def _crush_inputs(pool: Json, seeds: range) -> Sequence[int]:
     """Return the number that CRUSH gets for each PG of a pool."""
     if "hashpspool" in pool["flags_names"]:
         return crush_hash.hash_each(seeds, pool["pool"])
@@ -203,11 +206,11 @@ def _inputs(pool: Json, seeds: range) -> Sequence[int]:
 def _rule_lines(rule: Json) -> Iterator[str]:
     yield from (f"rule {rule['rule_name']} {{", f"id {rule['rule_id']}")
     yield from (f"type {_RULE_TYPES[rule['type']]}", "min_size 1", "max_size 99")  # for Ceph 16
-    yield from (f"step {_step(step)}" for step in rule["steps"])
+    yield from (f"step {_step_text(step)}" for step in rule["steps"])
     yield "}"
 
 
-def _step(step: Json) -> str:
+def _step_text(step: Json) -> str:
     if "op" not in step:  # Ceph dumps some steps with a number in place of their name
         return f"{UNNAMED_STEPS[step['opcode']]} {step['arg1']}"
     if step["op"] == "take":
@@ -217,11 +220,13 @@ def _step(step: Json) -> str:
     return f"{step['op']} {step.get('num', '')}"
 
 
-def _weight_set(bucket: Json) -> str:
-    rows = (
-        f"[ {' '.join(crush_map.weight_text(round(weight * ONE)) for weight in row)} ]"
-        for row in bucket.get("weight_set", ())
-    )
+def _weight_row_text(row: Sequence[float]) -> str:
+    texts = (crush_map.weight_text(round(weight * ONE)) for weight in row)
+    return f"[ {' '.join(texts)} ]"
+
+
+def _weight_set_text(bucket: Json) -> str:
+    rows = (_weight_row_text(row) for row in bucket.get("weight_set", ()))
     weights = f"weight_set [ {' '.join(rows)} ]" if bucket.get("weight_set") else ""
     ids = f"ids [ {' '.join(map(str, bucket['ids']))} ]" if bucket.get("ids") else ""
     return f"{{ bucket_id {bucket['bucket_id']} {weights} {ids} }}"

@@ -34,13 +34,13 @@ class Fill:
     def __init__(self, maps: Maps, sizes: Mapping[int, int], osds_by_pg: OsdsByPg) -> None:
         self._maps, self._sizes, self._osds_by_pg = maps, sizes, osds_by_pg
         self._used = {osd: float(maps.used.get(osd, 0)) for osd, size in sizes.items() if size}
-        for number, pool in maps.pools.items():
-            for pg, osds in zip(pool.pgs, osds_by_pg[number]):
+        for pool_id, pool in maps.pools.items():
+            for pg, osds in zip(pool.pgs, osds_by_pg[pool_id]):
                 if osds != pg.acting:
                     # Move the PG's bytes from its present OSDs to its future ones.
                     raw_bytes = pg.bytes * pool.raw_per_stored_byte
                     self._add(osds, raw_bytes)
-                    self._add(filter(maps.used.__contains__, pg.acting), -raw_bytes)
+                    self._add((osd for osd in pg.acting if osd in maps.used), -raw_bytes)
         self.shares = {osd: max(0.0, used / sizes[osd]) for osd, used in self._used.items()}
 
     def _add(self, osds: Iterable[int], size: float) -> None:
@@ -48,9 +48,14 @@ class Fill:
             if osd in self._used:
                 self._used[osd] += size
 
+    def excess_over(self, limit: float) -> float:
+        """Sum up by how much the OSDs' used fractions exceed the limit."""
+        return sum(max(0.0, share - limit) for share in self.shares.values())
+
     def free_capacity(self, pool: int) -> int:
         """Return how many bytes clients can add to the pool until its first OSD is full."""
-        osds_by_pg, limit = self._osds_by_pg[pool], self._maps.dump["full_ratio"]
+        osds_by_pg = self._osds_by_pg[pool]
+        limit = self._maps.dump["full_ratio"]
         free_bytes_per_pg = (
             (limit - self.shares[osd]) * self._sizes[osd] / pg_count
             for osd, pg_count in Counter(chain.from_iterable(osds_by_pg)).items()
@@ -69,7 +74,8 @@ class Forecast:
 
     def __init__(self, maps: Maps, edits: Sequence[Json], sent: Seeds | None = None) -> None:
         maps = _with_split_pools(maps, edits)
-        self._maps, self._future = maps, SimulatedMaps(maps, edits)
+        self._maps = maps
+        self._future = SimulatedMaps(maps, edits)
         current: OsdsByPg = {pool: [pg.up for pg in maps.pools[pool].pgs] for pool in maps.pools}
         self.osds_by_pg = current
         if edits:
@@ -80,33 +86,35 @@ class Forecast:
         self._before = Fill(maps, maps.sizes, current)
         self._after = Fill(maps, self._future.sizes, self.osds_by_pg)
         self._receivers: set[int] = set()
-        self._pools = [self._compare(number, pool) for number, pool in maps.pools.items()]
+        self._pools = [self._compare(pool_id, pool) for pool_id, pool in maps.pools.items()]
 
-    def _compare(self, number: int, pool: Pool) -> dict[str, Any]:
+    def _compare(self, pool_id: int, pool: Pool) -> dict[str, Any]:
         """Return one pool's figures. `short_pgs` counts the PGs that find too few OSDs.
 
         `lost_places` is the number of replicas that the edits lose, or negative if they gain some.
         `moved_bytes` must be written, and `recovered_bytes` read for that. `room_before` and
         `room_after` are the pool's free capacity.
         """
-        size = self._future.pools[number]["size"]
+        size = self._future.pools[pool_id]["size"]
         moved_pgs = copied_bytes = read_bytes = undersized_pgs = lost_replicas = 0
-        for pg, osds in zip(pool.pgs, self.osds_by_pg[number]):
+        for pg, osds in zip(pool.pgs, self.osds_by_pg[pool_id]):
             # HOLE is Ceph's placeholder for a shard that has no OSD.
             if osds == pg.up and size == len(osds) and HOLE not in osds:
                 continue
             missing = size - len(osds) + osds.count(HOLE)
-            undersized_pgs += missing > 0
+            if missing > 0:
+                undersized_pgs += 1
             copies_before = len(pg.up) - pg.up.count(HOLE)
             missing_before = pool.entry["size"] - copies_before
             missing_after = size - len(self._future.up_osds(osds))
             lost_replicas += missing_after - missing_before
             # The arrivals are the OSDs that receive a replica or shard of this PG.
             if arrivals := self._future.up_osds(pool.receiving_osds(pg.up, osds)):
-                moved_pgs, read_bytes = moved_pgs + 1, read_bytes + pg.bytes
+                moved_pgs += 1
+                read_bytes += pg.bytes
                 copied_bytes += pg.bytes * len(arrivals) // pool.min_to_read
                 self._receivers.update(arrivals)
-        before, after = self._before.free_capacity(number), self._after.free_capacity(number)
+        before, after = self._before.free_capacity(pool_id), self._after.free_capacity(pool_id)
         return {
             "name": pool.name,
             "pgs": len(pool.pgs),
@@ -122,7 +130,8 @@ class Forecast:
 
     def overfull(self) -> list[int]:
         """List the OSDs that receive data and would reach `backfillfull`, the fullest first."""
-        shares, limit = self._after.shares, self._maps.dump["backfillfull_ratio"]
+        shares = self._after.shares
+        limit = self._maps.dump["backfillfull_ratio"]
         overfull = (osd for osd in self._receivers if shares.get(osd, 0) >= limit)
         return sorted(overfull, key=shares.__getitem__, reverse=True)
 
@@ -133,10 +142,8 @@ class Forecast:
                 pgs = f"{pool['short_pgs']} of the {pool['pgs']} PGs of pool {pool['name']}"
                 yield f"{pgs} would find too few OSDs"
         limit = self._maps.dump["backfillfull_ratio"]
-        excess_before, excess_after = (
-            sum(max(0.0, share - limit) for share in fill.shares.values())
-            for fill in (self._before, self._after)
-        )
+        excess_before = self._before.excess_over(limit)
+        excess_after = self._after.excess_over(limit)
         overfull = self.overfull()
         if overfull and excess_after > excess_before and not self._restores_replicas():
             osd = overfull[0]
@@ -175,8 +182,8 @@ def _with_split_pools(maps: Maps, edits: Sequence[Json]) -> Maps:
     """Split the PGs of each pool whose `pg_num` is raised. As in Ceph, that moves no data yet."""
     wanted = {edit["pool"]: edit["pg_num"] for edit in edits if "pg_num" in edit}
     pools = {
-        number: pool.split(wanted[pool.name]) if pool.name in wanted else pool
-        for number, pool in maps.pools.items()
+        pool_id: pool.split(wanted[pool.name]) if pool.name in wanted else pool
+        for pool_id, pool in maps.pools.items()
     }
     return replace(maps, pools=pools) if wanted else maps
 
@@ -201,10 +208,11 @@ def answer(
     accepted: list[Json] = []
     for key in keys:
         key_edits = [edit for edit in edits if edit["key"] == key]
-        trial = (
-            Forecast(maps, [*accepted, *key_edits], sent) if len(keys) > 1 or begun else forecast
-        )
+        # With a single group and nothing begun, the first forecast is the trial already.
+        needs_trial = len(keys) > 1 or bool(begun)
+        trial = Forecast(maps, [*accepted, *key_edits], sent) if needs_trial else forecast
         harms[key] = next(trial.harms(), "")
         if not harms[key] or key_edits[0].get("forced"):
-            accepted, forecast = [*accepted, *key_edits], trial
+            accepted += key_edits
+            forecast = trial
     return {**forecast.figures(), "harms": {key: harm for key, harm in harms.items() if harm}}

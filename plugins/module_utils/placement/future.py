@@ -27,8 +27,10 @@ class SimulatedMaps:
     """A simulation of the cluster's maps after the edits. The cluster itself is not changed."""
 
     def __init__(self, maps: Maps, edits: Iterable[Json] = ()) -> None:
-        # `sizes` has the OSDs' capacities in bytes, and `pools` the entries of `ceph osd dump`.
-        self.maps, self.crush, self.sizes = maps, maps.crush, dict(maps.sizes)
+        self.maps = maps
+        self.crush = maps.crush
+        self.sizes = dict(maps.sizes)  # each OSD's capacity in bytes
+        # The pools' entries in `ceph osd dump`, by pool id.
         self.pools = {number: dict(pool.entry) for number, pool in maps.pools.items()}
         self.reweights = {number: osd["weight"] for number, osd in maps.osds.items()}
         self.down = {number for number, osd in maps.osds.items() if not osd["up"]}
@@ -51,7 +53,8 @@ class SimulatedMaps:
 
     def _edit_osd(self, osd: int, edit: Json) -> None:
         if "size" in edit:
-            self.sizes[osd], self.reweights[osd] = edit["size"], 1.0
+            self.sizes[osd] = edit["size"]
+            self.reweights[osd] = 1.0
         # An OSD that is created or given a CRUSH location is assumed to be up afterwards.
         if "size" in edit or "location" in edit:
             self.down.discard(osd)
@@ -81,18 +84,20 @@ class SimulatedMaps:
     @cached_property
     def _crush_mappings(self) -> dict[int, list[list[int]]]:
         """By pool, the OSDs that CRUSH chooses for each PG up to pgp_num, before any upmaps."""
-        from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - few facts need it
+        from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - slow to import
 
-        at_once = self.crush.seeds_at_once
+        batch_size = self.crush.seeds_at_once
         lowered = {osd: weight for osd, weight in self.reweights.items() if weight < 1}
         # An OSD that was removed from the OSD map but not from the CRUSH map counts as out.
         removed = (osd for osd in self.maps.crush.parents if osd >= 0 and osd not in self.reweights)
         lowered.update(dict.fromkeys(removed, 0))
-        jobs = [
-            (entry, range(entry["pg_placement_num"])[first : first + at_once])
-            for entry in self.pools.values()
-            for first in range(0, entry["pg_placement_num"], at_once)
-        ]
+        jobs: list[tuple[Json, range]] = []
+        for entry in self.pools.values():
+            seeds = range(entry["pg_placement_num"])
+            jobs += [
+                (entry, seeds[first : first + batch_size])
+                for first in range(0, len(seeds), batch_size)
+            ]
         mappings: dict[int, list[list[int]]] = {pool: [] for pool in self.pools}
         with ThreadPoolExecutor(min(os.cpu_count() or 1, self.crush.max_threads)) as threads:
             answers = threads.map(lambda job: self.crush.map_pgs(job[0], job[1], lowered), jobs)
@@ -105,7 +110,8 @@ class SimulatedMaps:
 
         Ignore the `pg-upmap` entries of the PG numbers in `without`.
         """
-        entry, crush_choices = self.pools[pool], self._crush_mappings[pool]
+        entry = self.pools[pool]
+        crush_choices = self._crush_mappings[pool]
         # While pgp_num is below pg_num, the additional PGs have the OSDs of their parents.
         osds_by_pg = crush_choices + [
             crush_choices[parent_seed(seed, len(crush_choices))]

@@ -69,20 +69,24 @@ class Losses:
             if pool.entry.get("peering_crush_bucket_count")
         }
         for number, pool in maps.pools.items():
-            # With this many replicas or shards, whichever they are, a PG has enough to be active.
-            safe_count = max(pool.entry["min_size"], self._codes[number].shards_to_peer)
-            for seed, pg in enumerate(pool.pgs):
-                pg_id = (number, seed)
-                for osd in pg.acting:
-                    self._pgs_on[osd].append(pg_id)
-                replicas = len(set(pg.acting) - self._down)
-                if replicas < pool.entry["size"]:
-                    self._degraded.add(pg_id)
-                if replicas < safe_count:
-                    self._below_safe_count.append(pg_id)
-                is_settled = pg.state != UNKNOWN.state and "recover" not in pg.state
-                depends_on_count_alone = is_settled and number not in self._sites
-                self._spare_replicas[pg_id] = replicas - safe_count if depends_on_count_alone else 0
+            self._index_pgs(number, pool)
+
+    def _index_pgs(self, number: int, pool: Pool) -> None:
+        """Note the OSDs of each PG of a pool, and how many replicas the PG can spare."""
+        # With this many replicas or shards, whichever they are, a PG has enough to be active.
+        safe_count = max(pool.entry["min_size"], self._codes[number].shards_to_peer)
+        for seed, pg in enumerate(pool.pgs):
+            pg_id = (number, seed)
+            for osd in pg.acting:
+                self._pgs_on[osd].append(pg_id)
+            replicas = len(set(pg.acting) - self._down)
+            if replicas < pool.entry["size"]:
+                self._degraded.add(pg_id)
+            if replicas < safe_count:
+                self._below_safe_count.append(pg_id)
+            is_settled = pg.state != UNKNOWN.state and "recover" not in pg.state
+            depends_on_count_alone = is_settled and number not in self._sites
+            self._spare_replicas[pg_id] = replicas - safe_count if depends_on_count_alone else 0
 
     def answer(self, question: Json) -> dict[str, Any]:
         """Answer the option `question` of the module ceph_host_info, with `lose` or `each`."""
@@ -166,10 +170,13 @@ class Losses:
             yield from ((name, {"unknown": str(self._estimate)}, 0) for name in items_by_name)
             return
         peaks = {name: self._estimate.peak(items) for name, items in items_by_name.items()}
-        backfillfull, fullest, spent = self._maps.dump["backfillfull_ratio"], 0.0, 0
+        backfillfull = self._maps.dump["backfillfull_ratio"]
+        fullest = 0.0
+        spent = 0
         for name in sorted(peaks, key=peaks.__getitem__, reverse=True):
             osds = self._osds_in(items_by_name[name])
-            is_first, cost = spent == 0, self._cost(osds)
+            is_first = spent == 0
+            cost = self._cost(osds)
             spent += cost
             may_overfill = peaks[name] >= backfillfull
             may_be_worst = not only_overfull and peaks[name] >= fullest
@@ -187,7 +194,8 @@ class Losses:
 
     def _cost(self, osds: Collection[int]) -> int:
         """Return the work for the forecast of one recovery, as a number of PGs to map."""
-        pools, start_cost = self._maps.pools.values(), self._maps.crush.start_cost
+        pools = self._maps.pools.values()
+        start_cost = self._maps.crush.start_cost
         hit_pgs = self._degraded.union(*(self._pgs_on[osd] for osd in osds))
         remapped_replicas = sum(self._maps.pools[pool].entry["size"] for pool, __ in hit_pgs)
         every_pg = sum(len(pool.pgs) + start_cost for pool in pools)
@@ -197,7 +205,7 @@ class Losses:
     def _estimate(self) -> RecoveryEstimate | HostError:
         """The estimator that ranks the losses, or the error if CRUSH cannot be simulated."""
         try:
-            forecast = self._forecast_without(())
+            forecast = self._forecast_without(lost=())
         except HostError as error:
             return error
         osds = forecast.figures()["osds"]
@@ -236,7 +244,8 @@ class Losses:
                 continue
             shards = [shard for shard, osd in enumerate(pg.acting) if osd not in unavailable]
             surviving_osds = [pg.acting[shard] for shard in shards]
-            recovering += "recover" in pg.state
+            if "recover" in pg.state:
+                recovering += 1
             is_active: bool | None = False
             if self._is_active(pool, surviving_osds, surviving_sites.get(number)):
                 is_active = code.can_peer(shards)  # None if that cannot be determined
@@ -301,11 +310,14 @@ class Losses:
     def _recovery_blockers(self, lost: set[int]) -> Iterator[str]:
         """Yield the reasons why Ceph would not mark the lost OSDs out, or would not backfill."""
         dump, crush = self._maps.dump, self._maps.crush
-        interval, subtree, ratio = (self._options[name] for name in OPTIONS)
+        interval = self._options["mon_osd_down_out_interval"]
+        subtree = self._options["mon_osd_down_out_subtree_limit"]
+        ratio = self._options["mon_osd_min_in_ratio"]
         in_osds = {number for number, osd in self._maps.osds.items() if osd["in"]}
         type_ids = {crush_type["name"]: crush_type["type_id"] for crush_type in crush.dump["types"]}
         subtree_limit = type_ids.get(subtree)
-        osds, unavailable = lost & in_osds, lost | self._down
+        osds = lost & in_osds
+        unavailable = lost | self._down
         if not osds:
             return
         buckets = {bucket["id"]: bucket for osd in osds for bucket in crush.above(osd)}.values()

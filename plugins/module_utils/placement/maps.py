@@ -26,7 +26,7 @@ HOLE = 2**31 - 1
 """Ceph's placeholder in a PG's list of OSDs for a shard that has no OSD."""
 
 _COLUMNS = ("PG", "OBJECTS", "BYTES", "OMAP_BYTES*", "STATE", "UP", "ACTING")
-_PRIMARY = re.compile(r"p-?\d+")
+_PRIMARY_SUFFIX = re.compile(r"p-?\d+")
 
 
 class Pg(NamedTuple):
@@ -39,7 +39,7 @@ class Pg(NamedTuple):
     acting: Sequence[int]
 
 
-UNKNOWN = Pg(0, 0, "unknown", (), ())
+UNKNOWN = Pg(objects=0, bytes=0, state="unknown", up=(), acting=())
 
 
 @dataclass(frozen=True)
@@ -119,7 +119,8 @@ def read(client: CephClient) -> Maps:
     """Read the maps from the cluster. Raise CephError if the mgr cannot report the PGs now."""
     if not client.command("mgr stat")["available"]:
         raise CephError(errno.EAGAIN, "no mgr is active")
-    dump, df = client.command("osd dump"), client.command("df")
+    dump = client.command("osd dump")
+    df = client.command("df")
     crush = CrushMap(client.read_bytes("osd getcrushmap"))
     pgs = parse_pgs(client.read_bytes("pg ls", target="mgr").decode())
     nodes = [node for node in client.command("osd df", target="mgr")["nodes"] if node["kb"]]
@@ -128,13 +129,13 @@ def read(client: CephClient) -> Maps:
     raw_bytes_by_pool = {pool["id"]: pool["stats"]["bytes_used"] for pool in df["pools"]}
     pools = {}
     for entry in dump["pools"]:
-        number = entry["pool"]
-        pool_pgs = [pgs.get(pg_name(number, seed), UNKNOWN) for seed in range(entry["pg_num"])]
-        if raw_bytes_by_pool.get(number) and any(pg.state == UNKNOWN.state for pg in pool_pgs):
+        pool_id = entry["pool"]
+        pool_pgs = [pgs.get(pg_name(pool_id, seed), UNKNOWN) for seed in range(entry["pg_num"])]
+        if raw_bytes_by_pool.get(pool_id) and any(pg.state == UNKNOWN.state for pg in pool_pgs):
             raise CephError(errno.EAGAIN, f"PGs of pool {entry['pool_name']} have not reported")
         data_chunks = erasure_codes.code_of_pool(entry, dump).data
-        raw_bytes = raw_bytes_by_pool.get(number, 0) if all_osds_report_per_pool else 0
-        pools[number] = Pool(entry, data_chunks, pool_pgs, raw_bytes)
+        raw_bytes = raw_bytes_by_pool.get(pool_id, 0) if all_osds_report_per_pool else 0
+        pools[pool_id] = Pool(entry, data_chunks, pool_pgs, raw_bytes)
     return Maps(
         dump=dump,
         crush=crush,
@@ -166,8 +167,9 @@ def parse_pgs(table: str) -> dict[str, Pg]:
     if not lines:
         return {}
     columns = [heading.split().index(name) for name in _COLUMNS]
-    pick, last = itemgetter(*columns), max(columns) + 1
-    rows = (pick(line.split(None, last)) for line in lines)
+    pick_columns = itemgetter(*columns)
+    max_splits = max(columns) + 1
+    rows = (pick_columns(line.split(maxsplit=max_splits)) for line in lines)
     names, objects, data, omap, states, up, acting = zip(*rows)
     sizes = (
         max(0, int(data_bytes) + int(omap_bytes)) for data_bytes, omap_bytes in zip(data, omap)
@@ -178,4 +180,5 @@ def parse_pgs(table: str) -> dict[str, Pg]:
 
 def _parse_osd_lists(texts: Iterable[str]) -> list[list[int]]:
     """Parse texts such as `[1,NONE,3]p1` into lists of OSD ids. `NONE` becomes HOLE."""
-    return list(json.loads(f"[{_PRIMARY.sub('', ','.join(texts))}]".replace("NONE", str(HOLE))))
+    json_lists = _PRIMARY_SUFFIX.sub("", ",".join(texts)).replace("NONE", str(HOLE))
+    return list(json.loads(f"[{json_lists}]"))

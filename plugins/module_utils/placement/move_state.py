@@ -55,7 +55,8 @@ def to_bitmap(numbers: Iterable[int]) -> str:
 
 
 def from_bitmap(text: str) -> set[int]:
-    return {number for number, bit in enumerate(f"{int(text, 16):b}"[::-1]) if bit == "1"}
+    bits = f"{int(text, 16):b}"
+    return {number for number, bit in enumerate(reversed(bits)) if bit == "1"}
 
 
 def is_in_time_window(hours: str, now: datetime) -> bool:

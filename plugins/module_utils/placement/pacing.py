@@ -64,25 +64,26 @@ class Pacing:
 
     def _add_pool(
         self,
-        number: int,
-        now: SimulatedMaps,
+        pool_id: int,
+        present: SimulatedMaps,
         end: SimulatedMaps,
         sent: Collection[int],
         refused: Collection[int],
     ) -> None:
-        pool, swaps = now.maps.pools[number], upmaps.pg_upmap_items(now.maps.dump, number)
+        pool = present.maps.pools[pool_id]
+        swaps = upmaps.pg_upmap_items(present.maps.dump, pool_id)
         # Each PG's OSDs now, now without our upmap, and at the end without our upmap.
         mappings = (
-            now.osds_by_pg(number),
-            now.osds_by_pg(number, sent),
-            end.osds_by_pg(number, sent),
+            present.osds_by_pg(pool_id),
+            present.osds_by_pg(pool_id, without=sent),
+            end.osds_by_pg(pool_id, without=sent),
         )
         for seed, (pg, current, without_upmap, goal) in enumerate(zip(pool.pgs, *mappings)):
             self._replicas += pg.objects * pool.entry["size"]
             # A PG's report may be older than the OSD map, or list OSDs that do not have its objects
             # yet. So compare it with the current mapping, and count a peering or recovering PG as
             # fully misplaced.
-            copies_in_transit = len(now.up_osds(pool.receiving_osds(pg.acting, current)))
+            copies_in_transit = len(present.up_osds(pool.receiving_osds(pg.acting, current)))
             if any(word in pg.state for word in ("peering", "activating", "recover")):
                 copies_in_transit = pool.entry["size"]
             self._misplaced += pg.objects * copies_in_transit
@@ -96,23 +97,16 @@ class Pacing:
                 )
                 self.recovered_bytes += pg.bytes
             if arrivals:
-                # Ceph applies `pg-upmap-items` pairs after our upmap. So keep only the pairs that
-                # would not change the goal.
-                harmless_swaps = [
-                    swap for swap in swaps.get(seed, ()) if upmaps.apply_swaps(goal, [swap]) == goal
-                ]
                 is_stuck = "degraded" in pg.state and "toofull" in pg.state
                 needs_no_upmap = not pool.receiving_osds(without_upmap, goal)
                 remap = PgRemap(
-                    pool=number,
+                    pool=pool_id,
                     seed=seed,
                     osds=None if needs_no_upmap else goal,
-                    swaps=None
-                    if needs_no_upmap or harmless_swaps == swaps.get(seed, [])
-                    else harmless_swaps,
+                    swaps=None if needs_no_upmap else _swaps_to_keep(swaps.get(seed, []), goal),
                     cost=pg.objects * len(arrivals),
-                    urgent=is_stuck or len(now.up_osds(goal)) > len(now.up_osds(current)),
-                    possible=now.up_osds(arrivals) == arrivals,
+                    urgent=is_stuck or len(present.up_osds(goal)) > len(present.up_osds(current)),
+                    possible=present.up_osds(arrivals) == arrivals,
                 )
                 self.waiting.append(remap)
 
@@ -134,18 +128,29 @@ class Pacing:
         return chosen
 
 
+def _swaps_to_keep(swaps: upmaps.Pairs, goal: list[int]) -> upmaps.Pairs | None:
+    """Return the `pg-upmap-items` pairs that do not change the goal, or None if that is all.
+
+    Ceph applies these pairs after our upmap, so the others must be removed.
+    """
+    harmless = [swap for swap in swaps if upmaps.apply_swaps(goal, [swap]) == goal]
+    return None if harmless == swaps else harmless
+
+
 def _count_osds(osds: Sequence[int]) -> int:
     return len(osds) - osds.count(HOLE)
 
 
 def pinning_upmaps(before: SimulatedMaps, after: SimulatedMaps) -> Iterator[PgRemap]:
     """Yield the upmaps that pin each PG to its current OSDs, unless it would gain a replica."""
-    for number, pool in before.maps.pools.items():
-        for seed, (old, new) in enumerate(zip(before.osds_by_pg(number), after.osds_by_pg(number))):
-            gains = len(after.up_osds(new)) > len(after.up_osds(old))
+    for pool_id, pool in before.maps.pools.items():
+        for seed, (old, new) in enumerate(
+            zip(before.osds_by_pg(pool_id), after.osds_by_pg(pool_id))
+        ):
+            gains_replica = len(after.up_osds(new)) > len(after.up_osds(old))
             if (
                 pool.receiving_osds(old, new)
                 and _count_osds(old) == pool.entry["size"]
-                and not gains
+                and not gains_replica
             ):
-                yield PgRemap(number, seed, old, swaps=None, cost=0, urgent=False, possible=True)
+                yield PgRemap(pool_id, seed, old, swaps=None, cost=0, urgent=False, possible=True)

@@ -71,9 +71,9 @@ def garbage_collector_paused() -> Iterator[None]:
 
 
 @garbage_collector_paused()
-def answer_or_error(ask: Callable[[], dict[str, Any]]) -> dict[str, Any]:
+def answer_or_error(compute: Callable[[], dict[str, Any]]) -> dict[str, Any]:
     try:
-        return ask()
+        return compute()
     except CephError as error:
         return {"error": error.message, "transient": True}
     except HostError as error:

@@ -49,7 +49,9 @@ class RecoveryEstimate:
     def __init__(self, maps: Maps, osds_by_pg: OsdsByPg, fills: Mapping[int, float]) -> None:
         self._maps, self._fills = maps, fills
         self._groups: dict[frozenset[int], _PoolGroup] = defaultdict(_PoolGroup)
-        self._members: dict[tuple[frozenset[int], int | None], tuple[dict[int, int], int]] = {}
+        self._weights_cache: dict[
+            tuple[frozenset[int], int | None], tuple[dict[int, int], int]
+        ] = {}
         for number, pool in maps.pools.items():
             steps = named_steps(maps.crush.rules[pool.entry["crush_rule"]])
             roots = (step["item"] for step in steps if step["op"] == "take")
@@ -99,27 +101,30 @@ class RecoveryEstimate:
         OSDs in the nearest ancestor with survivors get the share that they would have if all data
         stayed there. The others get their share of all `usable` OSDs, those that the rule can use.
         """
-        nearby = (self._shares_in(usable, bucket, lost) for bucket in ancestors)
-        return {**self._shares_in(usable, None, lost), **next(filter(None, nearby), {})}
+        cluster_shares = self._shares_in(usable, bucket=None, lost=lost)
+        for bucket in ancestors:
+            if nearby_shares := self._shares_in(usable, bucket, lost):
+                return {**cluster_shares, **nearby_shares}
+        return cluster_shares
 
     def _shares_in(
         self, usable: frozenset[int], bucket: int | None, lost: Collection[int]
     ) -> dict[int, float]:
         """Map the fullest surviving OSDs of a bucket to their share of its remaining weight."""
-        weights, total_weight = self._members_of(usable, bucket)
+        weights, total_weight = self._weights_in(usable, bucket)
         total_weight -= sum(weights.get(osd, 0) for osd in lost)
         survivors = islice((osd for osd in weights if osd not in lost), _WATCHED_OSDS)
         return {osd: weights[osd] / total_weight for osd in survivors if total_weight > 0}
 
-    def _members_of(self, usable: frozenset[int], bucket: int | None) -> tuple[dict[int, int], int]:
+    def _weights_in(self, usable: frozenset[int], bucket: int | None) -> tuple[dict[int, int], int]:
         """Return the weights of the usable OSDs in a bucket or in all, and the sum of these.
 
         The fullest OSD comes first.
         """
-        if (usable, bucket) not in self._members:
+        if (usable, bucket) not in self._weights_cache:
             crush = self._maps.crush
             inside = usable if bucket is None else usable.intersection(crush.osds_in(bucket))
             osds = sorted(inside & self._fills.keys(), key=self._fills.__getitem__, reverse=True)
             weights = {osd: crush.weights[osd] for osd in osds}
-            self._members[usable, bucket] = weights, sum(weights.values())
-        return self._members[usable, bucket]
+            self._weights_cache[usable, bucket] = weights, sum(weights.values())
+        return self._weights_cache[usable, bucket]

@@ -37,7 +37,8 @@ if TYPE_CHECKING:
 # The mons round this down to 1/ONE, the smallest reweight above 0. It keeps a replaced OSD empty.
 # A reweight of 0 would not: the new OSD would then come in with a reweight of 1.
 _MIN_REWEIGHT = 1.5 / ONE
-_INITIAL_WEIGHT, _BALANCER = "osd/osd_crush_initial_weight", "mgr/mgr/balancer/active"
+_INITIAL_WEIGHT = "osd/osd_crush_initial_weight"
+_BALANCER = "mgr/mgr/balancer/active"
 _NOREBALANCE = "norebalance"
 # The values that we give these options (keys are "section/name") while we need them.
 _OUR_VALUES = {_INITIAL_WEIGHT: "0.000000", _BALANCER: "false"}
@@ -65,7 +66,9 @@ class Move:
     """
 
     def __init__(self, client: CephClient, *, check: bool) -> None:
-        self._client, self._check, self.maps = client, check, maps.read(client)
+        self._client = client
+        self._check = check
+        self.maps = maps.read(client)
         # These entries have the move's state, the user's request for the move (MOVE_REQUEST), and
         # the requests for OSDs and hosts.
         stored = stored_requests.read_all(client)
@@ -131,9 +134,9 @@ class Move:
 
     def _is_kept_empty(self, osd: Json) -> bool:
         """Return whether a replaced OSD still awaits its new disk, or its full reweight."""
-        return bool({"destroyed", "new"} & {*osd["state"]}) or (
-            osd["weight"] < _MIN_REWEIGHT and osd["osd"] not in self._osd_requests
-        )
+        if "destroyed" in osd["state"] or "new" in osd["state"]:
+            return True
+        return bool(osd["weight"] < _MIN_REWEIGHT and osd["osd"] not in self._osd_requests)
 
     @property
     def edits(self) -> list[Json]:
@@ -175,7 +178,7 @@ class Move:
 
     @property
     def sent(self) -> dict[int, set[int]]:
-        return _seeds(self.state.sent)
+        return _seeds_by_pool(self.state.sent)
 
     def hold(self, replaced: Sequence[int]) -> None:
         """Make OSDs that are created from now on start with no weight, so that they get no data.
@@ -217,7 +220,7 @@ class Move:
             else present
         )
         # `Pacing` lists the remaps that lead from the present mapping of PGs to the final one.
-        pacing = Pacing(present, final, self.sent, _seeds(self.state.refused))
+        pacing = Pacing(present, final, self.sent, _seeds_by_pool(self.state.refused))
         is_in_time_window = move_state.is_in_time_window(
             self.state.hours, datetime.now(timezone.utc)
         )
@@ -242,13 +245,14 @@ class Move:
             "is_time": is_in_time_window,
             "maintenances": self._hosts_about_to_stop,
         }
-        if remaps or (self.state.sent and (pacing.waiting or pacing.moving)):
+        has_pgs_left = bool(pacing.waiting or pacing.moving)
+        if remaps or (self.state.sent and has_pgs_left):
             self._override_option(_BALANCER)  # the balancer would undo our upmaps
         if is_entering:
             self._add_osds(additions)
         elif remaps:
             self._dispatch(remaps)
-        elif not (pacing.waiting or pacing.moving):
+        elif not has_pgs_left:
             self._apply(removals, SimulatedMaps(self.maps, removals) if target_edits else final)
             self._finish()
         elif not self._check:
@@ -265,7 +269,8 @@ class Move:
         The mons drop an upmap that changes nothing, so the weights must be set first. In between,
         `norebalance` keeps data from moving. That flag does not block the recovery of degraded PGs.
         """
-        state, addition_ids = self.state, {str(edit["osd"]) for edit in additions}
+        state = self.state
+        addition_ids = {str(edit["osd"]) for edit in additions}
         # An interrupted run may have set weights without pinning the PGs. To find the OSDs on which
         # the data still is, simulate the map with those weights reset to 0.
         already_weighted = {
@@ -292,7 +297,8 @@ class Move:
             self._send("osd unset", key=_NOREBALANCE)
         self._note_refused_upmaps(pins)
         state.entered.update(state.entering)
-        state.entering, state.has_flag = {}, False
+        state.entering = {}
+        state.has_flag = False
         self._save()
 
     def _dispatch(self, remaps: Sequence[PgRemap]) -> None:
@@ -302,9 +308,12 @@ class Move:
 
     def _send_upmaps(self, remaps: Sequence[PgRemap]) -> None:
         """Set or remove each PG's `pg-upmap`. Replace its `pg-upmap-items` if `swaps` is given."""
-        self._send_all([_upmap("pg-upmap", remap.name, remap.osds) for remap in remaps])
+        self._send_all([_upmap_command("pg-upmap", remap.name, remap.osds) for remap in remaps])
+        # The command takes the pairs as one flat list of OSDs.
         swaps = {remap.name: sum(remap.swaps, ()) for remap in remaps if remap.swaps is not None}
-        self._send_all([_upmap("pg-upmap-items", name, osds) for name, osds in swaps.items()])
+        self._send_all(
+            [_upmap_command("pg-upmap-items", name, osds) for name, osds in swaps.items()]
+        )
 
     def _note_refused_upmaps(self, remaps: Sequence[PgRemap]) -> None:
         if not self._check:
@@ -339,8 +348,10 @@ class Move:
             for pool, seeds in self.sent.items()
             for seed in seeds & upmaps.pg_upmaps(self.maps.dump, pool).keys()
         )
-        self._send_all([_upmap("pg-upmap", name, None) for name in our_upmaps])
-        self.state.sent, self.state.refused, self.state.most_bytes = {}, {}, 0
+        self._send_all([_upmap_command("pg-upmap", name, osds=None) for name in our_upmaps])
+        self.state.sent = {}
+        self.state.refused = {}
+        self.state.most_bytes = 0
         self.state.entered = {}
         self._restore_option(_BALANCER)
         if not self._pending_osds:
@@ -348,13 +359,13 @@ class Move:
         if self._pending_osds or (self.requested_state == "undo" and self.edits):
             self._save()
         elif self._saved:
-            self._forget(MOVE_REQUEST)
-            self._forget(MOVE_STATE_KEY)
+            self._delete_stored(MOVE_REQUEST)
+            self._delete_stored(MOVE_STATE_KEY)
 
     def _override_option(self, option: str) -> None:
         if self._options.get(option) != _OUR_VALUES[option]:
             self.state.options[option] = self._options.get(option)
-            self._set(option, _OUR_VALUES[option])
+            self._set_option(option, _OUR_VALUES[option])
 
     def _restore_option(self, option: str) -> None:
         # "true" counts as our value too, because a killed run may already have sent `balancer on`
@@ -367,10 +378,10 @@ class Move:
                 # was disabled.
                 self._send("balancer off", target="mgr")
                 self._send("balancer on", target="mgr")
-            self._set(option, self.state.options[option])
+            self._set_option(option, self.state.options[option])
         self.state.options.pop(option, None)
 
-    def _set(self, option: str, value: str | None) -> None:
+    def _set_option(self, option: str, value: str | None) -> None:
         who, __, name = option.partition("/")
         if value is None:
             self._send("config rm", who=who, name=name)
@@ -379,14 +390,14 @@ class Move:
 
     def _save(self) -> None:
         if self._has_requested_state and not self._saved:  # left over from an earlier move
-            self._forget(MOVE_REQUEST)
+            self._delete_stored(MOVE_REQUEST)
         if asdict(self.state) != self._saved:
             self._saved = asdict(self.state)
             self.change_log.append(f"config-key set {stored_requests.PREFIX}{MOVE_STATE_KEY}")
             if not self._check:
                 stored_requests.put(self._client, MOVE_STATE_KEY, self._saved)
 
-    def _forget(self, key: str) -> None:
+    def _delete_stored(self, key: str) -> None:
         self.change_log.append(f"config-key rm {stored_requests.PREFIX}{key}")
         if not self._check:
             stored_requests.remove(self._client, key)
@@ -405,7 +416,7 @@ class Move:
         if batch:
             self._save()
         self.change_log += [
-            commands.Command(prefix, dict(given)).command_line for prefix, given in batch
+            commands.Command(prefix, dict(arguments)).command_line for prefix, arguments in batch
         ]
         if self._check:
             return
@@ -430,14 +441,14 @@ def _zero_weight_edits(osds: Mapping[str, str]) -> list[Json]:
     return [{"osd": int(osd), field: 0} for osd, field in osds.items()]
 
 
-def _upmap(kind: str, name: str, osds: Sequence[int] | None) -> tuple[str, Json]:
+def _upmap_command(kind: str, name: str, osds: Sequence[int] | None) -> tuple[str, Json]:
     """Return the command that sets a PG's upmap of this kind, or without `osds` removes it."""
     if osds:
         return f"osd {kind}", {"pgid": name, "id": list(osds)}
     return f"osd rm-{kind}", {"pgid": name}
 
 
-def _seeds(stored: Mapping[str, str]) -> dict[int, set[int]]:
+def _seeds_by_pool(stored: Mapping[str, str]) -> dict[int, set[int]]:
     return {int(pool): from_bitmap(text) for pool, text in stored.items()}
 
 

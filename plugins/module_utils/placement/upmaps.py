@@ -21,18 +21,18 @@ if TYPE_CHECKING:
 
 def pg_upmaps(dump: Json, pool: int) -> dict[int, list[int]]:
     """Return the pool's `pg-upmap` entries by PG number. Each lists all OSDs of its PG."""
-    return {seed: entry["osds"] for seed, entry in _of_pool(dump["pg_upmap"], pool).items()}
+    return {seed: entry["osds"] for seed, entry in _entries_by_seed(dump["pg_upmap"], pool).items()}
 
 
 def pg_upmap_items(dump: Json, pool: int) -> dict[int, Pairs]:
     """Return the entries of `pg-upmap-items`, which swap single OSDs. The balancer writes them."""
-    entries = _of_pool(dump["pg_upmap_items"], pool).items()
-    return {
-        seed: [(pair["from"], pair["to"]) for pair in entry["mappings"]] for seed, entry in entries
-    }
+    swaps_by_seed: dict[int, Pairs] = {}
+    for seed, entry in _entries_by_seed(dump["pg_upmap_items"], pool).items():
+        swaps_by_seed[seed] = [(pair["from"], pair["to"]) for pair in entry["mappings"]]
+    return swaps_by_seed
 
 
-def _of_pool(entries: Sequence[Json], pool: int) -> dict[int, Json]:
+def _entries_by_seed(entries: Sequence[Json], pool: int) -> dict[int, Json]:
     prefix = f"{pool}."
     return {
         int(entry["pgid"][len(prefix) :], 16): entry
@@ -70,7 +70,8 @@ class Validator:
             for root in roots:
                 domain_of.update(crush.domains_below(root, step["type"]))
             self._choices.append((step, domain_of))
-        self._size, self._out = pool["size"], frozenset(out)
+        self._size = pool["size"]
+        self._out = frozenset(out)
 
     def apply_upmaps(
         self, raw: list[int], full_upmap: Sequence[int] | None, swaps: Pairs
@@ -96,8 +97,10 @@ class Validator:
         for step, domain_of in self._choices:
             domains = [domain_of[osd] for osd in osds if osd in domain_of]
             if step["op"].startswith("chooseleaf"):
-                if len(set(domains)) < len(domains):
-                    return False
-            elif len(set(domains)) > step["num"] + (self._size if step["num"] <= 0 else 0):
+                is_allowed = len(set(domains)) == len(domains)
+            else:
+                max_domains = step["num"] if step["num"] > 0 else step["num"] + self._size
+                is_allowed = len(set(domains)) <= max_domains
+            if not is_allowed:
                 return False
         return self._usable.issuperset(osds)

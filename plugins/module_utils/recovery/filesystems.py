@@ -35,15 +35,7 @@ def restore(
         name = _filesystem_of(pool, "metadata")
         saved_filesystem = saved_by_pool_id.get(pool["pool"], {})
         mdsmap = saved_filesystem.get("mdsmap", {})
-        default_data_pool = mdsmap.get("data_pools", [])[:1]
-        default_pool_first = sorted(
-            pools, key=lambda other: (other["pool"] not in default_data_pool, other["pool"])
-        )
-        data_pools = [
-            other["pool_name"]
-            for other in default_pool_first
-            if _filesystem_of(other, "data") == name
-        ]
+        data_pools = _data_pool_names(name, pools, mdsmap)
         if name in several_ranks or len(mdsmap.get("in", ())) > 1:
             # --recover restores only rank 0. A new rank 1 would overwrite the journal of the old
             # rank 1.
@@ -51,8 +43,17 @@ def restore(
         elif data_pools:
             _recreate(client, name, pool["pool_name"], data_pools, saved_filesystem)
             if not saved_filesystem:
-                number = client.command("fs get", fs_name=name)["id"]
-                yield f"filesystem {name} is in no backup; by its age, it has got the id {number}"
+                fscid = client.command("fs get", fs_name=name)["id"]
+                yield f"filesystem {name} is in no backup; by its age, it has got the id {fscid}"
+
+
+def _data_pool_names(
+    filesystem: str, pools: Sequence[Mapping[str, Any]], mdsmap: Mapping[str, Any]
+) -> list[str]:
+    """List a filesystem's data pools by id, but with the backup's default data pool first."""
+    default_ids = mdsmap.get("data_pools", [])[:1]
+    ordered = sorted(pools, key=lambda pool: (pool["pool"] not in default_ids, pool["pool"]))
+    return [pool["pool_name"] for pool in ordered if _filesystem_of(pool, "data") == filesystem]
 
 
 def _filesystem_of(pool: Mapping[str, Any], use: str) -> str:

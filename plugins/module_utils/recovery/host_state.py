@@ -82,16 +82,16 @@ def unfinished_recovery(fsid: str) -> dict[str, Any]:
 def describe(fsid: str, passphrases: Mapping[str, str], scratch: Path) -> dict[str, Any]:
     """Return this host's OSDs and mon stores with their epochs, and the users in its keyrings."""
 
-    def read(osd: Mapping[str, Any]) -> dict[str, Any]:
+    def describe_osd(osd: Mapping[str, Any]) -> dict[str, Any]:
         return osd_maps.describe(
             osd,
             passphrases.get(osd["uuid"], ""),
             layout.find_daemon("osd", str(osd["id"])).socket_folder,
         )
 
-    with ThreadPoolExecutor(_DISKS_AT_ONCE) as pool:
+    with ThreadPoolExecutor(_DISKS_AT_ONCE) as threads:
         return {
-            "osds": list(pool.map(read, osds(fsid))),
+            "osds": list(threads.map(describe_osd, osds(fsid))),
             "mons": [_describe_store(name, scratch / name) for name in mon_store.local_ids()],
             "users": sorted({user["entity"] for user in keyring_users()}),
         }
@@ -101,7 +101,8 @@ def _describe_store(name: str, copy: Path) -> dict[str, Any]:
     """Return a mon store's last Paxos version and OSD map epoch, read from a copy at `copy`."""
     try:
         stores.snapshot(found_daemons.data_dir("mon", name), copy)
-        version, epoch = stores.version(copy, "paxos"), stores.version(copy, "osdmap")
+        version = stores.version(copy, "paxos")
+        epoch = stores.version(copy, "osdmap")
     except (managed_file.HostError, OSError) as error:
         return {"name": name, "problem": str(error).rpartition("\n")[2]}
     return {"name": name, "version": version, "epoch": epoch}

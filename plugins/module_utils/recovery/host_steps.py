@@ -29,8 +29,9 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
     from pathlib import Path
 
-_STOP_SECONDS, _PAUSE = 15.0, 0.2
-_OWN_ADDRESS = ("mon_addr", "public_addr", "public_addrv")
+_STOP_SECONDS = 15.0
+_POLL_SECONDS = 0.2
+_MON_ADDRESS_OPTIONS = ("mon_addr", "public_addr", "public_addrv")
 
 
 @dataclass
@@ -72,7 +73,8 @@ class Steps:
     def reduce(self) -> None:
         """Back up a surviving mon's store, make it the only mon in its monmap, and start it."""
         name = self.params["mon"]
-        folder, copy = found_daemons.data_dir("mon", name), self.scratch / "copy"
+        folder = found_daemons.data_dir("mon", name)
+        copy = self.scratch / "copy"
         _refuse_quorum()
         _stop([SUPERVISOR.unit("mon", name)])
         program.run(["cp", "--archive", f"{folder}/.", str(copy)], stores.SECONDS)
@@ -155,7 +157,8 @@ class Steps:
 
     def _put_aside(self, name: str) -> None:
         """Stop and disable a mon, and rename its data folder so that it remains as a backup."""
-        folder, unit = found_daemons.data_dir("mon", name), SUPERVISOR.unit("mon", name)
+        folder = found_daemons.data_dir("mon", name)
+        unit = SUPERVISOR.unit("mon", name)
         _stop([unit])
         systemctl.run("disable", [unit])
         if folder.exists():
@@ -165,7 +168,8 @@ class Steps:
     def _start_mon(self) -> None:
         name = self.params["mon"]
         self._point_conf_at_mon()
-        unit, began = SUPERVISOR.unit("mon", name), time.time()
+        unit = SUPERVISOR.unit("mon", name)
+        start_time = time.time()
         # If the mon runs in a container, create its missing folders, units and scripts.
         container_setup.ensure([layout.find_daemon("mon", name)])
         systemctl.restart([unit])
@@ -173,7 +177,7 @@ class Steps:
         if not _wait(
             lambda: private_mon.is_leader(monmap.admin_socket_path(name)), self.params["wait"]
         ):
-            raise HostError(f"mon.{name} has no quorum: {systemctl.journal_tail(unit, began)}")
+            raise HostError(f"mon.{name} has no quorum: {systemctl.journal_tail(unit, start_time)}")
 
     def _point_conf_at_mon(self) -> None:
         """Write the recovered mon's address into ceph.conf, and adapt the network options."""
@@ -182,7 +186,7 @@ class Steps:
         for section, options in ceph_conf.parse(managed_file.read(cluster.CONF)).items():
             for name, old in options.items():
                 new = self._value_after_move(name, old)
-                if section == f"mon.{self.params['mon']}" and name in _OWN_ADDRESS:
+                if section == f"mon.{self.params['mon']}" and name in _MON_ADDRESS_OPTIONS:
                     new = self.params["addrs"] if name == "public_addrv" else self._address
                 if new is None:
                     removed[section] = [name]
@@ -225,12 +229,12 @@ def _refuse_quorum() -> None:
 
 
 def _non_mon_units() -> dict[str, unit_states.Unit]:
-    return {
-        name: unit
-        for name, unit in unit_states.show(unit_states.enabled_names()).items()
-        # `parse_unit_name` returns the daemon's type first, and nothing for other units.
-        if (daemon := layout.parse_unit_name(name)) and daemon[0] != "mon"
-    }
+    units: dict[str, unit_states.Unit] = {}
+    for name, unit in unit_states.show(unit_states.enabled_names()).items():
+        type_and_id = layout.parse_unit_name(name)  # None if the unit is no daemon of Ceph
+        if type_and_id and type_and_id[0] != "mon":
+            units[name] = unit
+    return units
 
 
 def _stop(units: Sequence[str]) -> None:
@@ -252,10 +256,10 @@ def _stop(units: Sequence[str]) -> None:
 
 
 def _wait(is_done: Callable[[], bool], seconds: float) -> bool:
-    return polling.wait_until(is_done, seconds, _PAUSE)
+    return polling.wait_until(is_done, seconds, _POLL_SECONDS)
 
 
-def _write_keyring(path: str, listed: Sequence[Mapping[str, Any]]) -> None:
+def _write_keyring(path: str, keyring_users: Sequence[Mapping[str, Any]]) -> None:
     text = managed_file.read(path)
-    if any(keyring.key_of(text, user["entity"]) != user["key"] for user in listed):
-        managed_file.write(ManagedFile(path, users.render(listed), 0o600))
+    if any(keyring.key_of(text, user["entity"]) != user["key"] for user in keyring_users):
+        managed_file.write(ManagedFile(path, users.render(keyring_users), 0o600))

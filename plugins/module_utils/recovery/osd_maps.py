@@ -27,14 +27,14 @@ if TYPE_CHECKING:
 
 _LINKS = {"block": "path", "block.db": "metadata_device", "block.wal": "wal_device"}
 """Maps each symlink in an OSD's data folder to the key in `osd` that has its device."""
-_MAPPED = "ceph-recovery-"
+_CRYPT_NAME_PREFIX = "ceph-recovery-"
 """The name prefix of the dm-crypt devices that a recovery opens."""
 
 
-def status(number: int, sockets: Path) -> Mapping[str, Any]:
+def status(osd_id: int, sockets: Path) -> Mapping[str, Any]:
     """Return `status` from the OSD's admin socket, or {} if the OSD does not answer."""
     with suppress(CephError):
-        path = str(sockets / f"ceph-osd.{number}.asok")
+        path = str(sockets / f"ceph-osd.{osd_id}.asok")
         return dict(admin_socket.send_command(path, {"prefix": "status"}, 10))
     return {}
 
@@ -45,12 +45,14 @@ def describe(osd: Mapping[str, Any], passphrase: str, sockets: Path = layout.RUN
     `osd` is an entry of `osd_listing.osds`. In the result, `locked` means that the OSD is encrypted
     and `passphrase` does not open it.
     """
-    locked = osd["encrypted"] and not _cryptsetup(passphrase, "--test-passphrase", osd["path"])
+    is_locked = osd["encrypted"] and not _cryptsetup_open(
+        passphrase, "--test-passphrase", osd["path"]
+    )
     info = status(osd["id"], sockets)
-    runs = info.get("osd_fsid") == osd["uuid"]
-    facts = {"id": osd["id"], "uuid": osd["uuid"], "locked": locked, "runs": runs}
+    is_running = info.get("osd_fsid") == osd["uuid"]
+    facts = {"id": osd["id"], "uuid": osd["uuid"], "locked": is_locked, "runs": is_running}
     try:
-        if not runs:
+        if not is_running:
             with _objectstore_tool_for(osd, passphrase) as tool:
                 info = _superblock(tool)
     except (HostError, ValueError) as error:
@@ -119,21 +121,21 @@ def _decrypt(stack: ExitStack, device: str, passphrase: str) -> str:
     holders = Path("/sys/class/block", kernel_name).glob("holders/*/dm/name")
     name = next((file.read_text().strip() for file in holders), "")
     if not name:
-        name = _MAPPED + kernel_name
-        if not _cryptsetup(passphrase, device, name):
+        name = _CRYPT_NAME_PREFIX + kernel_name
+        if not _cryptsetup_open(passphrase, device, name):
             raise HostError("it is encrypted and closed, and no passphrase at hand opens it")
     # Close it even if a killed recovery opened it. While it is open, the OSD cannot start.
-    if name.startswith(_MAPPED):
+    if name.startswith(_CRYPT_NAME_PREFIX):
         stack.callback(program.run, ["cryptsetup", "close", name], stores.SECONDS)
     return f"/dev/mapper/{name}"
 
 
-def _cryptsetup(passphrase: str, *words: str) -> bool:
+def _cryptsetup_open(passphrase: str, *arguments: str) -> bool:
     """Run `cryptsetup open` with the passphrase, and return whether it has succeeded."""
     if not passphrase:
         return False
     done = subprocess.run(
-        ["cryptsetup", "open", "--key-file=-", *words],
+        ["cryptsetup", "open", "--key-file=-", *arguments],
         input=passphrase.encode(),
         capture_output=True,
         **program.start_options("cryptsetup"),

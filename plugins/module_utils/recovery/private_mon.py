@@ -18,7 +18,8 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
     from pathlib import Path
 
-_SECONDS, _PAUSE = 300.0, 0.2
+_TIMEOUT_SECONDS = 300.0
+_POLL_SECONDS = 0.2
 _OPTIONS = (
     "--foreground",
     "--mon-cluster-log-to-file=false",
@@ -42,10 +43,10 @@ def run_temporary_mon(folder: Path, name: str, addrs: str) -> Iterator[CephClien
     """
     log, asok = folder.with_suffix(".log"), folder.with_suffix(".asok")
     mon_options = (f"--id={name}", f"--mon-data={folder}", f"--admin-socket={asok}")
-    words = ["setpriv", "--pdeathsig=KILL", "ceph-mon", *stores.OFFLINE, *_OPTIONS, *mon_options]
+    command = ["setpriv", "--pdeathsig=KILL", "ceph-mon", *stores.OFFLINE, *_OPTIONS, *mon_options]
     with log.open("wb") as output:
         mon = subprocess.Popen(
-            words,
+            command,
             stdin=subprocess.DEVNULL,
             stdout=output,
             stderr=output,
@@ -53,12 +54,14 @@ def run_temporary_mon(folder: Path, name: str, addrs: str) -> Iterator[CephClien
         )
     try:
         in_time = polling.wait_until(
-            lambda: is_leader(asok) or mon.poll() is not None, _SECONDS, _PAUSE
+            lambda: is_leader(asok) or mon.poll() is not None, _TIMEOUT_SECONDS, _POLL_SECONDS
         )
         if not in_time or mon.poll() is not None:
             last_lines = program.last_output_lines(log.read_text(errors="replace"))
             raise HostError(f"no mon starts with the store in {folder}: {last_lines}")
-        with CephClient("mon.", "/dev/null", str(folder / "keyring"), _SECONDS, addrs) as client:
+        with CephClient(
+            "mon.", "/dev/null", str(folder / "keyring"), _TIMEOUT_SECONDS, addrs
+        ) as client:
             yield client
     finally:
         mon.kill()  # a mon answers a command only after it has written the change

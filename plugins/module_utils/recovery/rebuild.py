@@ -25,9 +25,9 @@ if TYPE_CHECKING:
     from ..ceph.ceph_client import CephClient
 
 # The config-key prefixes of the requests that `orchestrator osd` and `orchestrator host` store.
-_REQUESTS = (f"{stored_requests.PREFIX}osd/", f"{stored_requests.PREFIX}host/")
+_REQUEST_PREFIXES = (f"{stored_requests.PREFIX}osd/", f"{stored_requests.PREFIX}host/")
 _AUTH_FORMAT = "3"  # since Ceph 13
-_RECLAIM = "config/global/auth_allow_insecure_global_id_reclaim"
+_INSECURE_RECLAIM_KEY = "config/global/auth_allow_insecure_global_id_reclaim"
 
 
 @dataclass(frozen=True)
@@ -62,13 +62,13 @@ def collect_sources(parameters: Mapping[str, Any], old_store: Path, scratch: Pat
         backup = _backup_of(old_store, parameters["mon"], scratch / "old")
     host_users = [user for text in parameters["keys"] for user in json.loads(text)]
     return Sources(
-        parameters["fsid"],
-        parameters["epoch"],
-        backup,
-        host_users,
-        parameters["caps"],
-        parameters["several_ranks"],
-        parameters.get("known_osds"),
+        fsid=parameters["fsid"],
+        epoch=parameters["epoch"],
+        backup=backup,
+        host_users=host_users,
+        caps=parameters["caps"],
+        several_ranks=parameters["several_ranks"],
+        known_osds=parameters.get("known_osds"),
     )
 
 
@@ -129,11 +129,11 @@ def _newest_osdmap(folder: Path, sources: Sources) -> Mapping[str, Any]:
         actual = f"epoch {osdmap['epoch']} of cluster {osdmap['fsid']}"
         raise HostError(f"the OSD maps end with {actual}, not {sources.epoch} of {sources.fsid}")
     up = [f"osd.{osd['osd']}" for osd in osdmap["osds"] if osd["up"]]
-    unseen = [name for name in up if name not in sources.known_osds] if sources.known_osds else []
-    if unseen:
+    unread = [name for name in up if name not in sources.known_osds] if sources.known_osds else []
+    if unread:
         raise HostError(
-            f"{', '.join(unseen)} ran until the end and may have newer maps, but no host has shown "
-            f"it. Add its host to the inventory, or say --lost {' --lost '.join(unseen)}"
+            f"{', '.join(unread)} ran until the end and may have newer maps, but no host has shown "
+            f"it. Add its host to the inventory, or say --lost {' --lost '.join(unread)}"
         )
     return osdmap
 
@@ -149,14 +149,19 @@ def _users(osdmap: Mapping[str, Any], sources: Sources) -> Mapping[str, Mapping[
     Other users have no uuid on either side, so they always pass. `users.choose` takes each user's
     newest key, and creates a key for each OSD in its last argument that has none.
     """
-    current, at_backup = _uuids(osdmap), _uuids(sources.saved("osds"))
+    current_uuids = _uuids(osdmap)
+    backup_uuids = _uuids(sources.saved("osds"))
     saved = (
         *sources.saved("users").get("auth_dump", ()),
         *users.parse(sources.backup.get("mon.keyring", b"").decode()),
     )
+
+    def has_current_uuid(user: Mapping[str, Any], uuid: str | None) -> bool:
+        return uuid == current_uuids.get(user["entity"])
+
     return users.choose(
-        (user for user in saved if at_backup.get(user["entity"]) == current.get(user["entity"])),
-        (user for user in sources.host_users if user.get("uuid") == current.get(user["entity"])),
+        (user for user in saved if has_current_uuid(user, backup_uuids.get(user["entity"]))),
+        (user for user in sources.host_users if has_current_uuid(user, user.get("uuid"))),
         sources.caps,
         (f"osd.{osd['osd']}" for osd in osdmap["osds"] if "destroyed" not in osd.get("state", ())),
     )
@@ -164,24 +169,31 @@ def _users(osdmap: Mapping[str, Any], sources: Sources) -> Mapping[str, Mapping[
 
 def _make_startable(
     folder: Path,
-    member: Sequence[str],
+    add_mon_options: Sequence[str],
     users_by_name: Mapping[str, Mapping[str, Any]],
     sources: Sources,
 ) -> None:
     """Add a monmap and the cephx users to a store that has only OSD maps so far.
 
-    `member` has the options with which monmaptool adds the mon.
+    `add_mon_options` are for monmaptool.
     """
     monmap, keyring = folder.with_suffix(".monmap"), folder.with_suffix(".keyring")
-    create = ["monmaptool", str(monmap), "--create", f"--fsid={sources.fsid}", "--print", *member]
+    create = [
+        "monmaptool",
+        str(monmap),
+        "--create",
+        f"--fsid={sources.fsid}",
+        "--print",
+        *add_mon_options,
+    ]
     # Only newer releases have cipher settings. If this one prints them, write the monmap again.
     if "auth_allowed_ciphers" in program.run(create, stores.SECONDS):
         ciphers = _ciphers(sources.saved("mons"), users_by_name)
         program.run([*create, "--clobber", *ciphers], stores.SECONDS)
     others = [user for entity, user in users_by_name.items() if entity != "mon."]
-    for file, listed in ((keyring, others), (folder / "keyring", [users_by_name["mon."]])):
+    for file, file_users in ((keyring, others), (folder / "keyring", [users_by_name["mon."]])):
         file.touch(mode=0o600)
-        file.write_text(users.render(listed))
+        file.write_text(users.render(file_users))
     files = ("--keyring", str(keyring), "--monmap", str(monmap))
     program.run(["ceph-monstore-tool", str(folder), "rebuild", "--", *files], stores.SECONDS)
     # The tool does not write the format version. Without it, a mon would "upgrade" the caps of
@@ -198,7 +210,8 @@ def _ciphers(
     determine the cipher of service tickets.
     """
     types = {entity: cephx_keys.type_of(user["key"]) for entity, user in users_by_name.items()}
-    allowed = sorted({*cephx_keys.accepted_types(saved), *types.values()} - {""})
+    all_types = {*cephx_keys.accepted_types(saved), *types.values()}
+    allowed = sorted(key_type for key_type in all_types if key_type != "")
     yield f"--auth-allowed-ciphers={','.join(allowed)}"
     for use in ("service", "preferred"):
         name = saved.get(f"auth_{use}_cipher", {}).get("name", types["mon."])
@@ -240,8 +253,8 @@ def _restore_config_keys(client: CephClient, sources: Sources) -> Iterator[str]:
         key: base64.b64decode(text) for key, text in sources.saved("config-keys.base64").items()
     }
     if not sources.backup:  # the earlier value is unknown, so choose the secure one
-        values[_RECLAIM] = b"false"
-    for key in [key for key in values if key.startswith(_REQUESTS)]:
+        values[_INSECURE_RECLAIM_KEY] = b"false"
+    for key in [key for key in values if key.startswith(_REQUEST_PREFIXES)]:
         # An unfinished request may have been canceled since the backup, and could wipe a disk.
         if not json.loads(values[key]).get("done"):
             del values[key]

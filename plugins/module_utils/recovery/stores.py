@@ -79,7 +79,8 @@ def reduce_to_one(folder: Path, name: str, addrs: str) -> None:
         # Otherwise a new mon would replay Paxos from the start, and miss our offline changes.
         edit(folder, "set", "paxos", "first_committed", "ver", "2")
     with tempfile.TemporaryDirectory() as temporary:
-        old = extract_monmap(folder, file := f"{temporary}/monmap")
+        file = f"{temporary}/monmap"
+        old = extract_monmap(folder, file)
         # The monmap with the highest epoch wins, and a lost mon may have a higher epoch than this
         # store. So skip ahead: --inject-monmap uses the store's last epoch plus one.
         _commit(folder, "monmap", max(old.epoch + 1, _unused_epoch()), Path(file).read_bytes())

@@ -20,9 +20,11 @@ if TYPE_CHECKING:
 
     from ..ceph.ceph_client import CephClient
 
-_WAIT, _PAUSE, _PROBE = 30.0, 0.5, 3.0  # seconds
+_WAIT_SECONDS = 30.0
+_PAUSE = 0.5
+_PROBE_SECONDS = 3.0
 # Matches the listeners in `rgw_frontends`, such as `port=80` or `ssl_endpoint=192.0.2.1:443`.
-_LISTENS = re.compile(r"(?<!\S)(ssl_)?(?:port=(\d+)|endpoint=(\[\S+\]|[^\s:]+)(?::(\d+))?)")
+_LISTENER = re.compile(r"(?<!\S)(ssl_)?(?:port=(\d+)|endpoint=(\[\S+\]|[^\s:]+)(?::(\d+))?)")
 # Matches the IP in a daemon's address, such as `v2:192.0.2.1:0/1234`.
 _ADDRESS = re.compile(r"(?:[a-z]\w+:)?(\[\S+\]|[\d.]+):\d+/")
 CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----")
@@ -44,14 +46,15 @@ def first_active_keys(user_info: Mapping[str, Any]) -> signing.Keys:
 
 
 def find_endpoint(
-    ceph: CephClient, store: Mapping[str, Any], namespace: str = "", seconds: float = _WAIT
+    ceph: CephClient, store: Mapping[str, Any], namespace: str = "", seconds: float = _WAIT_SECONDS
 ) -> Endpoint:
     """Return the endpoint of a working gateway of the object store.
 
     Wait up to `seconds`, because the gateway may still be starting. In Kubernetes,
     `namespace` is the cluster's namespace, and the result is the store's Service.
     """
-    name, end = store["store"], time.monotonic() + seconds
+    name = store["store"]
+    deadline = time.monotonic() + seconds
     api = kubernetes_api.Api(namespace) if namespace else None
     while True:
         endpoints = (
@@ -64,7 +67,7 @@ def find_endpoint(
             if not (problem := _probe(endpoint)):
                 return endpoint
             problems.append(f"{endpoint.url}: {problem}")
-        if time.monotonic() >= end:
+        if time.monotonic() >= deadline:
             details = "; ".join(problems) or "none runs"
             raise S3Error(f"no RGW of object store {name} answers ({details})")
         time.sleep(_PAUSE)
@@ -97,7 +100,7 @@ def _probe(endpoint: Endpoint) -> str:
     The test request contains no keys.
     """
     try:
-        connection = endpoint.connect(_PROBE)
+        connection = endpoint.connect(_PROBE_SECONDS)
         try:
             connection.request("HEAD", "/")
             connection.getresponse()
@@ -114,21 +117,23 @@ def _endpoints_in_service_map(ceph: CephClient, zone: str) -> list[Endpoint]:
 
 def endpoints_in_service_map(dump: Mapping[str, Any], zone: str) -> list[Endpoint]:
     """List the endpoints of a zone's gateways in `ceph service dump`, with HTTPS first."""
-    daemons = ((dump.get("services") or {}).get("rgw") or {}).get("daemons") or {}
-    endpoints = (
-        endpoint
-        for daemon in daemons.values()
-        if isinstance(daemon, dict) and (daemon.get("metadata") or {}).get("zone_name") == zone
-        for endpoint in _endpoints_of_daemon(daemon)
-    )
+    rgw_service = (dump.get("services") or {}).get("rgw") or {}
+    daemons = rgw_service.get("daemons") or {}
+    endpoints: list[Endpoint] = []
+    for daemon in daemons.values():
+        # Besides the daemons, there is an entry `summary`, which is a string.
+        if isinstance(daemon, dict) and (daemon.get("metadata") or {}).get("zone_name") == zone:
+            endpoints += _endpoints_of_daemon(daemon)
     return _secure_first(list(dict.fromkeys(endpoints)))
 
 
 def _endpoints_of_daemon(daemon: Mapping[str, Any]) -> Iterator[Endpoint]:
-    metadata, daemon_address = daemon["metadata"], _ADDRESS.match(str(daemon.get("addr")))
+    metadata = daemon["metadata"]
+    daemon_address = _ADDRESS.match(str(daemon.get("addr")))
     frontends = " ".join(text for key, text in metadata.items() if key.startswith("frontend_conf"))
-    for tls, port, bound, bound_port in _LISTENS.findall(frontends):
-        number = int(port or bound_port or (443 if tls else 80))
+    for tls, port, bound, bound_port in _LISTENER.findall(frontends):
+        default_port = 443 if tls else 80
+        number = int(port or bound_port or default_port)
         if bound in _EVERY_ADDRESS:
             address = daemon_address[1] if daemon_address else ""
         else:

@@ -91,8 +91,8 @@ class Client:
         headers: Mapping[str, str] | None = None,
     ) -> bytes:
         """Send an S3 request about a bucket, and return the body of the answer."""
-        sent = {"host": self.endpoint.authority, **_checksum(body), **(headers or {})}
-        request = signing.Request(method, f"/{bucket}", query or {}, sent, body)
+        all_headers = {"host": self.endpoint.authority, **_checksum(body), **(headers or {})}
+        request = signing.Request(method, f"/{bucket}", query or {}, all_headers, body)
         return self._send(request, f"{method} {request.target}")
 
     def sns(self, action: str, parameters: Mapping[str, str]) -> ET.Element:
@@ -112,7 +112,8 @@ class Client:
         if status < HTTPStatus.MULTIPLE_CHOICES:
             return body
         code, message = _parse_error(body)
-        text = f"{where}: {status} {code}{': ' if message else ''}{message}".rstrip()
+        detail = f"{code}: {message}" if message else code
+        text = f"{where}: {status} {detail}".rstrip()
         for key in filter(None, (self.keys.secret, self.keys.access)):
             text = text.replace(key, redact.HIDDEN)
         raise S3Error(text, status, code)

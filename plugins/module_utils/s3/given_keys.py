@@ -37,7 +37,8 @@ def read(user: Raw, secrets: Raw) -> dict[str, str]:
 
     def read_key(source: Raw) -> str:
         text = secret_value(source, user["namespace"], secrets)
-        if text.split() != [text]:
+        has_whitespace = text.split() != [text]
+        if has_whitespace:
             place = f"{source['key']} of the Secret {source['name']}"
             raise HostError(f"{place} has a space or a line break, which clients drop; remove it")
         return text

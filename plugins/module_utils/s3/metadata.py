@@ -22,10 +22,15 @@ Place = tuple[str, str]
 _RIGHTS = {1: "read", 2: "write", 3: "*"}
 _OPERATIONS = {1: "read", 2: "write", 4: "delete"}
 # The first version of each structure that has the named feature.
-_ZONE_WITH_ACCOUNTS, _USER_WITH_ACCOUNT, _KEY_WITH_STATE, _QUOTA_IN_BYTES = 15, 23, 3, 2
+_ZONE_WITH_ACCOUNTS = 15
+_USER_WITH_ACCOUNT = 23
+_KEY_WITH_STATE = 3
+_QUOTA_IN_BYTES = 2
 _PERSISTENT_TOPICS = 5
 # Bits in the flags of a bucket.
-_VERSIONED, _VERSIONS_SUSPENDED, _OBJECT_LOCK = 0x2, 0x4, 0x20
+_VERSIONED = 0x2
+_VERSIONS_SUSPENDED = 0x4
+_OBJECT_LOCK = 0x20
 
 
 def zone_id(data: bytes) -> str:
@@ -36,8 +41,8 @@ def zone_id(data: bytes) -> str:
 def zone_pools(data: bytes, name: str) -> dict[str, Place]:
     """Decode RGWZoneParams, and return the pools for the zone's users, buckets, topics etc."""
     zone = Reader(data).structure(18)
-    buckets, _control, _gc, log, *_others, users = (_place(zone) for __ in range(10))
-    places = {"buckets": buckets, "log": log, "users": users}
+    first_pools = [_place(zone) for __ in range(10)]
+    places = {"buckets": first_pools[0], "log": first_pools[3], "users": first_pools[9]}
     if zone.version < _ZONE_WITH_ACCOUNTS:
         return places | {part: (f"{name}.rgw.meta", part) for part in ("topics", "accounts")}
     zone.skip(structures=2)  # name, system key
@@ -192,14 +197,15 @@ def topic(outer: Reader) -> dict[str, Any]:
     """Decode rgw_pubsub_topic as `radosgw-admin topic get` shows it. It may have a password."""
     info = outer.structure(4)
     info.skip(structures=1)  # owner
-    name, target, _arn, opaque = info.text(), info.structure(7), info.text(), info.text()
+    name = info.text()
+    target = info.structure(7)
+    info.text()  # ARN
+    opaque = info.text()
     target.skip(texts=2)  # two obsolete fields: bucket name and object prefix
-    endpoint, arguments, _topic, _secret = (
-        target.text(),
-        target.text(),
-        target.text(),
-        target.flag(),
-    )
+    endpoint = target.text()
+    arguments = target.text()
+    target.text()  # topic
+    target.flag()  # has a secret
     persistent = target.version >= _PERSISTENT_TOPICS and target.flag()
     dest = {"push_endpoint": endpoint, "push_endpoint_args": arguments, "persistent": persistent}
     return {"name": name, "dest": dest, "opaqueData": opaque}
@@ -224,7 +230,9 @@ def notifications(data: bytes) -> list[dict[str, Any]]:
 def _notification(outer: Reader) -> dict[str, Any]:
     entry = outer.structure(3)
     entry.skip(structures=1)  # a copy of the topic
-    events, name, filters = entry.texts(), entry.text(), entry.structure(2)
+    events = entry.texts()
+    name = entry.text()
+    filters = entry.structure(2)
     key_filter = filters.structure(1)
     rules = {rule: key_filter.text() for rule in ("prefix", "suffix", "regex")}
     return {

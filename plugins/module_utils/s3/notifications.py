@@ -18,12 +18,15 @@ _DEFAULT_EVENTS = {"s3:ObjectCreated:*", "s3:ObjectRemoved:*"}
 
 def configuration(wanted: Mapping[str, Any], topic_arn: str) -> ET.Element:
     notification = ET.Element("TopicConfiguration")
-    events = (("Event", event) for event in wanted["events"])
-    for tag, text in (("Id", wanted["name"]), ("Topic", topic_arn), *events):
-        ET.SubElement(notification, tag).text = text
+    ET.SubElement(notification, "Id").text = wanted["name"]
+    ET.SubElement(notification, "Topic").text = topic_arn
+    for event in wanted["events"]:
+        ET.SubElement(notification, "Event").text = event
     filters = ET.SubElement(notification, "Filter")
-    for option in filter(wanted.get, _FILTERS):
-        group = ET.SubElement(filters, _FILTERS[option])
+    for option, tag in _FILTERS.items():
+        if not wanted.get(option):
+            continue
+        group = ET.SubElement(filters, tag)
         for rule in wanted[option]:
             element = ET.SubElement(group, "FilterRule")
             ET.SubElement(element, "Name").text = rule["name"]
@@ -43,8 +46,10 @@ def body(notification: ET.Element) -> bytes:
 
 def find(answer: ET.Element, name: str) -> list[ET.Element]:
     """Find a bucket's notifications with the id `name`. Ceph keeps one for each topic."""
-    every = answer.iter("TopicConfiguration")
-    return [notification for notification in every if notification.findtext("Id") == name]
+    all_notifications = answer.iter("TopicConfiguration")
+    return [
+        notification for notification in all_notifications if notification.findtext("Id") == name
+    ]
 
 
 def topic_of(notification: ET.Element) -> str:
@@ -58,12 +63,10 @@ def differences(wanted: ET.Element, existing: ET.Element) -> list[str]:
 
 
 def _settings(notification: ET.Element) -> dict[str, object]:
-    filters = {
-        option.replace("_", " "): {
-            (rule.findtext("Name"), rule.findtext("Value"))
-            for rule in notification.iterfind(f"Filter/{tag}/FilterRule")
-        }
-        for option, tag in _FILTERS.items()
-    }
+    filters: dict[str, object] = {}
+    for option, tag in _FILTERS.items():
+        rules = notification.iterfind(f"Filter/{tag}/FilterRule")
+        label = option.replace("_", " ")
+        filters[label] = {(rule.findtext("Name"), rule.findtext("Value")) for rule in rules}
     events = {event.text or "" for event in notification.iter("Event")} or _DEFAULT_EVENTS
     return {"topic": topic_of(notification), "events": events, **filters}

@@ -52,9 +52,10 @@ def encode(values: Mapping[str, str]) -> str:
 
 def signed_headers(request: Request, keys: Keys, now: datetime) -> dict[str, str]:
     """Return the request's headers with date and signature. `now` is in UTC."""
-    stamp, digest = now.strftime("%Y%m%dT%H%M%SZ"), hashlib.sha256(request.body).hexdigest()
+    timestamp = now.strftime("%Y%m%dT%H%M%SZ")
+    body_hash = hashlib.sha256(request.body).hexdigest()
     headers = {name.lower(): " ".join(value.split()) for name, value in request.headers.items()}
-    headers.update({"x-amz-date": stamp, "x-amz-content-sha256": digest})
+    headers.update({"x-amz-date": timestamp, "x-amz-content-sha256": body_hash})
     names = ";".join(sorted(headers))
     lines = "".join(f"{name}:{headers[name]}\n" for name in sorted(headers))
     canonical_request = (
@@ -63,13 +64,13 @@ def signed_headers(request: Request, keys: Keys, now: datetime) -> dict[str, str
         encode(request.query),
         lines,
         names,
-        digest,
+        body_hash,
     )
-    scope = f"{stamp[:8]}/{_REGION}/{request.service}/aws4_request"
+    scope = f"{timestamp[:8]}/{_REGION}/{request.service}/aws4_request"
     request_hash = hashlib.sha256("\n".join(canonical_request).encode()).hexdigest()
-    signature = _sign(keys.secret, scope, f"{_ALGORITHM}\n{stamp}\n{scope}\n{request_hash}")
-    proof = f"Credential={keys.access}/{scope}, SignedHeaders={names}, Signature={signature}"
-    return {**headers, "authorization": f"{_ALGORITHM} {proof}"}
+    signature = _sign(keys.secret, scope, f"{_ALGORITHM}\n{timestamp}\n{scope}\n{request_hash}")
+    auth_fields = f"Credential={keys.access}/{scope}, SignedHeaders={names}, Signature={signature}"
+    return {**headers, "authorization": f"{_ALGORITHM} {auth_fields}"}
 
 
 def _sign(secret: str, scope: str, text: str) -> str:

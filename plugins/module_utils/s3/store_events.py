@@ -18,8 +18,8 @@ if TYPE_CHECKING:
     from .signing import Keys
 
 
-_CAPS = "buckets=*;users=*;usage=read;metadata=read;zone=read"
-_ABSENT = ("(2) No such file or directory", "err=-2", "rc 2: ")
+_ADMIN_USER_CAPS = "buckets=*;users=*;usage=read;metadata=read;zone=read"
+_NOT_FOUND_MESSAGES = ("(2) No such file or directory", "err=-2", "rc 2: ")
 _NEEDS_HTTPS = (
     "Ceph takes a password only over HTTPS. Give the store a gateway.securePort, or set "
     "rgw_allow_notification_secrets_in_cleartext in its gateway.rgwConfig"
@@ -55,7 +55,8 @@ class StoreEvents:
     """
 
     def __init__(self, ceph: CephClient, store: Mapping[str, Any], namespace: str) -> None:
-        self._store, self._gateway = store, access.EndpointSearch(ceph, store, namespace)
+        self._store = store
+        self._gateway = access.EndpointSearch(ceph, store, namespace)
         self._keys: dict[str, Keys] = {}
         self._arns: dict[str, str] = {}
 
@@ -81,7 +82,8 @@ class StoreEvents:
         self, name: str, attributes: Mapping[str, str], existing: Mapping[str, Any] | None
     ) -> None:
         sns = self._as_owner_of(existing)
-        has_password = "@" in attributes["push-endpoint"].split("/")[2]
+        authority = attributes["push-endpoint"].split("/")[2]
+        has_password = "@" in authority
         if has_password and not sns.endpoint.tls:
             _require_passwords_over_http(sns)
         answer = sns.sns("CreateTopic", topics.create_topic_parameters(name, attributes))
@@ -119,11 +121,15 @@ class StoreEvents:
         try:
             return access.user_keys(self._store, RGW_ADMIN_USER)
         except HostError as error:
-            if object_users.UNKNOWN not in str(error):
+            if object_users.UNKNOWN not in str(error):  # RGW's message for a missing user
                 raise
-        about = (f"--uid={RGW_ADMIN_USER}", "--display-name=RGW Admin Ops User", f"--caps={_CAPS}")
+        options = (
+            f"--uid={RGW_ADMIN_USER}",
+            "--display-name=RGW Admin Ops User",
+            f"--caps={_ADMIN_USER_CAPS}",
+        )
         return access.first_active_keys(
-            object_stores.query_for_user(self._store, ("user", "create", *about))
+            object_stores.query_for_user(self._store, ("user", "create", *options))
         )
 
     def _as_user(self, user: str) -> client.Client:
@@ -131,10 +137,10 @@ class StoreEvents:
             self._keys[user] = access.user_keys(self._store, user)
         return client.Client(self._gateway.result(), self._keys[user])
 
-    def _query_if_exists(self, *words: str) -> Mapping[str, Any] | None:
+    def _query_if_exists(self, *arguments: str) -> Mapping[str, Any] | None:
         try:
-            return dict(object_stores.query_for_user(self._store, words))
+            return dict(object_stores.query_for_user(self._store, arguments))
         except HostError as error:
-            if any(text in str(error) for text in _ABSENT):
+            if any(text in str(error) for text in _NOT_FOUND_MESSAGES):
                 return None
             raise

@@ -34,7 +34,7 @@ SYNC_SECONDS = 300
 _UNAVAILABLE_SECONDS = 1.0
 _MAX_THREADS = 8
 _MAX_ERRORS_SHOWN = 5
-_NAMES = {"realms_names": "realm", "zonegroups_names": "zone group", "zone_names": "zone"}
+_KINDS_BY_PREFIX = {"realms_names": "realm", "zonegroups_names": "zone group", "zone_names": "zone"}
 
 
 @dataclass
@@ -116,27 +116,27 @@ def _by_store(
 def _add_record(stores: Mapping[str, _ManagedNames], key: str, text: str) -> None:
     """Add the user, account, topic or bucket that one config-key entry names to its store.
 
-    The key is `KIND/STORE/PATH`. Most values are words joined by slashes, and then `-POOL_ID`.
+    The key is `KIND/STORE/PATH`. Most values are fields joined by slashes, and then `-POOL_ID`.
 
-    - ZoneStore: the words are `REALM/ZONEGROUP/ZONE`
+    - ZoneStore: the fields are `REALM/ZONEGROUP/ZONE`
     - SentToMaster: the value is the time of our last change to a user, in seconds since the epoch
     - CephObjectStoreUser: the path is the user's name
-    - CephObjectStoreAccount: the words are `HASH/ACCOUNT_ID/ROOT_USER`
+    - CephObjectStoreAccount: the fields are `HASH/ACCOUNT_ID/ROOT_USER`
     - CephBucketTopic: the path is `NAMESPACE/TOPIC`
     - CephBucketNotification: the path is `NAMESPACE/NAME/TOPIC/BUCKET`
     - ObjectBucketClaim: the key has no store, but is `KIND/NAMESPACE/NAME`; the value is JSON
     """
     kind, store, *path = key.split("/")
-    words = text.rpartition("-")[0].split("/")
+    fields = text.rpartition("-")[0].split("/")
     if kind == "ZoneStore":
-        stores[store].zone = words[2]
+        stores[store].zone = fields[2]
     elif kind == object_users.SENT_TO_MASTER:
         stores[store].awaits_sync = abs(time.time() - float(text)) < SYNC_SECONDS
     elif kind == "CephObjectStoreUser":
         stores[store].names["users"].add(path[0])
     elif kind == "CephObjectStoreAccount":
-        stores[store].names["accounts"].add(words[1])
-        stores[store].names["users"].add(words[2])
+        stores[store].names["accounts"].add(fields[1])
+        stores[store].names["users"].add(fields[2])
     elif kind == "CephBucketTopic":
         stores[store].names["topics"].add(path[1])
     elif kind == "CephBucketNotification":
@@ -157,12 +157,16 @@ def _read(stores: Mapping[str, _ManagedNames], connection: object, *, thorough: 
     pools = zone_reader.Pools(connection)
     in_root = [name.partition(".") for name in pools.names(zone_reader.ROOT)]
     layouts = {}
-    for zone in (name for noun, __, name in in_root if noun == "zone_names"):
+    for zone in (name for prefix, __, name in in_root if prefix == "zone_names"):
         with suppress(ArithmeticError, LookupError, TypeError, ValueError):  # then it is unknown
             layouts[zone] = zone_reader.ZoneReader(pools, zone).layout()
     return {
         "layouts": layouts,
-        "names": sorted(f"{_NAMES[noun]} {name}" for noun, __, name in in_root if noun in _NAMES),
+        "names": sorted(
+            f"{_KINDS_BY_PREFIX[prefix]} {name}"
+            for prefix, __, name in in_root
+            if prefix in _KINDS_BY_PREFIX
+        ),
         "stores": {
             name: _read_store(pools, name, recorded, thorough=thorough)
             for name, recorded in stores.items()
@@ -173,7 +177,7 @@ def _read(stores: Mapping[str, _ManagedNames], connection: object, *, thorough: 
 def _read_store(
     pools: zone_reader.Pools, store: str, recorded: _ManagedNames, *, thorough: bool
 ) -> Raw:
-    unread: list[Failure] = []
+    failures: list[Failure] = []
 
     def read_isolating_errors(
         read: Callable[[str], Raw | None], name: str
@@ -184,39 +188,35 @@ def _read_store(
         except ANY_ERROR as error:
             if getattr(error, "errno", None):
                 raise  # the pool is unavailable, so all other reads would fail too
-            unread.append(Failure(name, error))
+            failures.append(Failure(name, error))
             return {}
 
-    def section(title: str, read: Callable[[str], Raw | None]) -> dict[str, Raw | None]:
+    def read_sample(kind: str, read: Callable[[str], Raw | None]) -> dict[str, Raw | None]:
         """Read a sample of one kind, such as `users`. Names that are not in Ceph map to None."""
-        names = recorded.names[title]
+        names = recorded.names[kind]
         to_read = sampling.current_sample(names, IN_ONE_TURN, thorough=thorough)
         # If all are read now, skip the listing. It may have millions of other names.
-        missing = names - zone.names(title) if len(to_read) < len(names) else ()
+        missing = names - zone.names(kind) if len(to_read) < len(names) else ()
         with ThreadPoolExecutor(_MAX_THREADS) as threads:
-            parts = threads.map(partial(read_isolating_errors, read), to_read)
+            results = threads.map(partial(read_isolating_errors, read), to_read)
             return {
                 **dict.fromkeys(missing),
-                **{name: part[name] for part in parts for name in part},
+                **{name: result[name] for result in results for name in result},
             }
 
     try:
         zone = zone_reader.ZoneReader(pools, recorded.zone or store)
-        users = {} if recorded.awaits_sync else section("users", zone.user)
+        users = {} if recorded.awaits_sync else read_sample("users", zone.user)
         return {
             "users": {name: _without_keys(user) if user else user for name, user in users.items()},
-            "accounts": {} if recorded.awaits_sync else section("accounts", zone.account),
-            "buckets": section("buckets", zone.bucket),
+            "accounts": {} if recorded.awaits_sync else read_sample("accounts", zone.account),
+            "buckets": read_sample("buckets", zone.bucket),
             "topics": {
                 name: topics.setting_digests(topic) if topic else topic
-                for name, topic in section("topics", zone.topic).items()
+                for name, topic in read_sample("topics", zone.topic).items()
             },
-            "revoked": [
-                claim
-                for claim, binding in recorded.claims.items()
-                if (user := users.get(binding["user"])) and _is_revoked(binding, user)
-            ],
-            **({"error": report(unread[:_MAX_ERRORS_SHOWN])["msg"]} if unread else {}),
+            "revoked": _revoked_claims(recorded.claims, users),
+            **({"error": report(failures[:_MAX_ERRORS_SHOWN])["msg"]} if failures else {}),
         }
     except (LookupError, ValueError) as error:
         return {"error": str(error)}
@@ -224,6 +224,15 @@ def _read_store(
 
 def _without_keys(user: Raw) -> Raw:
     return {**user, "keys": [owned.digest(secret) for secret in user["keys"].values()]}
+
+
+def _revoked_claims(claims: Mapping[str, Raw], users: Mapping[str, Raw | None]) -> list[str]:
+    revoked: list[str] = []
+    for claim, binding in claims.items():
+        user = users.get(binding["user"])
+        if user and _is_revoked(binding, user):
+            revoked.append(claim)
+    return revoked
 
 
 def _is_revoked(binding: Raw, user: Raw) -> bool:

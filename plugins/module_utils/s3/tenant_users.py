@@ -29,13 +29,18 @@ def check_takeover(user: Mapping[str, Any], present: Mapping[str, Any]) -> None:
     account, is no admin or system user, and has the default `op_mask`: read, write, delete.
     """
     secret = given_keys.read_secret(user["tenant"], user["proof"])
-    pair = secret.get("AccessKey"), secret.get("SecretKey")
+    tenant_key_pair = secret.get("AccessKey"), secret.get("SecretKey")
     main_keys = [key for key in present["keys"] if key["user"] == user["name"]]  # not a subuser's
     is_privileged = any(present.get(flag) in (True, "true") for flag in ("admin", "system"))
-    is_not_ordinary = (
-        present.get("account_id") or present["op_mask"] != object_users.EVERY or is_privileged
+    is_ordinary = (
+        not present.get("account_id")
+        and present["op_mask"] == object_users.EVERY
+        and not is_privileged
     )
-    if is_not_ordinary or pair not in given_keys.active_keys({"keys": main_keys}).items():
+    if (
+        not is_ordinary
+        or tenant_key_pair not in given_keys.active_keys({"keys": main_keys}).items()
+    ):
         raise managed_resources.NotOursError(
             "it exists and is somebody else's. Choose another name"
         )

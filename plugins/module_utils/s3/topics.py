@@ -23,7 +23,7 @@ _DEFAULTS = {
     "use-ssl": "false",
     "verify-ssl": "true",
 }
-_PLAIN_IN_LOGIN = "$&+,;="
+_UNESCAPED_IN_LOGIN = "$&+,;="
 
 
 def add_login_to_uri(uri: str, user: str | None, password: str | None) -> str:
@@ -35,10 +35,11 @@ def add_login_to_uri(uri: str, user: str | None, password: str | None) -> str:
         return uri
     parts = urlsplit(uri)
     login = (
-        (parts.username or "") if user is None else quote(user, safe=_PLAIN_IN_LOGIN),
-        (parts.password or "") if password is None else quote(password, safe=_PLAIN_IN_LOGIN),
+        (parts.username or "") if user is None else quote(user, safe=_UNESCAPED_IN_LOGIN),
+        (parts.password or "") if password is None else quote(password, safe=_UNESCAPED_IN_LOGIN),
     )
-    return parts._replace(netloc=f"{':'.join(login)}@{parts.netloc.rpartition('@')[2]}").geturl()
+    host_and_port = parts.netloc.rpartition("@")[2]
+    return parts._replace(netloc=f"{':'.join(login)}@{host_and_port}").geturl()
 
 
 def attributes(topic: Mapping[str, Any], endpoint: str) -> dict[str, str]:
@@ -56,7 +57,8 @@ def create_topic_parameters(name: str, wanted: Mapping[str, str]) -> dict[str, s
     This request also replaces the settings of an existing topic.
     """
     parameters = {"Name": name}
-    for number, (key, value) in enumerate((pair for pair in wanted.items() if pair[1]), start=1):
+    non_empty = {key: value for key, value in wanted.items() if value}
+    for number, (key, value) in enumerate(non_empty.items(), start=1):
         parameters[f"Attributes.entry.{number}.key"] = key
         parameters[f"Attributes.entry.{number}.value"] = value
     return parameters
@@ -69,7 +71,9 @@ def differences(wanted: Mapping[str, str], existing: Mapping[str, Any]) -> list[
     """
     present = _current_attributes(existing)
     changed = [name for name, value in wanted.items() if present.get(name) != value]
-    return [*changed, *(["Policy"] if existing.get("policy") else [])]
+    if existing.get("policy"):  # `wanted` never has a policy
+        changed.append("Policy")
+    return changed
 
 
 def setting_digests(existing: Mapping[str, Any]) -> dict[str, str]:

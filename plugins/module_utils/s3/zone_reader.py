@@ -22,10 +22,10 @@ if TYPE_CHECKING:
 
 _Value = TypeVar("_Value")
 
-ROOT = (".rgw.root", "")
-_PREFIXES = {"users": "", "buckets": "", "accounts": "account.", "topics": "topic.:"}
-_USUAL_BYTES = 8192
-_TIMER_SLACK = 0.1
+ROOT = (".rgw.root", "")  # the place of all zones' definitions
+_OBJECT_PREFIXES = {"users": "", "buckets": "", "accounts": "account.", "topics": "topic.:"}
+_FIRST_READ_BYTES = 8192
+_TIMER_SLACK_SECONDS = 0.1
 
 
 class Pools:
@@ -36,8 +36,8 @@ class Pools:
         self._opened: dict[metadata.Place, Any] = {}
 
     def names(self, place: metadata.Place, prefix: str = "") -> set[str]:
-        every = _unless_missing(lambda: self._list(place))
-        return {name[len(prefix) :] for name in every or () if name.startswith(prefix)}
+        object_names = _unless_missing(lambda: self._list(place))
+        return {name[len(prefix) :] for name in object_names or () if name.startswith(prefix)}
 
     def _list(self, place: metadata.Place) -> list[str]:
         """List the objects in a pool's namespace. Raise TimeoutError if the listing was cut off.
@@ -45,16 +45,19 @@ class Pools:
         After an error, Python's binding silently ends the listing. We detect a timeout by the
         elapsed time.
         """
-        limit = float(self._connection.conf_get("rados_osd_op_timeout"))
-        names, last_answer_time = [], time.monotonic()
+        timeout = float(self._connection.conf_get("rados_osd_op_timeout"))
+        names: list[str] = []
+        last_answer_time = time.monotonic()
         for entry in self._open(place).list_objects():
             names.append(entry.key)
             last_answer_time = time.monotonic()
-        if limit and time.monotonic() - last_answer_time > limit - _TIMER_SLACK:
+        if timeout and time.monotonic() - last_answer_time > timeout - _TIMER_SLACK_SECONDS:
             raise TimeoutError(errno.ETIMEDOUT, f"the pool {place[0]} could not be listed")
         return names
 
-    def read(self, place: metadata.Place, name: str, max_bytes: int = _USUAL_BYTES) -> bytes | None:
+    def read(
+        self, place: metadata.Place, name: str, max_bytes: int = _FIRST_READ_BYTES
+    ) -> bytes | None:
         data = _unless_missing(lambda: bytes(self._open(place).read(name, max_bytes)))
         if data and len(data) == max_bytes:  # the object may be longer
             return self.read(place, name, max_bytes * 16)
@@ -90,7 +93,8 @@ class ZoneReader:
         )
         if not data:
             raise LookupError(f"Ceph has no zone {zone}")
-        self._pools, self._places = pools, metadata.zone_pools(data, zone)
+        self._pools = pools
+        self._places = metadata.zone_pools(data, zone)
         self._data = data
 
     def layout(self) -> dict[str, str]:
@@ -98,7 +102,7 @@ class ZoneReader:
 
     def names(self, section: str) -> set[str]:
         """List the names in one section, such as `users`. Internal objects may be included too."""
-        listed = self._pools.names(self._places[section], _PREFIXES[section])
+        listed = self._pools.names(self._places[section], _OBJECT_PREFIXES[section])
         return listed | set(self._older_topics) if section == "topics" else listed
 
     def user(self, name: str) -> dict[str, Any] | None:
@@ -139,4 +143,4 @@ class ZoneReader:
         return metadata.topics(data) if data else {}
 
     def _read(self, section: str, name: str) -> bytes | None:
-        return self._pools.read(self._places[section], f"{_PREFIXES[section]}{name}")
+        return self._pools.read(self._places[section], f"{_OBJECT_PREFIXES[section]}{name}")

@@ -14,19 +14,19 @@ if TYPE_CHECKING:
 
 _BEGIN, _END = "-----BEGIN CERTIFICATE-----", "-----END CERTIFICATE-----"
 _HOST = re.compile(r"[A-Za-z0-9*._-]+")
-_STAMP = "%Y-%m-%dT%H:%M:%SZ"
+_TIME_FORMAT = "%Y-%m-%dT%H:%M:%SZ"
 
 
 def certificates(secrets: Mapping[str, Mapping[str, Any]]) -> dict[str, dict[str, Any]]:
     """Return the names, the expiry time and any problem of the certificate in each Secret."""
-    # The key `cert` has the chain and the private key in one text.
-    return {
-        str(name): _check_certificate(
-            *(str(keys.get("cert") or keys.get(key)) for key in ("tls.crt", "tls.key"))
-        )
-        for name, keys in secrets.items()
-        if "cert" in keys or "tls.crt" in keys
-    }
+    results: dict[str, dict[str, Any]] = {}
+    for name, values in secrets.items():
+        if "cert" in values or "tls.crt" in values:
+            # The entry `cert` has the chain and the private key in one text.
+            chain = str(values.get("cert") or values.get("tls.crt"))
+            key = str(values.get("cert") or values.get("tls.key"))
+            results[str(name)] = _check_certificate(chain, key)
+    return results
 
 
 def _check_certificate(chain: str, key: str) -> dict[str, Any]:
@@ -56,11 +56,13 @@ def identity(chain: str) -> dict[str, Any]:
 
     leaf = x509.load_pem_x509_certificate(chain.encode())
     extensions = (extension.value for extension in leaf.extensions)
-    listed = next((ext for ext in extensions if isinstance(ext, x509.SubjectAlternativeName)), ())
-    hosts = [name.value for name in listed if isinstance(name, x509.DNSName)]
-    common = leaf.subject.get_attributes_for_oid(x509.NameOID.COMMON_NAME)
-    hosts = hosts or [str(name.value) for name in common if _HOST.fullmatch(str(name.value))]
-    addresses = (f"IP:{name.value}" for name in listed if isinstance(name, x509.IPAddress))
+    alt_names = next(
+        (ext for ext in extensions if isinstance(ext, x509.SubjectAlternativeName)), ()
+    )
+    hosts = [name.value for name in alt_names if isinstance(name, x509.DNSName)]
+    common_names = leaf.subject.get_attributes_for_oid(x509.NameOID.COMMON_NAME)
+    hosts = hosts or [str(name.value) for name in common_names if _HOST.fullmatch(str(name.value))]
+    addresses = (f"IP:{name.value}" for name in alt_names if isinstance(name, x509.IPAddress))
     return {
         "subject": leaf.subject.rfc4514_string(),
         "issuer": leaf.issuer.rfc4514_string(),
@@ -73,14 +75,15 @@ def _expiry_and_problem(leaf: Any, key: str) -> dict[str, str]:  # noqa: ANN401 
     from cryptography import exceptions  # noqa: PLC0415
     from cryptography.hazmat.primitives import serialization  # noqa: PLC0415
 
-    start, end = (_time(leaf, name) for name in ("not_valid_before", "not_valid_after"))
+    start = _time(leaf, "not_valid_before")
+    end = _time(leaf, "not_valid_after")
     try:
-        private = serialization.load_pem_private_key(key.encode(), None)
+        private = serialization.load_pem_private_key(key.encode(), password=None)
     except (ValueError, TypeError, exceptions.UnsupportedAlgorithm):
         return {"expires": end, "problem": "has no key in the format PEM, without a password"}
     form = serialization.Encoding.DER, serialization.PublicFormat.SubjectPublicKeyInfo
     fits = private.public_key().public_bytes(*form) == leaf.public_key().public_bytes(*form)
-    now = datetime.now(timezone.utc).strftime(_STAMP)
+    now = datetime.now(timezone.utc).strftime(_TIME_FORMAT)
     problems = {
         "has a key that does not fit its first certificate": not fits,
         f"has a certificate that expired at {end}": end < now,
@@ -93,4 +96,4 @@ def _expiry_and_problem(leaf: Any, key: str) -> dict[str, str]:  # noqa: ANN401 
 def _time(certificate: object, name: str) -> str:
     """Return a time of the certificate as text. The names with `_utc` need cryptography 42."""
     moment: datetime = getattr(certificate, f"{name}_utc", None) or getattr(certificate, name)
-    return moment.strftime(_STAMP)
+    return moment.strftime(_TIME_FORMAT)

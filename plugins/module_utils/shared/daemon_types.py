@@ -143,8 +143,10 @@ def by_name(name: str) -> DaemonType:
 
 def parse_unit_name(unit: str) -> tuple[str, str] | None:
     """Return the type and id of a systemd unit's Ceph daemon, or None for a non-Ceph unit."""
-    candidates = ((kind.name, extract_id(unit, kind.unit(ANY))) for kind in TYPES.values())
-    return next((identity for identity in candidates if identity[1]), None)
+    for kind in TYPES.values():
+        if daemon_id := extract_id(unit, kind.unit(ANY)):
+            return kind.name, daemon_id
+    return None
 
 
 def parse_entity(entity: str) -> tuple[DaemonType, str]:

@@ -18,8 +18,10 @@ def meets(labels: Mapping[str, str], key: str, operator: str, values: Sequence[s
     """
     if key not in labels:
         return operator in ("NotIn", "DoesNotExist")
-    if operator in ("In", "NotIn"):
-        return (labels[key] in values) == (operator == "In")
+    if operator == "In":
+        return labels[key] in values
+    if operator == "NotIn":
+        return labels[key] not in values
     if operator in ("Gt", "Lt"):
         return len(values) == 1 and _compare(labels[key], operator, values[0])
     return operator == "Exists"
@@ -44,12 +46,15 @@ def meets_all(labels: Mapping[str, str], requirements: Sequence[Mapping[str, Any
 
 def selects_node(node_selector: Mapping[str, Any], name: str, labels: Mapping[str, str]) -> bool:
     """Return whether a required node affinity allows this node. An empty one allows all nodes."""
-    return not node_selector or any(
-        any(term.values())
-        and meets_all(labels, term.get("matchExpressions"))
-        and meets_all({"metadata.name": name}, term.get("matchFields"))
-        for term in node_selector.get("nodeSelectorTerms") or ()
-    )
+    if not node_selector:
+        return True
+    for term in node_selector.get("nodeSelectorTerms") or ():
+        if not any(term.values()):  # a term without requirements matches no node
+            continue
+        labels_match = meets_all(labels, term.get("matchExpressions"))
+        if labels_match and meets_all({"metadata.name": name}, term.get("matchFields")):
+            return True
+    return False
 
 
 def selects(selector: Mapping[str, Any] | None, labels: Mapping[str, str]) -> bool:

@@ -16,6 +16,8 @@ NAME_LIMIT = 253
 """The maximum length of the name of any Kubernetes object that we read."""
 
 OBJECT_LIMIT = 63
+"""The maximum length of the names that we build."""
+
 JOB_LIMIT = 53
 """The maximum length of a Job's name.
 
@@ -37,8 +39,9 @@ def object_name(template: str, node: str, limit: int = OBJECT_LIMIT) -> str:
     In `template`, `{}` stands for the node name.
     """
     name = template.format(node)
-    valid = len(name) <= limit and VALID.fullmatch(name)
-    return name if valid else template.format(short_hash(node))
+    if len(name) <= limit and VALID.fullmatch(name):
+        return name
+    return template.format(short_hash(node))
 
 
 def job_name(template: str, node: str) -> str:

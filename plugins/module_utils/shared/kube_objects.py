@@ -16,30 +16,34 @@ def hostname(node: Mapping[str, Any], label: str) -> str:
 
 def internal_address(node: Mapping[str, Any]) -> str:
     """Return the node's InternalIP, or else its ExternalIP, as Rook does."""
-    listed = (node.get("status") or {}).get("addresses") or []
-    by_type = {entry["type"]: str(entry["address"]) for entry in reversed(listed)}
+    addresses = (node.get("status") or {}).get("addresses") or []
+    # Reversed, so that the first address of each type wins.
+    by_type = {entry["type"]: str(entry["address"]) for entry in reversed(addresses)}
     return by_type.get("InternalIP") or by_type.get("ExternalIP") or ""
 
 
 def parse_mount_options(text: str) -> dict[str, str]:
     """Read mount options such as `a=b,c=d`. As in Rook, options without a value are left out."""
-    words = (word.partition("=") for word in text.split(","))
-    return {name.strip(): value.strip() for name, sign, value in words if sign}
+    options = (option.partition("=") for option in text.split(","))
+    return {name.strip(): value.strip() for name, equals_sign, value in options if equals_sign}
 
 
 def metrics_endpoint(
     namespace: str, port: str, interval: str | None, labels: Mapping[str, str]
 ) -> dict[str, Any]:
     """Return the endpoint of a ServiceMonitor. `labels` are those in `spec.labels.monitoring`."""
-    manager = labels.get("rook.io/managedBy")
-    added = {"cluster": namespace, **({"managedBy": manager} if manager else {})}
+    added_labels = {"cluster": namespace}
+    if manager := labels.get("rook.io/managedBy"):
+        added_labels["managedBy"] = manager
     return {
         "port": port,
         "path": "/metrics",
         "interval": str(interval or "10s"),
         # Ceph's alerts and dashboards need Ceph's own labels and the label `cluster`.
         "honorLabels": True,
-        "relabelings": [{"targetLabel": key, "replacement": value} for key, value in added.items()],
+        "relabelings": [
+            {"targetLabel": key, "replacement": value} for key, value in added_labels.items()
+        ],
     }
 
 

@@ -37,28 +37,27 @@ def with_default_timeout(
     lost, the client would wait for 15 minutes. `seconds` are for connecting and for the answer.
     """
 
-    def request_with_timeout(*arguments: Any, **named: Any) -> Any:  # noqa: ANN401 - the client's own
-        limit = named.pop("_request_timeout", None) or seconds
-        return request(*arguments, _request_timeout=limit, **named)
+    def request_with_timeout(*arguments: Any, **keywords: Any) -> Any:  # noqa: ANN401 - the client's own
+        timeout = keywords.pop("_request_timeout", None) or seconds
+        return request(*arguments, _request_timeout=timeout, **keywords)
 
     return request_with_timeout
 
 
-def read_all(ask: Callable[..., dict[str, Any]]) -> dict[str, Any]:
+def read_all(list_page: Callable[..., dict[str, Any]]) -> dict[str, Any]:
     """Read all pages of a list from the API server, and return one list with all items.
 
-    `ask` is a function that sends one list request. `ask(limit=..., _continue=...)` must return one
-    page, and `ask()` must return the whole list.
+    `list_page(limit=..., _continue=...)` must return one page, and `list_page()` the whole list.
     """
-    page = ask(limit=PAGE_SIZE)
+    page = list_page(limit=PAGE_SIZE)
     items = list(page.get("items") or ())
-    while mark := (page.get("metadata") or {}).get("continue"):
+    while token := (page.get("metadata") or {}).get("continue"):
         try:
-            page = ask(limit=PAGE_SIZE, _continue=mark)
+            page = list_page(limit=PAGE_SIZE, _continue=token)
         except Exception as error:
             if http_status(error) != HTTPStatus.GONE:
                 raise
-            return ask()  # the continue token has expired: list again without pagination
+            return list_page()  # the continue token has expired: list again without pagination
         items += page.get("items") or ()
     return {**page, "items": items}
 

@@ -13,8 +13,8 @@ def letter(index: int) -> str:
     name = ""
     index += 1
     while index > 0:
-        index, rest = divmod(index - 1, len(_LETTERS))
-        name = _LETTERS[rest] + name
+        index, remainder = divmod(index - 1, len(_LETTERS))
+        name = _LETTERS[remainder] + name
     return name
 
 

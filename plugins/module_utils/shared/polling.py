@@ -13,18 +13,18 @@ _Answer = TypeVar("_Answer")
 
 
 def wait_until(
-    ask: Callable[[], _Answer],
+    poll: Callable[[], _Answer],
     seconds: float,
     pause: float,
     done: Callable[[_Answer], object] = bool,
 ) -> _Answer:
-    """Call `ask` at least once, until `done(answer)` or the timeout. Return the last answer."""
+    """Call `poll` at least once, until `done(answer)` or the timeout. Return the last answer."""
     deadline = time.monotonic() + seconds
-    while not done(answer := ask()) and time.monotonic() < deadline:
+    while not done(answer := poll()) and time.monotonic() < deadline:
         time.sleep(pause)
     return answer
 
 
 def wait_while(blocker: Callable[[], _Answer], seconds: float, pause: float) -> _Answer:
     """Poll until `blocker` returns nothing, or the timeout expires. Return its last answer."""
-    return wait_until(blocker, seconds, pause, operator.not_)
+    return wait_until(blocker, seconds, pause, done=operator.not_)

@@ -21,9 +21,10 @@ def differing(wanted: Mapping[str, object], current: Mapping[str, object]) -> di
     return {
         name: value
         for name, value in texts.items()
-        if not config_value.are_equivalent(str(current.get(name, _cleared(value))), value)
+        if not config_value.are_equivalent(str(current.get(name, _value_if_unlisted(value))), value)
     }
 
 
-def _cleared(wanted: str) -> str:
+def _value_if_unlisted(wanted: str) -> str:
+    """Return what to compare `wanted` with if Ceph does not list the parameter."""
     return UNSET if wanted == UNSET else "0"

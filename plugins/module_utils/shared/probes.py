@@ -11,10 +11,12 @@ from http import HTTPStatus
 
 _SECONDS = 3.0
 _LAST_FRAGMENT = 1 << 31
-_XID, _NFS_PROGRAM = 1, 100003
+_XID = 1  # the id of the RPC call, which the reply repeats
+_NFS_PROGRAM = 100003
 _NULL_CALL = struct.pack(">11I", _LAST_FRAGMENT | 40, _XID, 0, 2, _NFS_PROGRAM, 4, 0, 0, 0, 0, 0)
 """The procedure NULL of NFS 4, as an RPC call without authentication."""
 _NULL_REPLY = struct.pack(">7I", _LAST_FRAGMENT | 24, _XID, 1, 0, 0, 0, 0)
+"""The reply that says that the call was accepted and has succeeded."""
 
 
 def gateway_problem(address: str, port: int, *, tls: bool) -> str:
@@ -58,7 +60,8 @@ def _tls_context() -> ssl.SSLContext:
     # Skip verification: the certificate is issued for the clients' DNS name, not for this address,
     # and the request contains no secret.
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    context.check_hostname = False
+    context.verify_mode = ssl.CERT_NONE
     return context
 
 

@@ -6,7 +6,9 @@ import re
 
 # A key is base64 of (u16 type, utime, u16 length, secret): type 1 starts with AQ, type 2 with Ag.
 _KEY = re.compile(r"A[Qg][A-Za-z0-9+/]{36,}={0,2}")
-_ASSIGNED = re.compile(r"(\bkey\b[\"']?\s*[:=]\s*[\"']?)[A-Za-z0-9+/]{16,}={0,2}", re.IGNORECASE)
+_KEY_ASSIGNMENT = re.compile(
+    r"(\bkey\b[\"']?\s*[:=]\s*[\"']?)[A-Za-z0-9+/]{16,}={0,2}", re.IGNORECASE
+)
 _SUSPICIOUS = r"(?:passw|secret|token|credential|api[ _-]?key|private|encryption[ _-]?key)"
 _SECRET_NAME = re.compile(_SUSPICIOUS, re.IGNORECASE)
 _SECRET_LINE = re.compile(
@@ -27,7 +29,7 @@ _SHORT_HASH = re.compile(
 
 def redact(text: str) -> str:
     """Replace everything that looks like a Ceph key."""
-    return _ASSIGNED.sub(rf"\g<1>{HIDDEN}", _KEY.sub(HIDDEN, text))
+    return _KEY_ASSIGNMENT.sub(rf"\g<1>{HIDDEN}", _KEY.sub(HIDDEN, text))
 
 
 def without_digests(text: str) -> str:

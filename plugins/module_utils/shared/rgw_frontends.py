@@ -18,7 +18,8 @@ class Endpoint(NamedTuple):
     tls: bool = False
 
     def overlaps(self, port: int, address: str) -> bool:
-        return port == self.port and (address == self.address or not (address and self.address))
+        either_has_all_addresses = not address or not self.address
+        return port == self.port and (address == self.address or either_has_all_addresses)
 
 
 def build(port: int | None, tls_port: int | None, certificate: str, key: str, tls: str) -> str:
@@ -29,11 +30,11 @@ def build(port: int | None, tls_port: int | None, certificate: str, key: str, tl
 
     Any change of this text restarts the gateways of existing clusters.
     """
-    words = ["beast"] if port is None else ["beast", f"port={port}"]
+    parts = ["beast"] if port is None else ["beast", f"port={port}"]
     if tls_port:
-        words += [f"ssl_port={tls_port}", f"ssl_certificate={certificate}"]
-        words += [f"ssl_private_key={key}", tls] if key else [tls]
-    return " ".join(words).strip()
+        parts += [f"ssl_port={tls_port}", f"ssl_certificate={certificate}"]
+        parts += [f"ssl_private_key={key}", tls] if key else [tls]
+    return " ".join(parts).strip()
 
 
 def parse(frontends: str) -> list[Endpoint]:
@@ -46,7 +47,8 @@ def parse(frontends: str) -> list[Endpoint]:
             tls = name.startswith("ssl_") or value.endswith("s")
             address, __, port = value.removesuffix("s").rpartition(":")
             if name.endswith("endpoint") and not port.isdecimal():
-                address, port = value, "443" if tls else "80"
+                address = value
+                port = "443" if tls else "80"
             if re.fullmatch(r"[0-9]{1,5}", port):
                 endpoints.append(Endpoint(int(port), plain_address(address), tls))
     return endpoints
@@ -54,7 +56,8 @@ def parse(frontends: str) -> list[Endpoint]:
 
 def settings(frontends: str) -> list[tuple[str, str]]:
     """Split the value into (name, value) pairs. A word without `=`, such as `beast`, gets ""."""
-    return [word.partition("=")[::2] for word in frontends.replace(",", " ").split()]
+    parts = (word.partition("=") for word in frontends.replace(",", " ").split())
+    return [(name, value) for name, __, value in parts]
 
 
 def plain_address(address: str) -> str:

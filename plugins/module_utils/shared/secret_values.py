@@ -11,7 +11,7 @@ from .certificates import certificates
 
 ALL = ""
 """The key in `unreadable` for a problem that affects all Secrets."""
-_NO_TEXT = (Mapping, list, tuple, set, bytes)
+_NON_TEXT_TYPES = (Mapping, list, tuple, set, bytes)
 
 
 class UnreadableError(Exception):
@@ -34,7 +34,7 @@ class Secrets:
 
     def __init__(
         self,
-        given: object,
+        raw: object,
         evaluate: Evaluate = lambda value: value,
         is_wanted: Callable[[str], bool] = lambda _name: True,
     ) -> None:
@@ -42,41 +42,43 @@ class Secrets:
         self.unreadable: dict[str, dict[str, Any]] = {}
         self._evaluate = evaluate
         try:
-            entries = self._mapping({} if given is None else given)
+            entries = self._mapping({} if raw is None else raw)
         except UnreadableError as error:
             self._add_unreadable(ALL, "ceph_secrets", error)
             return
-        for name in (name for name in entries if is_wanted(str(name))):
-            self._read(name, entries)
+        for name in entries:
+            if is_wanted(str(name)):
+                self._read(name, entries)
 
     def _read(self, name: object, entries: Mapping[Any, Any]) -> None:
-        values, part = {}, "it"
+        values: dict[str, str] = {}
+        subject = "it"  # what an error message is about
         try:
             keys = self._mapping(entries[name])
             for key in keys:
-                part = f"its key {key}"
+                subject = f"its key {key}"
                 values[str(key)] = self._text(keys[key])
         except UnreadableError as error:
-            self._add_unreadable(str(name), part, error)
+            self._add_unreadable(str(name), subject, error)
         else:
             self.values[str(name)] = values
 
-    def _mapping(self, given: object) -> Mapping[Any, Any]:
-        value = given if isinstance(given, Mapping) else self._evaluate(given)
+    def _mapping(self, raw: object) -> Mapping[Any, Any]:
+        value = raw if isinstance(raw, Mapping) else self._evaluate(raw)
         if isinstance(value, Mapping):
             return value
         _refuse_ciphertext(value if isinstance(value, str) else "")
         raise UnreadableError("is no mapping of names to values")
 
-    def _text(self, given: object) -> str:
+    def _text(self, raw: object) -> str:
         """Evaluate one value, and return it as text. Raises UnreadableError.
 
         A template may give a list or a mapping: until 2.18, Ansible parses text that looks like
         JSON.
         """
-        if isinstance(given, _NO_TEXT):
+        if isinstance(raw, _NON_TEXT_TYPES):
             raise UnreadableError("is no text")
-        if (value := self._evaluate(given)) is None:
+        if (value := self._evaluate(raw)) is None:
             raise UnreadableError("has no value")
         text = as_text(value)
         _refuse_ciphertext(text)
@@ -86,8 +88,8 @@ class Secrets:
             raise UnreadableError("is no text in UTF-8") from None
         return text
 
-    def _add_unreadable(self, name: str, part: str, error: UnreadableError) -> None:
-        self.unreadable[name] = {"problem": f"{part} {error}", "encrypted": error.encrypted}
+    def _add_unreadable(self, name: str, subject: str, error: UnreadableError) -> None:
+        self.unreadable[name] = {"problem": f"{subject} {error}", "encrypted": error.encrypted}
 
     def facts(self) -> dict[str, Any]:
         """Return the host facts about Secrets. They contain digests, but no secret values."""

@@ -21,7 +21,7 @@ def pluralize(number: int, noun: str, plural: str = "") -> str:
     """Format a number with its noun: `1 run`, `2 runs`. The default plural adds an s."""
     if number == 1:
         return f"{number} {noun}"
-    return f"{number} {plural or f'{noun}s'}"
+    return f"{number} {plural}" if plural else f"{number} {noun}s"
 
 
 def format_bytes(count: float) -> str:
@@ -35,9 +35,10 @@ def format_bytes(count: float) -> str:
 
 def format_age(seconds: float) -> str:
     """Format an age, such as `90s`, `5m` or `3d`, in the largest unit that fits at least twice."""
-    units = (("d", 86400), ("h", 3600), ("m", 60))
-    unit, size = next((pair for pair in units if seconds >= 2 * pair[1]), ("s", 1))
-    return f"{int(seconds // size)}{unit}"
+    for unit, length in (("d", 86400), ("h", 3600), ("m", 60)):
+        if seconds >= 2 * length:
+            return f"{int(seconds // length)}{unit}"
+    return f"{int(seconds // 1)}s"
 
 
 def format_duration(seconds: float) -> str:

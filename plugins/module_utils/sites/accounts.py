@@ -1,8 +1,8 @@
 """Creates, changes and removes an account of an object store, with its root user.
 
 The argument `account` is the module's input for one account. `root_user` is the uid of its root
-user, and an empty `root_display_name` means that it should have none. A command (`Words`) is a
-tuple of arguments for `radosgw-admin`.
+user, and an empty `root_display_name` means that it should have none. A `Command` is a tuple
+of arguments for `radosgw-admin`.
 """
 
 from __future__ import annotations
@@ -22,12 +22,12 @@ if TYPE_CHECKING:
     from ..cluster import managed_resources
 
     Raw = Mapping[str, Any]
-    Words = tuple[str, ...]
+    Command = tuple[str, ...]
 
 KIND = "CephObjectStoreAccount"
 
 
-def setup_commands(account: Raw, record: managed_resources.OwnerMark) -> list[Words]:
+def setup_commands(account: Raw, record: managed_resources.OwnerMark) -> list[Command]:
     """List the commands that create or update the account.
 
     Raise NotOursError if somebody else created the account and it differs from the manifest, unless
@@ -51,8 +51,9 @@ def setup_commands(account: Raw, record: managed_resources.OwnerMark) -> list[Wo
     return commands
 
 
-def _commands(account: Raw, existing: Raw | None, root: Raw | None) -> Iterator[Words]:
-    id_option, uid = f"--account-id={account['id']}", f"--uid={account['root_user']}"
+def _commands(account: Raw, existing: Raw | None, root: Raw | None) -> Iterator[Command]:
+    id_option = f"--account-id={account['id']}"
+    uid_option = f"--uid={account['root_user']}"
     account_name = account["display_name"] or account["name"]
     if not existing or existing["name"] != account_name:
         yield (
@@ -64,14 +65,14 @@ def _commands(account: Raw, existing: Raw | None, root: Raw | None) -> Iterator[
     display_name_option = f"--display-name={account['root_display_name']}"
     if not account["root_display_name"]:
         if root:
-            yield ("user", "rm", uid)
+            yield ("user", "rm", uid_option)
     elif not root:
-        yield ("user", "create", uid, display_name_option, id_option, "--account-root")
+        yield ("user", "create", uid_option, display_name_option, id_option, "--account-root")
     elif root["display_name"] != account["root_display_name"]:
-        yield ("user", "modify", uid, display_name_option)
+        yield ("user", "modify", uid_option, display_name_option)
 
 
-def removal_commands(account: Raw, leaving: Collection[str]) -> list[Words]:
+def removal_commands(account: Raw, leaving: Collection[str]) -> list[Command]:
     """List the commands that remove the account. Raise HostError if it has buckets or users.
 
     The root user and the users in `leaving` cause no error. The same Ansible task removes them,
@@ -79,7 +80,7 @@ def removal_commands(account: Raw, leaving: Collection[str]) -> list[Words]:
     """
     existing, root = _read(account)
     id_option = f"--account-id={account['id']}"
-    commands: list[Words] = [("user", "rm", f"--uid={account['root_user']}")] if root else []
+    commands: list[Command] = [("user", "rm", f"--uid={account['root_user']}")] if root else []
     if not existing:
         return commands
     for noun in ("bucket", "user"):
@@ -94,8 +95,8 @@ def removal_commands(account: Raw, leaving: Collection[str]) -> list[Words]:
 
 def _read(account: Raw) -> tuple[Raw | None, Raw | None]:
     """Read the account and its root user. The result has keys, so never show it."""
-    existing = _find(account, ("account", "get", f"--account-id={account['id']}"))
-    root = _find(account, ("user", "info", f"--uid={account['root_user']}"))
+    existing = _query_or_none(account, ("account", "get", f"--account-id={account['id']}"))
+    root = _query_or_none(account, ("user", "info", f"--uid={account['root_user']}"))
     if root and _account_of(account, root) != account["id"]:
         raise HostError(f"the user {account['root_user']} exists, and is not its root user")
     return existing, root
@@ -116,10 +117,10 @@ def _account_of(account: Raw, root: Raw) -> str:
     return str(root["account_id"])
 
 
-def _find(account: Raw, words: Words) -> Raw | None:
+def _query_or_none(account: Raw, command: Command) -> Raw | None:
     """Run a query. Return None if the user or the account does not exist (rc 2 is ENOENT)."""
     try:
-        answer: Raw = user_commands.query(account, words)
+        answer: Raw = user_commands.query(account, command)
     except HostError as error:
         if object_users.UNKNOWN in str(error) or ": rc 2: " in str(error):
             return None

@@ -44,42 +44,43 @@ class Admin:
         """Return a copy that addresses another zone group and zone of the same realm."""
         return replace(self, zonegroup=zonegroup, zone=zone)
 
-    def query(self, *words: str) -> Any:  # noqa: ANN401 - JSON
-        return object_stores.parse_json(self.run(*words))
+    def query(self, *arguments: str) -> Any:  # noqa: ANN401 - JSON
+        return object_stores.parse_json(self.run(*arguments))
 
-    def query_or_none(self, *words: str) -> Any:  # noqa: ANN401 - JSON
+    def query_or_none(self, *arguments: str) -> Any:  # noqa: ANN401 - JSON
         """Run a query like `query`, but return None if Ceph says that the object does not exist."""
         try:
-            return self.query(*words)
+            return self.query(*arguments)
         except HostError as error:
-            if ": rc 2: " in str(error):
+            if ": rc 2: " in str(error):  # the exit code 2 is ENOENT
                 return None
             raise
 
     def names(self, noun: str) -> list[str]:
         """List all realms, zone groups or zones of the cluster."""
-        return [
-            str(name) for name in (self.query_or_none(noun, "list") or {}).get(f"{noun}s") or ()
-        ]
+        answer = self.query_or_none(noun, "list") or {}
+        return [str(name) for name in answer.get(f"{noun}s") or ()]
 
-    def change(self, *words: str, document: Mapping[str, Any] | None = None) -> None:
+    def change(self, *arguments: str, document: Mapping[str, Any] | None = None) -> None:
         """Run a command that changes something, and log it. `document` is its JSON input."""
         if not self.check:
             if document:
-                self._run_with(document, words)
+                self._run_with_input(document, arguments)
             else:
-                self.run(*words)
-        self.log_change(*words)
+                self.run(*arguments)
+        self.log_change(*arguments)
 
-    def log_change(self, *words: str) -> None:
+    def log_change(self, *arguments: str) -> None:
         """Add a command to `log`, without running it."""
-        self.log.append(f"{self.zone or self.zonegroup or self.realm}: {' '.join(words)}")
+        self.log.append(f"{self.zone or self.zonegroup or self.realm}: {' '.join(arguments)}")
 
-    def run(self, *words: str) -> str:
-        return object_stores.run_admin(self.zone, words, self.realm, self.zonegroup, self.seconds)
+    def run(self, *arguments: str) -> str:
+        return object_stores.run_admin(
+            self.zone, arguments, self.realm, self.zonegroup, self.seconds
+        )
 
-    def _run_with(self, document: Mapping[str, Any], words: tuple[str, ...]) -> str:
+    def _run_with_input(self, document: Mapping[str, Any], arguments: tuple[str, ...]) -> str:
         with os.fdopen(os.memfd_create("document"), "w") as file:
             json.dump(document, file)
             file.flush()
-            return self.run(*words, f"--infile=/proc/{os.getpid()}/fd/{file.fileno()}")
+            return self.run(*arguments, f"--infile=/proc/{os.getpid()}/fd/{file.fileno()}")

@@ -22,8 +22,8 @@ if TYPE_CHECKING:
     from .admin import Admin
 
 _PAGE = 20_000
-_DELETE_MARKER = 0x4
-_TO_MICROSECONDS = len("2026-01-31T12:00:00.000000")
+_DELETE_MARKER_FLAG = 0x4
+_TIMESTAMP_LENGTH = len("2026-01-31T12:00:00.000000")
 
 
 @dataclass(frozen=True)
@@ -67,12 +67,15 @@ def _without(local: Iterator[Version], remote: Iterator[Version]) -> Iterator[Ve
 
 def list_local_bucket(admin: Admin, bucket: str) -> Iterator[Version]:
     """List a bucket of this zone, without delete markers and unfinished uploads."""
-    marker, size = "", _PAGE
+    marker = ""
+    page_size = _PAGE
     while True:
-        page = (f"--max-entries={size}", *([f"--marker={marker}"] if marker else []))
-        entries = admin.query("bucket", "list", f"--bucket={bucket}", *page)
+        page_options = [f"--max-entries={page_size}"]
+        if marker:
+            page_options.append(f"--marker={marker}")
+        entries = admin.query("bucket", "list", f"--bucket={bucket}", *page_options)
         versions = [version for version in _parse_index(entries) if version.name > marker]
-        if len(entries) < size:
+        if len(entries) < page_size:
             yield from versions
             return
         # The marker is only an object name, and the last name may have more versions on the next
@@ -80,9 +83,10 @@ def list_local_bucket(admin: Admin, bucket: str) -> Iterator[Version]:
         complete_versions = [version for version in versions if version.name != versions[-1].name]
         yield from complete_versions
         if complete_versions:
-            marker, size = complete_versions[-1].name, _PAGE
+            marker = complete_versions[-1].name
+            page_size = _PAGE
         else:
-            size *= 2  # one name fills the whole page
+            page_size *= 2  # one name fills the whole page
 
 
 def _parse_index(entries: Iterable[Mapping[str, Any]]) -> Iterator[Version]:
@@ -92,9 +96,9 @@ def _parse_index(entries: Iterable[Mapping[str, Any]]) -> Iterator[Version]:
     """
     for entry in entries:
         name, meta = entry["name"], entry["meta"]
-        internal = name.startswith("_") and not name.startswith("__")
-        if not internal and not entry["flags"] & _DELETE_MARKER:
-            written = meta["mtime"][:_TO_MICROSECONDS]
+        is_internal = name.startswith("_") and not name.startswith("__")
+        if not is_internal and not entry["flags"] & _DELETE_MARKER_FLAG:
+            written = meta["mtime"][:_TIMESTAMP_LENGTH]
             yield Version(
                 name.removeprefix("_"), entry["instance"] or "null", meta["etag"], written
             )
@@ -115,7 +119,7 @@ def list_remote_bucket(gateway: client.Client, bucket: str) -> Iterator[Version]
                 unquote(entry.findtext("Key", "")),
                 entry.findtext("VersionId", ""),
                 entry.findtext("ETag", "").strip('"'),
-                entry.findtext("RgwxMtime", "")[:_TO_MICROSECONDS],
+                entry.findtext("RgwxMtime", "")[:_TIMESTAMP_LENGTH],
             )
         if page.findtext("IsTruncated") != "true" or not page.findtext("NextKeyMarker"):
             return

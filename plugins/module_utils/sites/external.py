@@ -52,7 +52,8 @@ def save_connection(
     of these settings, by which the planner sees that they are stored.
     """
     credentials = {
-        use: given_keys.secret_value(source, "", secrets) for use, source in store["login"].items()
+        use: given_keys.secret_value(source, namespace="", secrets=secrets)
+        for use, source in store["login"].items()
     }
     # Keep only the certificates, because the value may also contain a private key.
     trusted = "\n".join(access.CERTIFICATE.findall(credentials.get("trusted", "")))
@@ -79,7 +80,8 @@ def gateway(store: str) -> client.Client:
 
 
 def _working_client(connection: Mapping[str, Any]) -> client.Client:
-    problems, keys = [], Keys(connection["access"], connection["secret"])
+    problems: list[str] = []
+    keys = Keys(connection["access"], connection["secret"])
     for url in connection["urls"]:
         endpoint = replace(master_zone.parse_url(url), trusted=connection["trusted"])
         trial = client.Client(endpoint, keys, _TRIAL_SECONDS)

@@ -38,11 +38,12 @@ def apply_to_zone(zone: Raw, layout: Raw, *, used: bool) -> dict[str, Any]:
         _refuse_move(root, pools.get("domain_root") or "pools of its own")
     placements = {placement["key"]: placement["val"] for placement in zone["placement_pools"]}
     for name, wanted in (layout.get("placements") or {}).items():
-        placements[name] = _placement(placements.get(name, {}) if used else {}, wanted)
-    listed = [{"key": name, "val": placements[name]} for name in sorted(placements)]
+        existing = placements.get(name, {}) if used else {}
+        placements[name] = _placement(existing, wanted)
+    placement_pools = [{"key": name, "val": placements[name]} for name in sorted(placements)]
     if used:
-        return {**zone, "placement_pools": listed}
-    return {**zone, **pools, "placement_pools": listed}
+        return {**zone, "placement_pools": placement_pools}
+    return {**zone, **pools, "placement_pools": placement_pools}
 
 
 def _placement(existing: Raw, wanted: Raw) -> dict[str, Any]:
@@ -82,5 +83,5 @@ def apply_to_zonegroup(group: Raw, layout: Raw, zone: str) -> dict[str, Any]:
     default = group["default_placement"]
     if is_master and layout.get("default"):
         default = layout["default"]
-    listed = [targets[name] for name in sorted(targets)]
-    return {**group, "placement_targets": listed, "default_placement": default}
+    placement_targets = [targets[name] for name in sorted(targets)]
+    return {**group, "placement_targets": placement_targets, "default_placement": default}

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from .admin import Admin
 
 _PROBE_SECONDS = 10.0
-_AT_ONCE = 4
+_BUCKETS_AT_ONCE = 4
 
 
 def refuse_if_only_copy(admin: Admin, buckets: Sequence[str]) -> None:
@@ -34,7 +34,7 @@ def refuse_if_only_copy(admin: Admin, buckets: Sequence[str]) -> None:
     if peers:
         # An `index_type` other than 0 marks a placement target whose buckets have no index.
         indexed = not any(place["val"].get("index_type") for place in zone["placement_pools"])
-        with ThreadPoolExecutor(_AT_ONCE) as threads:
+        with ThreadPoolExecutor(_BUCKETS_AT_ONCE) as threads:
             losses = threads.map(
                 lambda name: _describe_loss(admin, name, peers, indexed=indexed), buckets
             )
@@ -42,9 +42,10 @@ def refuse_if_only_copy(admin: Admin, buckets: Sequence[str]) -> None:
     else:
         at_risk = list(buckets)
     if at_risk:
+        reasons = "".join(f", {problem}" for problem in problems)
         raise NotEmptyError(
             f"buckets: [{pool_removal.abbreviate_names(at_risk)}] are "
-            f"not known to be whole in another zone{''.join(f', {text}' for text in problems)}. "
+            f"not known to be whole in another zone{reasons}. "
             "Let its RGWs run until they are copied, or set preservePoolsOnDelete: true. To "
             f"lose their objects, name these buckets in the zone's annotation {LOSE_BUCKETS}"
         )
@@ -56,9 +57,8 @@ def _reach_peers(admin: Admin, zone: Mapping[str, Any]) -> tuple[list[Client], l
     if keys is None:
         return [], ["this zone has no keys to ask them"]
     peers, problems = [], []
-    for peer in Period(admin.query_or_none("period", "get") or {}).peers(
-        admin.zonegroup, admin.zone
-    ):
+    period = Period(admin.query_or_none("period", "get") or {})
+    for peer in period.peers(admin.zonegroup, admin.zone):
         try:
             peers.append(gateways.connect_to_zone(peer, keys, _PROBE_SECONDS))
         except HostError as error:  # noqa: PERF203 - other peers may have the objects
@@ -77,9 +77,11 @@ def _describe_loss(admin: Admin, bucket: str, peers: Sequence[Client], *, indexe
             return "it may have no index to compare"
         listings = [copies.list_remote_bucket(peer, bucket) for peer in peers]
         missing = copies.unreplicated_versions(copies.list_local_bucket(admin, bucket), listings)
-        first, more = next(missing, None), sum(1 for __ in missing)
+        first = next(missing, None)
+        more = sum(1 for __ in missing)
     except HostError as error:
         return f"not compared: {error}"
     if first is None:
         return ""
-    return f"only here: {first.name[:60]!r}{f' and {more} more' if more else ''}"
+    suffix = f" and {more} more" if more else ""
+    return f"only here: {first.name[:60]!r}{suffix}"

@@ -16,9 +16,8 @@ if TYPE_CHECKING:
 
 def find_zone(group: Raw | None, zone: str) -> Raw | None:
     """Return the entry of a zone in a zone group."""
-    return next(
-        (entry for entry in (group or {}).get("zones") or () if entry["name"] == zone), None
-    )
+    entries = (group or {}).get("zones") or ()
+    return next((entry for entry in entries if entry["name"] == zone), None)
 
 
 def is_master(group: Raw) -> bool:
@@ -67,7 +66,8 @@ class Period:
         `zone` can be the master of its zone group, or of the whole realm.
         """
         group = next((candidate for candidate in self.groups if find_zone(candidate, zone)), {})
-        is_group_master = (find_zone(group, zone) or {}).get("id", "") == group.get("master_zone")
+        entry = find_zone(group, zone) or {}
+        is_group_master = entry.get("id", "") == group.get("master_zone")
         if self.is_master(zone):
             zones = self.zones
         elif is_group_master:

@@ -27,19 +27,17 @@ _POLL_SECONDS = 0.05
 
 
 def fetch_realm(master: MasterZone, name: str) -> dict[str, Any]:
-    where = master.gateway.endpoint.url
+    url = master.gateway.endpoint.url
     try:
         realm = json.loads(master.request("GET", "realm", {"name": name}))
         # This raises KeyError if the answer lacks one of the two fields.
         return {key: realm[key] for key in (*realm, "id", "current_period")}
     except S3Error as error:
         if error.status == HTTPStatus.NOT_FOUND:
-            raise HostError(
-                f"{where} has no realm {name}. Use the name that it has there"
-            ) from None
+            raise HostError(f"{url} has no realm {name}. Use the name that it has there") from None
         raise
     except (ValueError, KeyError, TypeError):
-        raise HostError(f"{where} does not answer as an RGW does") from None
+        raise HostError(f"{url} does not answer as an RGW does") from None
 
 
 def pull(admin: Admin, master: MasterZone) -> None:

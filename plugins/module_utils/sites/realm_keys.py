@@ -36,7 +36,9 @@ def generate() -> Keys:
 
 def parse(document: Mapping[str, Any] | None) -> Keys | None:
     """Read the fields `access_key` and `secret_key`. Return None if they are empty."""
-    access, secret = ((document or {}).get(name) for name in ("access_key", "secret_key"))
+    fields = document or {}
+    access = fields.get("access_key")
+    secret = fields.get("secret_key")
     return Keys(access, secret) if access and secret else None
 
 
@@ -50,10 +52,11 @@ def read_from_zone(admin: Admin) -> Keys | None:
     if not local_zones:
         return None
     for group in Period(admin.query_or_none("period", "get") or {}).groups:
-        for name in (zone["name"] for zone in group["zones"] if zone["name"] in local_zones):
-            if keys := parse(
-                admin.for_zonegroup(group["name"], name).query("zone", "get").get("system_key")
-            ):
+        for zone in group["zones"]:
+            if zone["name"] not in local_zones:
+                continue
+            settings = admin.for_zonegroup(group["name"], zone["name"]).query("zone", "get")
+            if keys := parse(settings.get("system_key")):
                 return keys
     return None
 

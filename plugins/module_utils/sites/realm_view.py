@@ -45,7 +45,7 @@ def query(client: CephClient, records: Raw, osd_map: Raw | None, seconds: float)
 
     def describe(name: str) -> dict[str, Any]:
         try:
-            return _realm(Admin(name, deadline=deadline), keys[name], pools)
+            return _describe_realm(Admin(name, deadline=deadline), keys[name], pools)
         except ANY_ERROR:
             return {}
 
@@ -53,14 +53,15 @@ def query(client: CephClient, records: Raw, osd_map: Raw | None, seconds: float)
         return {name: realm for name, realm in zip(names, threads.map(describe, names)) if realm}
 
 
-def _realm(admin: Admin, keys: Keys | None, pools: Collection[str]) -> dict[str, Any]:
+def _describe_realm(admin: Admin, keys: Keys | None, pools: Collection[str]) -> dict[str, Any]:
     """Describe one realm. `admin` runs `radosgw-admin` for it, and `keys` are its stored S3 keys.
 
     In the result, `groups` and `zones` are those in this cluster. `members` has the zone group of
     each zone in the period, at all sites.
     """
     with ThreadPoolExecutor(_THREAD_COUNT) as threads:
-        groups, zones = (threads.submit(admin.names, noun) for noun in ("zonegroup", "zone"))
+        groups = threads.submit(admin.names, "zonegroup")
+        zones = threads.submit(admin.names, "zone")
         realms = admin.query_or_none("realm", "list") or {}
         if admin.realm not in realms.get("realms", ()):
             return {"exists": False}
@@ -69,7 +70,9 @@ def _realm(admin: Admin, keys: Keys | None, pools: Collection[str]) -> dict[str,
             zone["name"]: group["name"] for group in period.groups for zone in group["zones"]
         }
         local_zones = {
-            name: threads.submit(_zone, admin.for_zonegroup(group, name), period, keys, pools)
+            name: threads.submit(
+                _describe_zone, admin.for_zonegroup(group, name), period, keys, pools
+            )
             for name, group in group_by_zone.items()
             if name in zones.result() and group in groups.result()
         }
@@ -81,7 +84,7 @@ def _realm(admin: Admin, keys: Keys | None, pools: Collection[str]) -> dict[str,
     }
 
 
-def _zone(
+def _describe_zone(
     admin: Admin, period: periods.Period, stored_realm_keys: Keys | None, pools: Collection[str]
 ) -> dict[str, Any]:
     """Describe a zone of this cluster.

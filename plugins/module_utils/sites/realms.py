@@ -37,25 +37,24 @@ def ensure_realm(
     A realm that we had set up and that somebody deleted is restored with its former id. After a
     failover to this cluster, the former master zone is not contacted.
     """
-    recorder, existing = SiteRecorder(records, REALM, entry), admin.query_or_none("realm", "get")
+    recorder = SiteRecorder(records, REALM, entry)
+    existing = admin.query_or_none("realm", "get")
     was_deleted = not existing and recorder.was_finished
-    if was_deleted:
-        is_restored = restoring.restore_realm(admin, records.groups_of(admin.realm))
-        existing = admin.query_or_none("realm", "get") if is_restored else existing
+    if was_deleted and restoring.restore_realm(admin, records.groups_of(admin.realm)):
+        existing = admin.query_or_none("realm", "get")
     keys_in_use = realm_keys.read_from_zone(admin) if existing else None
     keys = given_keys or keys_in_use or realm_keys.read_from_mons(records.client, admin.realm)
-    is_promoted = entry["pull"] and existing and recorder.was_finished and _was_promoted(admin)
+    was_pulled = entry["pull"] and existing and recorder.was_finished
+    is_promoted = was_pulled and _was_promoted(admin)
     # After a failover to this cluster, the master at `spec.pull` may be gone for good.
     master = None if is_promoted else _master_to_pull(entry, keys, existing)
     must_become_default = entry["default"] and not (existing and _is_default(admin, existing))
-    differences = {
-        "other keys": keys_in_use and keys != keys_in_use,
-        "the default realm": must_become_default,
-    }
-    recorder.claim(
-        exists=bool(existing),
-        differences=[text for text, differs in differences.items() if differs],
-    )
+    differences: list[str] = []
+    if keys_in_use and keys != keys_in_use:
+        differences.append("other keys")
+    if must_become_default:
+        differences.append("the default realm")
+    recorder.claim(exists=bool(existing), differences=differences)
     if master and (not existing or recorder.unfinished):
         pulling.pull(admin, master)
     elif not existing:
@@ -112,14 +111,11 @@ def ensure_group(admin: Admin, records: SiteEntries, entry: Mapping[str, Any]) -
         return
     if not realm:
         raise HostError(f"its realm {admin.realm} is not there")
-    recorder, existing = (
-        SiteRecorder(records, GROUP, entry),
-        admin.query_or_none("zonegroup", "get"),
-    )
+    recorder = SiteRecorder(records, GROUP, entry)
+    existing = admin.query_or_none("zonegroup", "get")
     was_deleted = not existing and recorder.was_finished
-    if was_deleted:
-        is_restored = restoring.restore_zonegroup(admin)
-        existing = admin.query_or_none("zonegroup", "get") if is_restored else existing
+    if was_deleted and restoring.restore_zonegroup(admin):
+        existing = admin.query_or_none("zonegroup", "get")
     if existing and existing["realm_id"] != realm["id"]:
         raise HostError(f"a zone group of this name exists outside the realm {admin.realm}")
     # Pulling a realm also brings its zone groups. These must not count as somebody else's.

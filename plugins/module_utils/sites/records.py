@@ -28,7 +28,9 @@ if TYPE_CHECKING:
 
     from ..ceph.ceph_client import CephClient
 
-REALM, GROUP, ZONE = "CephObjectRealm", "CephObjectZoneGroup", "CephObjectZone"
+REALM = "CephObjectRealm"
+GROUP = "CephObjectZoneGroup"
+ZONE = "CephObjectZone"
 
 
 @dataclass(frozen=True)
@@ -82,7 +84,8 @@ class SiteRecorder:
     """
 
     def __init__(self, records: SiteEntries, kind: str, entry: Mapping[str, Any]) -> None:
-        name, self._entry = entry["name"], entry
+        name = entry["name"]
+        self._entry = entry
         self._record = managed_resources.OwnerMark(
             records.client, kind, name, records.root, check=records.check
         )
@@ -110,7 +113,8 @@ class SiteRecorder:
     def begin(self) -> None:
         """Mark the record as unfinished, before the resource is changed."""
         if self._entry["record"]:
-            self._record.write("/".join((NEW_MARK, *self._entry["record"].split("/")[1:])))
+            later_parts = self._entry["record"].split("/")[1:]
+            self._record.write("/".join((NEW_MARK, *later_parts)))
 
     def finish(self) -> None:
         if self._entry["record"]:

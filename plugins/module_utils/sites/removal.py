@@ -54,9 +54,8 @@ def refuse_if_needed(admin: Admin, existing_pools: Mapping[str, Raw], *, buckets
 
 
 def _buckets(admin: Admin, existing_pools: Mapping[str, Raw]) -> list[str]:
-    root = (admin.query_or_none("zone", "get") or {}).get(
-        "domain_root", f"{admin.zone}.rgw.meta:root"
-    )
+    zone = admin.query_or_none("zone", "get") or {}
+    root = zone.get("domain_root", f"{admin.zone}.rgw.meta:root")
     pool, __, namespace = root.partition(":")
     has_pool = pool in existing_pools
     return sorted(object_store_removal.buckets_from_rados(pool, namespace)) if has_pool else []
@@ -87,15 +86,17 @@ def _remove_from_period(admin: Admin, zone: Raw) -> None:
 
     Do nothing for the last zone of a realm.
     """
-    period, keys = Period(admin.query("period", "get")), realm_keys.parse(zone.get("system_key"))
+    period = Period(admin.query("period", "get"))
+    keys = realm_keys.parse(zone.get("system_key"))
     member = periods.find_zone(period.group(admin.zonegroup), admin.zone)
     if not member or period.is_master(admin.zone):
         return
     if keys:
         # Pull the newest period, because the master refuses a commit that is based on an older one.
         zones.pull_newest_period(admin, period, keys)
-        refuse_if_needed(admin, {}, buckets=False)  # it may have been promoted
-    if periods.find_zone(Period(admin.query("period", "get")).group(admin.zonegroup), admin.zone):
+        refuse_if_needed(admin, existing_pools={}, buckets=False)  # it may have been promoted
+    newest_period = Period(admin.query("period", "get"))
+    if periods.find_zone(newest_period.group(admin.zonegroup), admin.zone):
         _commit_without_zone(admin)
 
 
@@ -133,7 +134,7 @@ def remove_group(admin: Admin, records: SiteEntries, leaving: Collection[str]) -
     group = admin.query_or_none("zonegroup", "get")
     if group:
         _refuse_local_zones(admin, [group], leaving)
-        if not {zone["name"] for zone in group["zones"]} - set(leaving):
+        if {zone["name"] for zone in group["zones"]} <= set(leaving):
             admin.change("zonegroup", "delete")
     records.forget(GROUP, admin.zonegroup)
 
@@ -144,7 +145,8 @@ def _refuse_local_zones(admin: Admin, groups: Collection[Raw], leaving: Collecti
     The zones in `leaving` do not count. We also look for zones in the RGW period, because an
     interrupted removal can leave a zone listed only there.
     """
-    period, local = Period(admin.query_or_none("period", "get") or {}), set(admin.names("zone"))
+    period = Period(admin.query_or_none("period", "get") or {})
+    local = set(admin.names("zone"))
     local_and_committed_groups = (*groups, *(period.group(group["name"]) for group in groups))
     members = {
         zone["name"] for group in local_and_committed_groups for zone in group.get("zones") or ()
@@ -169,16 +171,16 @@ def remove_realm(admin: Admin, records: SiteEntries, leaving: Collection[str]) -
 
 def _remove_unused_root(admin: Admin, client: CephClient) -> None:
     """Delete the pool `.rgw.root` if we created it and no object store uses it any more."""
-    existing_pools, root = read_pools(client), RGW_ROOT_POOL
+    existing_pools = read_pools(client)
     # We tag each pool that we manage with its resource, such as `CephObjectStore=NAME`.
-    owner = str(existing_pools[root].get("owner") or "")
+    owner = str(existing_pools[RGW_ROOT_POOL].get("owner") or "")
     was_adopted = "taken" in owner.split("=")[2:]  # the pool's owner tag then ends with `=taken`
     is_created_by_us = owner.startswith(_OUR_OWNER_TAG_PREFIXES) and not was_adopted
     rgw_pools = [name for name, pool in existing_pools.items() if "rgw" in pool["applications"]]
-    is_last_rgw_pool = rgw_pools == [root]
+    is_last_rgw_pool = rgw_pools == [RGW_ROOT_POOL]
     if (
         is_created_by_us
         and is_last_rgw_pool
         and not any(map(admin.names, ("realm", "zonegroup", "zone")))
     ):
-        _remove_pools(admin, client, [root], existing_pools)
+        _remove_pools(admin, client, [RGW_ROOT_POOL], existing_pools)

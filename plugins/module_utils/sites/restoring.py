@@ -28,12 +28,10 @@ def restore_realm(admin: Admin, groups: Sequence[str]) -> bool:
     whose names are in `groups`.
     """
     admin_without_realm = replace(admin, realm="")
-    realm_ids = {
-        (admin_without_realm.for_zonegroup(name).query_or_none("zonegroup", "get") or {}).get(
-            "realm_id"
-        )
-        for name in groups
-    }
+    realm_ids: set[str | None] = set()
+    for name in groups:
+        group = admin_without_realm.for_zonegroup(name).query_or_none("zonegroup", "get") or {}
+        realm_ids.add(group.get("realm_id"))
     committed_ids = (
         name for name in admin_without_realm.names("period") if not name.endswith(":staging")
     )

@@ -60,7 +60,7 @@ def describe(admin: Admin, period: periods.Period, keys: Keys) -> list[dict[str,
             )
     if unreachable:
         return unreachable
-    return _read_sync_status(admin, [(zone["name"], metadata) for zone, metadata in sources])
+    return _read_sync_status(admin, [(zone["name"], is_metadata) for zone, is_metadata in sources])
 
 
 def _probe(zone: Raw, keys: Keys) -> Client | str:
@@ -85,10 +85,11 @@ def _last_change(local_gateway: Client, source: Raw) -> str:
 
 def _read_sync_status(admin: Admin, sources: list[tuple[str, bool]]) -> list[dict[str, Any]]:
     try:
-        of_metadata, of_data = sync_status.parse(admin.run("sync", "status"))
+        metadata_status, data_status_by_zone = sync_status.parse(admin.run("sync", "status"))
     except HostError:
-        of_metadata, of_data = {}, {}
-    return [
-        {"zone": zone, "metadata": metadata, **(of_metadata if metadata else of_data.get(zone, {}))}
-        for zone, metadata in sources
-    ]
+        metadata_status, data_status_by_zone = {}, {}
+    reports: list[dict[str, Any]] = []
+    for zone, is_metadata in sources:
+        status = metadata_status if is_metadata else data_status_by_zone.get(zone, {})
+        reports.append({"zone": zone, "metadata": is_metadata, **status})
+    return reports

@@ -27,20 +27,24 @@ def ensure(
     `admin` runs radosgw-admin for the store's zone; `admin.check` is Ansible's check mode. `pools`
     has the names of the existing pools, and `store["layout"]` the pools that the zone should use.
     """
-    existing, layout = object_stores.observe(admin.zone), store["layout"]
+    existing = object_stores.observe(admin.zone)
+    layout = store["layout"]
     recorder = SiteRecorder(records, STORE_LAYOUT, store)
     # The recorder notes in the config-key store that we manage the store, and how far we got.
     recorder.claim(exists=admin.zone in existing.realms or recorder.was_finished)
     # These radosgw-admin commands create what is missing. The commit is postponed to the end.
     commands = list(object_stores.commands(store, existing))
-    for words in (words for words in commands if words != object_stores.COMMIT):
+    for command in commands:
+        if command == object_stores.COMMIT:
+            continue
         # This command restores the zone group from its copy in the realm's current period.
-        restores = words == object_stores.RESTORE_GROUP
-        admin.change(*words, document=existing.committed if restores else None)
+        restores = command == object_stores.RESTORE_GROUP
+        admin.change(*command, document=existing.committed if restores else None)
     # In check mode the commands were not run, so there may be no zone to query.
     if commands and admin.check:
         return
-    zone, group = admin.query("zone", "get"), admin.query("zonegroup", "get")
+    zone = admin.query("zone", "get")
+    group = admin.query("zonegroup", "get")
     # The zone counts as in use if the pool for its bucket metadata (`domain_root`) exists.
     used = zone["domain_root"].partition(":")[0] in pools
     wanted = {

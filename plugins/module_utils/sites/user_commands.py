@@ -4,9 +4,9 @@ Only the master zone of a realm may change users. So in another zone, each comma
 sent as a request to the admin API of the master zone. The next sync then copies the
 user to the local zone. A store with external gateways gets the same requests.
 
-`words` are the arguments of `radosgw-admin`, such as `("user", "info", "--uid=alice")`. `user` has
-the user's `name`, and says where it lives: `store`, `realm`, `zonegroup`, `zone` and `external`.
-`zone` is empty if the store has its own zone, which is named after the store.
+A `command` is the arguments of `radosgw-admin`, such as `("user", "info", "--uid=alice")`. `user`
+has the user's `name`, and says where it lives: `store`, `realm`, `zonegroup`, `zone` and
+`external`. `zone` is empty if the store has its own zone, which is named after the store.
 """
 
 from __future__ import annotations
@@ -54,10 +54,11 @@ _PARAMETERS = {
 """Maps `radosgw-admin` options to admin API parameters, where the two names differ."""
 
 
-def run(user: Mapping[str, Any], words: Sequence[str]) -> str:
+def run(user: Mapping[str, Any], command: Sequence[str]) -> str:
     """Run a `radosgw-admin` command for the user. The output may contain keys."""
-    output = _run(user, words)
-    options = dict(word.partition("=")[::2] for word in words)
+    output = _run(user, command)
+    arguments = (argument.partition("=") for argument in command)
+    options = {name: value for name, __, value in arguments}
     wanted_class = options.get("--storage-class")
     if (
         not wanted_class
@@ -70,16 +71,16 @@ def run(user: Mapping[str, Any], words: Sequence[str]) -> str:
     return _run(user, ("user", "modify", f"--uid={options['--uid']}", rule))
 
 
-def _run(user: Mapping[str, Any], words: Sequence[str]) -> str:
+def _run(user: Mapping[str, Any], command: Sequence[str]) -> str:
     """Send the command to an external gateway or a remote master zone, or else run it here."""
-    request = as_request(words)
+    request = as_request(command)
     try:
         if request and user.get("external"):
             method, resource, parameters = request
             gateway = external.gateway(user["store"])
             return gateway.bucket(method, f"admin/{resource}", parameters).decode()
         if request and user.get("zone"):
-            master = _other_master(user["realm"], user["zonegroup"], user["zone"])
+            master = _remote_master(user["realm"], user["zonegroup"], user["zone"])
             if master:
                 return master.request(*request).decode()
     except S3Error as error:
@@ -87,29 +88,29 @@ def _run(user: Mapping[str, Any], words: Sequence[str]) -> str:
             # Use the text with which `radosgw-admin` reports a missing user.
             raise HostError(f"the RGW has {object_users.UNKNOWN}") from None
         raise
-    return object_stores.run_for_user(user, words)
+    return object_stores.run_for_user(user, command)
 
 
 def goes_to_master(user: Mapping[str, Any]) -> bool:
     """Return whether changes go to a master in another zone, and arrive here only after a sync."""
-    return bool(user.get("zone") and _other_master(user["realm"], user["zonegroup"], user["zone"]))
+    return bool(user.get("zone") and _remote_master(user["realm"], user["zonegroup"], user["zone"]))
 
 
-def query(user: Mapping[str, Any], words: Sequence[str]) -> Any:  # noqa: ANN401 - JSON
-    return object_stores.parse_json(run(user, words))
+def query(user: Mapping[str, Any], command: Sequence[str]) -> Any:  # noqa: ANN401 - JSON
+    return object_stores.parse_json(run(user, command))
 
 
 def read_user(user: Mapping[str, Any]) -> Any:  # noqa: ANN401 - JSON
     """Read a user from the local zone. If the user is not there yet, ask the master zone."""
-    words = ("user", "info", f"--uid={user['name']}")
+    command = ("user", "info", f"--uid={user['name']}")
     if user.get("external"):
-        return query(user, words)
+        return query(user, command)
     try:
-        return object_stores.query_for_user(user, words)
+        return object_stores.query_for_user(user, command)
     except HostError:
         if not user.get("zone"):
             raise
-    return query(user, words)
+    return query(user, command)
 
 
 def set_keys(user: Mapping[str, Any], keys: Mapping[str, str]) -> None:
@@ -120,8 +121,10 @@ def set_keys(user: Mapping[str, Any], keys: Mapping[str, str]) -> None:
     if user["external"] or goes_to_master(user):  # its admin API would log the keys
         raise HostError("only the master zone can set keys; describe the user in its cluster")
     zone = user["zone"] or user["store"]
-    realm, group = (zone if user[part] is None else user[part] for part in ("realm", "zonegroup"))
-    admin, name = Admin(realm, group, zone), user["name"]
+    realm = zone if user["realm"] is None else user["realm"]
+    group = zone if user["zonegroup"] is None else user["zonegroup"]
+    admin = Admin(realm, group, zone)
+    name = user["name"]
     stored = admin.query("metadata", "get", f"user:{name}")
     stored["data"]["keys"] = [
         {"user": name, "access_key": access, "secret_key": secret, "active": True}
@@ -135,19 +138,19 @@ def set_keys(user: Mapping[str, Any], keys: Mapping[str, str]) -> None:
         raise HostError("another user has one of its access keys; choose another key") from None
 
 
-def as_request(words: Sequence[str]) -> tuple[str, str, dict[str, str]] | None:
+def as_request(command: Sequence[str]) -> tuple[str, str, dict[str, str]] | None:
     """Convert a `radosgw-admin` command into an admin API request (method, resource, query).
 
     Return None if the command is not about a user, a bucket or an account.
     """
-    options = (word.removeprefix("--").partition("=") for word in words[2:])
+    options = (word.removeprefix("--").partition("=") for word in command[2:])
     parameters = {
         _PARAMETERS.get(name, name): value if equals_sign else "true"
         for name, equals_sign, value in options
     }
-    if words[0] == "account":
+    if command[0] == "account":
         parameters = {name.removeprefix("account-"): value for name, value in parameters.items()}
-    template = _REQUESTS.get(tuple(words[:2]))
+    template = _REQUESTS.get(tuple(command[:2]))
     if not template or not {"uid", "id", "bucket"} & set(parameters):
         return None
     method, resource, fixed_parameters = template
@@ -157,7 +160,7 @@ def as_request(words: Sequence[str]) -> tuple[str, str, dict[str, str]] | None:
 
 
 @cache
-def _other_master(realm: str, zonegroup: str, zone: str) -> master_zone.MasterZone | None:
+def _remote_master(realm: str, zonegroup: str, zone: str) -> master_zone.MasterZone | None:
     """Return a client for the realm's master zone, or None if `zone` is the master zone."""
     admin = Admin(realm, zonegroup, zone)
     period = Period(admin.query("period", "get"))

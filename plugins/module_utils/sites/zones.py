@@ -37,12 +37,15 @@ def ensure_zone(admin: Admin, records: SiteEntries, entry: Raw, user_keys: Keys 
     Raise HostError if the zone's name is taken, or if somebody else created the zone with other
     settings.
     """
-    group, zone = admin.query_or_none("zonegroup", "get"), admin.query_or_none("zone", "get")
+    group = admin.query_or_none("zonegroup", "get")
+    zone = admin.query_or_none("zone", "get")
     if admin.check and not (group and zone):
-        return admin.log_change("zone", "create")
+        admin.log_change("zone", "create")
+        return
     recorder = SiteRecorder(records, ZONE, entry)
     if not zone and recorder.was_finished and _restore(admin, records, entry, user_keys):
-        group, zone = admin.query_or_none("zonegroup", "get"), admin.query_or_none("zone", "get")
+        group = admin.query_or_none("zonegroup", "get")
+        zone = admin.query_or_none("zone", "get")
     if not zone:
         # The zone's pools exist already, and a deletion finds them only through this record.
         recorder.begin()
@@ -67,7 +70,7 @@ def ensure_zone(admin: Admin, records: SiteEntries, entry: Raw, user_keys: Keys 
         group = _newest_group(admin, entry, zone, group, period, keys)
         recorder.begin()
         _apply(admin, entry, zone, group, period, keys)
-    return recorder.finish()
+    recorder.finish()
 
 
 def _restore(admin: Admin, records: SiteEntries, entry: Raw, user_keys: Keys | None) -> bool:
@@ -110,7 +113,8 @@ def _differences(entry: Raw, zone: Raw, committed_group: Raw, keys: Keys) -> Ite
     if not zone_in_group or zone_in_group["id"] != zone.get("id"):
         yield f"a place in the zone group {entry['zonegroup']}"
     elif _needs_endpoints(zone_in_group, entry["endpoints"]):
-        wanted, current = " ".join(entry["endpoints"]), " ".join(zone_in_group["endpoints"])
+        wanted = " ".join(entry["endpoints"])
+        current = " ".join(zone_in_group["endpoints"])
         yield f"endpoints {wanted} instead of {current}"
     if zone_in_group and zone and _lacks_layout(entry, zone, committed_group):
         yield "more placements or storage classes"
@@ -157,9 +161,8 @@ def _apply(  # noqa: PLR0913, PLR0917 - what was read, so that nothing is read t
     # The new zone may replace the realm's only zone, which was deleted. Then we force the commit.
     # Otherwise Ceph would wait forever for a sync with the deleted zone.
     replaces_only_zone = is_master and len(period.zones) == 1 and len(group["zones"]) <= 1
-    admin.change(
-        "period", "update", "--commit", *(["--yes-i-really-mean-it"] if replaces_only_zone else [])
-    )
+    force_options = ["--yes-i-really-mean-it"] if replaces_only_zone else []
+    admin.change("period", "update", "--commit", *force_options)
     if is_master:
         realm_keys.ensure_system_user(admin, keys)
 
@@ -199,7 +202,9 @@ def pull_newest_period(admin: Admin, period: Period, keys: Keys, other_url: str 
     The master zone refuses a commit that is based on an older period.
     """
     if period.master.get("name") not in admin.names("zone"):
-        urls = [*period.master.get("endpoints", ()), *filter(None, [other_url])]
+        urls = list(period.master.get("endpoints", ()))
+        if other_url:
+            urls.append(other_url)
         pulling.pull(admin, master_zone.connect(urls, keys))
 
 

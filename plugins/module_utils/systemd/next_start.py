@@ -39,15 +39,13 @@ def start_blocker(unit: str, properties: Mapping[str, str]) -> str:
 
     `orchestrator run` may restore these two.
     """
-    place = _place(unit)
-    return (
-        unrepairable_start_blocker(unit, properties)
-        or (place and _missing_keyring_or_image(place))
-        or ""
-    )
+    daemon = _daemon_of(unit)
+    if blocker := unrepairable_start_blocker(unit, properties):
+        return blocker
+    return _missing_keyring_or_image(daemon) if daemon else ""
 
 
-def _place(unit: str) -> layout.Place | None:
+def _daemon_of(unit: str) -> layout.Place | None:
     """Return the type, id and paths of the unit's daemon, or None if it is no Ceph daemon."""
     identity = layout.parse_unit_name(unit)
     if identity is None:
@@ -69,15 +67,15 @@ def _unit_obstacles(unit: str, properties: Mapping[str, str]) -> Iterator[str]:
 
 
 def _filesystem_obstacles(unit: str) -> Iterator[str]:
-    place = _place(unit)
-    if place and place.is_container:
-        yield from _unwritable(Path(_ENGINE_FOLDERS[layout.engine()]), 0)
-    if place and place.type == "mon":
-        if not (place.folder / "store.db").is_dir():
-            yield f"its store {place.folder}/store.db is missing; replace the mon"
-        yield from _unwritable(place.folder, _mon_critical_percent(place))
-    if place and place.type == "osd" and not place.is_container:
-        for link in (place.folder / name for name in ("block", "block.db", "block.wal")):
+    daemon = _daemon_of(unit)
+    if daemon and daemon.is_container:
+        yield from _unwritable(Path(_ENGINE_FOLDERS[layout.engine()]), critical_percent=0)
+    if daemon and daemon.type == "mon":
+        if not (daemon.folder / "store.db").is_dir():
+            yield f"its store {daemon.folder}/store.db is missing; replace the mon"
+        yield from _unwritable(daemon.folder, _mon_critical_percent(daemon))
+    if daemon and daemon.type == "osd" and not daemon.is_container:
+        for link in (daemon.folder / name for name in ("block", "block.db", "block.wal")):
             if link.is_symlink() and not link.exists():
                 yield f"its device {link.readlink()} is missing; bring it back, or replace the OSD"
 
@@ -102,30 +100,30 @@ def _unwritable(folder: Path, critical_percent: int) -> Iterator[str]:
             )
 
 
-def _mon_critical_percent(place: layout.Place) -> int:
+def _mon_critical_percent(daemon: layout.Place) -> int:
     """Return the free space at which the mon refuses to start.
 
     Only ceph.conf can change it, because the mon checks this before it opens its store.
     """
     sections = ceph_conf.parse(layout.read_text_or_empty(layout.CONF))
-    for section in (place.name, "mon", "global"):
+    for section in (daemon.name, "mon", "global"):
         if (value := sections.get(section, {}).get("mon_data_avail_crit", "")).isdecimal():
             return int(value)
     return _MON_CRITICAL_PERCENT
 
 
-def _missing_keyring_or_image(place: layout.Place) -> str:
+def _missing_keyring_or_image(daemon: layout.Place) -> str:
     # The activation of an OSD writes its keyring anew.
-    if place.type != "osd" and not (place.folder / "keyring").is_file():
-        return f"its keyring {place.folder}/keyring is missing; `orchestrator run` restores it"
-    if place.image and _lacks_image(place.image):
-        return f"its image {place.image} is missing; use `{layout.engine()} pull {place.image}`"
+    if daemon.type != "osd" and not (daemon.folder / "keyring").is_file():
+        return f"its keyring {daemon.folder}/keyring is missing; `orchestrator run` restores it"
+    if daemon.image and _lacks_image(daemon.image):
+        return f"its image {daemon.image} is missing; use `{layout.engine()} pull {daemon.image}`"
     return ""
 
 
 def _lacks_image(image: str) -> bool:
     with suppress(OSError, child.ChildGoneError):
-        return bool(
-            child.run_with_timeout([layout.engine(), "image", "inspect", image], _SECONDS)[0]
-        )
+        command = [layout.engine(), "image", "inspect", image]
+        exit_code = child.run_with_timeout(command, _SECONDS)[0]
+        return exit_code != 0
     return True

@@ -18,11 +18,9 @@ if TYPE_CHECKING:
 
 MGR_MODULES = "usr/share/ceph/mgr"
 _PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
-_NICE = re.compile(rb'^CEPH_GIT_NICE_VER = "(\d[^"]*)"', re.MULTILINE)
-"""Finds the version in the source of the `ceph` script."""
-_PRINTED = re.compile(r"ceph version (\S+)")
-"""Finds the version in the output of `--version`."""
-_HEAD = 8192
+_VERSION_IN_SCRIPT = re.compile(rb'^CEPH_GIT_NICE_VER = "(\d[^"]*)"', re.MULTILINE)
+_VERSION_IN_OUTPUT = re.compile(r"ceph version (\S+)")
+_SCRIPT_HEAD_BYTES = 8192
 """How many bytes at the start of the `ceph` script are searched."""
 _SECONDS = 5.0
 
@@ -66,10 +64,12 @@ class Programs:
         return self.image or Path("/")
 
     def path_of(self, name: str) -> str:
-        folders = (self.root / folder.lstrip("/") for folder in _PATH.split(":"))
-        paths = filter(None, (self._in_folder(folder, name) for folder in folders))
-        # Skip a link to our wrapper script, which only runs the program from the image.
-        return next((path for path in paths if os.path.realpath(path) != image_view.PROGRAM), "")
+        for folder in _PATH.split(":"):
+            path = self._in_folder(self.root / folder.lstrip("/"), name)
+            # Skip a link to our wrapper script, which only runs the program from the image.
+            if path and os.path.realpath(path) != image_view.PROGRAM:
+                return path
+        return ""
 
     def _in_folder(self, folder: Path, name: str) -> str | None:
         """Return the program's path if it is in the folder.
@@ -92,7 +92,7 @@ class Programs:
         script = self.path_of("ceph")
         if script:
             with Path(script).open("rb") as text:
-                match = _NICE.search(text.read(_HEAD))
+                match = _VERSION_IN_SCRIPT.search(text.read(_SCRIPT_HEAD_BYTES))
             if match:
                 return match.group(1).decode("ascii", "replace")
         try:
@@ -106,7 +106,9 @@ def _version_from_binary() -> str:
     for program in ("ceph-osd", "ceph-mon", "ceph-mgr"):
         path = shutil.which(program, path=_PATH)
         if path:
-            match = _PRINTED.search(child.run_with_timeout([path, "--version"], _SECONDS)[1])
+            match = _VERSION_IN_OUTPUT.search(
+                child.run_with_timeout([path, "--version"], _SECONDS)[1]
+            )
             return match.group(1) if match else ""
     return ""
 

@@ -19,18 +19,18 @@ if TYPE_CHECKING:
 
 FOLDER = str(layout.UNITS)
 _SECONDS = 60.0
-_BOOTED = Path("/run/systemd/system")
+_SYSTEMD_RUNTIME_FOLDER = Path("/run/systemd/system")
 _JOURNAL_LINES = 8
-_STARTED = "ExecMainStartTimestampMonotonic"
+_START_TIME = "ExecMainStartTimestampMonotonic"
 _PROPERTIES = (
     "Id,LoadState,ActiveState,SubState,UnitFileState,NeedDaemonReload,NRestarts,Result,"
-    f"Job,ExecStart,{_STARTED}"
+    f"Job,ExecStart,{_START_TIME}"
 )
 _PAUSE = 0.15
 # systemd tries again after a failed start. Only a second failure counts.
-_RESTARTS = 2
+_RESTARTS_FOR_FAILURE = 2
 # The start of an OSD may open the volumes of many disks. That is slow, but it is not a failure.
-_PREPARING = ("start-pre", "start")
+_STARTING_SUBSTATES = ("start-pre", "start")
 _PREPARING_SECONDS = 1800.0
 
 
@@ -60,7 +60,7 @@ class Unit:
 
 def is_systemd_running() -> bool:
     """Return whether systemd runs here. In a container it does not."""
-    return _BOOTED.is_dir()
+    return _SYSTEMD_RUNTIME_FOLDER.is_dir()
 
 
 def trigger_udev(devices: Sequence[str], timeout: float) -> None:
@@ -84,7 +84,8 @@ def show(units: Sequence[str]) -> dict[str, Unit]:
 
 
 def parse(block: str) -> Unit:
-    values = dict(line.partition("=")[::2] for line in block.splitlines())
+    lines = (line.partition("=") for line in block.splitlines())
+    values = {name: value for name, __, value in lines}
     restarts = values.get("NRestarts", "")
     return Unit(
         name=values.get("Id", ""),
@@ -96,7 +97,7 @@ def parse(block: str) -> Unit:
         restarts=int(restarts) if restarts.isdecimal() else 0,
         result=values.get("Result", ""),
         has_job=values.get("Job", "") not in ("", "0"),
-        started=int(values.get(_STARTED) or 0) / 1e6,
+        started=int(values.get(_START_TIME) or 0) / 1e6,
         properties=values,
     )
 
@@ -116,7 +117,8 @@ def restart(units: Sequence[str], *, wait: bool = True, seconds: float = _SECOND
     require_next_start(units)
     with suppress(HostError):  # a unit that is not loaded has no count
         run("reset-failed", units)
-    run("restart", units, *(() if wait else ("--no-block",)), seconds=seconds)
+    options = [] if wait else ["--no-block"]
+    run("restart", units, *options, seconds=seconds)
 
 
 def require_next_start(units: Sequence[str]) -> None:
@@ -137,25 +139,28 @@ def wait_running(
     only after these commands have finished. The time for stopping the old process does not count
     either, because systemd has its own limit for that.
     """
-    begun, initial_states = time.monotonic(), dict(read_units(units))
-    until, state = begun + timeout, initial_states
+    start_time = time.monotonic()
+    initial_states = dict(read_units(units))
+    states = initial_states
+    deadline = start_time + timeout
     while True:
         now = time.monotonic()
-        waiting = {name: unit for name, unit in state.items() if unit.has_job or not unit.running}
+        waiting = {name: unit for name, unit in states.items() if unit.has_job or not unit.running}
         if any(
-            unit.sub in _PREPARING or unit.active == "deactivating" for unit in waiting.values()
+            unit.sub in _STARTING_SUBSTATES or unit.active == "deactivating"
+            for unit in waiting.values()
         ):
-            until = min(now, begun + _PREPARING_SECONDS) + timeout
+            deadline = min(now, start_time + _PREPARING_SECONDS) + timeout
         all_failed = all(has_failed(unit, initial_states[name]) for name, unit in waiting.items())
-        if all_failed or now > until:
+        if all_failed or now > deadline:
             return waiting
         time.sleep(_PAUSE)
-        state = dict(read_units(units))
+        states = dict(read_units(units))
 
 
 def has_failed(unit: Unit, initial_state: Unit) -> bool:
     ended = unit.active == "failed" and not unit.has_job
-    return ended or unit.restarts - initial_state.restarts >= _RESTARTS
+    return ended or unit.restarts - initial_state.restarts >= _RESTARTS_FOR_FAILURE
 
 
 def journal_tail(
@@ -167,8 +172,10 @@ def journal_tail(
     """
     lines = str(most)
     command = ["journalctl", "--unit", unit, "--lines", lines, "--no-pager", "--output", "cat"]
-    command += [f"--since=@{since:.3f}"] if since else []
-    command += [f"--until=@{until:.3f}"] if until else []
+    if since:
+        command.append(f"--since=@{since:.3f}")
+    if until:
+        command.append(f"--until=@{until:.3f}")
     try:
         done = subprocess.run(command, capture_output=True, timeout=_SECONDS, check=False)
     except (OSError, subprocess.TimeoutExpired):

@@ -18,10 +18,10 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
 ETC = Path(systemctl.FOLDER)
-_STARTED = "ExecMainStartTimestampMonotonic"
-_PROPERTIES = f"Id,LoadState,ActiveState,SubState,UnitFileState,MainPID,ExecStart,{_STARTED}"
+_START_TIME = "ExecMainStartTimestampMonotonic"
+_PROPERTIES = f"Id,LoadState,ActiveState,SubState,UnitFileState,MainPID,ExecStart,{_START_TIME}"
 _SECONDS = 10.0
-_IDLE = ("inactive", "")
+_INACTIVE_STATES = ("inactive", "")
 
 
 class UnitsError(Exception):
@@ -51,15 +51,15 @@ class Unit:
         systemd also lists unused units. A unit counts as unused if it is both disabled and
         inactive.
         """
-        return self.enabled or self.active not in _IDLE
+        return self.enabled or self.active not in _INACTIVE_STATES
 
     def running_seconds(self) -> float:
         """Return for how many seconds the unit's process has run.
 
         Return -1 if it does not run, or if its start time is unknown.
         """
-        known = self.active == "active" and self.started > 0
-        return round(time.monotonic() - self.started, 1) if known else -1.0
+        is_known = self.active == "active" and self.started > 0
+        return round(time.monotonic() - self.started, 1) if is_known else -1.0
 
     def resident_bytes(self) -> int:
         """Return the daemon's resident memory, or 0. systemd's figure includes the page cache."""
@@ -74,13 +74,10 @@ class Unit:
 
         With podman, they are in a sibling of the unit's cgroup.
         """
-        if layout.is_container_unit(self.name) and (pids := _in_docker_once().get(self.name)):
+        if layout.is_container_unit(self.name) and (pids := _cached_docker_pids().get(self.name)):
             return pids
-        cgroup = (
-            layout.read_text_or_empty(Path(f"/proc/{self.pid}/cgroup"))
-            .strip()
-            .rpartition("0::/")[2]
-        )
+        cgroup_file = layout.read_text_or_empty(Path(f"/proc/{self.pid}/cgroup"))
+        cgroup = cgroup_file.strip().rpartition("0::/")[2]
         container_pid_files = Path("/sys/fs/cgroup", cgroup).parent.glob(
             "libpod-payload-*/**/cgroup.procs"
         )
@@ -94,7 +91,7 @@ def docker_pids_by_unit() -> dict[str, list[str]]:
     """
     if layout.engine() != layout.DOCKER:
         return {}
-    units = {f"/{place.container_name}": place.unit for place in layout.containers()}
+    units = {f"/{container.container_name}": container.unit for container in layout.containers()}
     command = ["docker", "container", "inspect", "--format={{.Name}} {{.State.Pid}}", *units]
     with suppress(OSError, child.ChildGoneError):  # a stopped container is an error too
         rows = map(str.split, child.run_with_timeout(command, _SECONDS)[1].strip().splitlines())
@@ -102,7 +99,7 @@ def docker_pids_by_unit() -> dict[str, list[str]]:
     return {}
 
 
-_in_docker_once = functools.cache(docker_pids_by_unit)
+_cached_docker_pids = functools.cache(docker_pids_by_unit)
 
 
 def _children(pid: str) -> list[str]:
@@ -125,7 +122,7 @@ def show(names: Iterable[str]) -> dict[str, Unit]:
 
 def active_names(patterns: Iterable[str]) -> list[str]:
     """List the running or starting units that match one of the name patterns."""
-    idle = (None, *_IDLE, "failed")
+    idle = (None, *_INACTIVE_STATES, "failed")
     return [unit["Id"] for unit in properties(patterns) if unit.get("ActiveState") not in idle]
 
 
@@ -145,7 +142,8 @@ def _run_systemctl_show(names: Iterable[str]) -> str:
 
 
 def _parse_properties(block: str) -> dict[str, str]:
-    return dict(line.partition("=")[::2] for line in block.splitlines())
+    lines = (line.partition("=") for line in block.splitlines())
+    return {name: value for name, __, value in lines}
 
 
 def parse(text: str) -> dict[str, Unit]:
@@ -161,7 +159,7 @@ def as_unit(values: dict[str, str]) -> Unit:
     return Unit(
         active=values.get("ActiveState", ""),
         enabled=values.get("UnitFileState", "").startswith("enabled"),
-        started=_seconds(values.get(_STARTED, "")),
+        started=_seconds(values.get(_START_TIME, "")),
         awaits_restart=values.get("SubState", "").startswith("auto-restart"),
         pid=values.get("MainPID", ""),
         name=values.get("Id", ""),

@@ -31,7 +31,8 @@ def from_answers(answers: Json) -> dict[str, Any]:
     """Return the fact `details`. `answers` maps `report` and further commands to their output."""
     report = answers["report"]
     osd_map, crush = report["osdmap"], report["crushmap"]
-    first_map, last_map = (report.get(f"osdmap_{end}_committed", 0) for end in ("first", "last"))
+    first_map = report.get("osdmap_first_committed", 0)
+    last_map = report.get("osdmap_last_committed", 0)
     balancer = answers.get("balancer status")
     return {
         "date": str(report.get("timestamp", ""))[: len("2000-01-01")],

@@ -49,11 +49,11 @@ if TYPE_CHECKING:
     from ..mon.monmap import Member, MonView
     from ..shared.gate_facts import MgrFacts, MonFacts, OkToStopFacts, OsdFacts, QuorumFacts
 
-_LOCKS = "config-key dump"
-_PG_LIMIT = "config get"
+_LOCKS_COMMAND = "config-key dump"
+_PG_LIMIT_COMMAND = "config get"
 _ARGUMENTS: Mapping[str, Mapping[str, Any]] = {
-    _LOCKS: {"key": locks.PREFIX},
-    _PG_LIMIT: {"who": "mon", "key": "mon_max_pg_per_osd"},  # `config dump` has no defaults
+    _LOCKS_COMMAND: {"key": locks.PREFIX},
+    _PG_LIMIT_COMMAND: {"who": "mon", "key": "mon_max_pg_per_osd"},  # `config dump` has no defaults
 }
 _COMMANDS = (
     "status",
@@ -65,8 +65,8 @@ _COMMANDS = (
     "fs dump",
     "mgr dump",
     "auth ls",
-    _LOCKS,
-    _PG_LIMIT,
+    _LOCKS_COMMAND,
+    _PG_LIMIT_COMMAND,
 )
 # The keys in `answers` for results that are not the output of one Ceph command. SECRETS has the
 # digests of the config values that must not be shown.
@@ -188,44 +188,18 @@ def run_queries(  # noqa: PLR0913 - one keyword for each optional question
     names the claims whose users and buckets are read; None means all.
     """
     answers: dict[str, Any] = {}
-    until = time.monotonic() + timeout + (sampling.THOROUGH_SECONDS if thorough else 0)
-    questions: dict[str, Callable[[], Any]] = {
-        command: partial(client.command, command, **_ARGUMENTS.get(command, {}))
-        for command in _COMMANDS
-    }
-    questions[config_dump.COMMAND] = partial(config_dump.read_options, client)
-    questions[MANAGED_RESOURCES] = partial(managed_resources.dump_records, client)
-    questions[STORED_REQUESTS] = partial(stored_requests.dump, client)
-    questions[OWNED_CONFIG] = partial(large_entries.get, client, owned.KEY)
-    questions[DOWN_SINCE] = lambda: down_times.query(client, answers.get("osd dump"))
-    questions["dashboard"] = lambda: config_view.read_dashboard(client, answers.get("mgr dump"))
-    questions[SAFE_TO_DESTROY] = lambda: spare_osds.query(
-        client, answers.get("osd dump"), answers.get("mgr dump")
-    )
-    questions[REQUEST_STATES] = lambda: decommission_checks.request_states(
-        client, answers.get(STORED_REQUESTS), answers.get("osd dump"), answers.get("mgr dump")
-    )
-    questions[CEPHADM] = lambda: (
-        cephadm.describe(client) if cephadm.is_module_enabled(answers.get("mgr dump")) else None
-    )
-    if grown:
-        questions[GROWN_OSDS] = lambda: grown_osds.query(client, answers.get("mgr dump"))
-    questions[PEERS] = lambda: zone_peers.query(client, answers.get("versions"), timeout)
-    questions[USAGE] = lambda: osd_usage.query(client, answers.get("df"), answers.get("mgr dump"))
-    questions[NAMESPACES] = lambda: rados_namespaces.query(client, answers.get(MANAGED_RESOURCES))
-    questions[FILES] = lambda: file_view.query(client, answers, timeout)
-    # This comes last, so that an unreachable peer takes no time from other queries.
-    questions[MIRRORING] = lambda: mirror_view.query(client, answers, timeout)
-    for command, question in questions.items():
-        if time.monotonic() > until:
+    deadline = time.monotonic() + timeout + (sampling.THOROUGH_SECONDS if thorough else 0)
+    queries = _queries(client, answers, timeout, grown=grown)
+    for command, query in queries.items():
+        if time.monotonic() > deadline:
             errors.append(f"{command}: not asked, the cluster is too slow")
             continue
         try:
-            answers[command] = question()
+            answers[command] = query()
         except ceph_client.CephError as error:
             errors.append(error.message)
             if error.errno in _CONNECTION_ERRORS:
-                until = 0.0  # skip the remaining queries
+                deadline = 0.0  # skip the remaining queries
         except ANY_ERROR as error:
             errors.append(f"{command}: odd answer ({describe(error)})")
     if USAGE not in answers and "df" in answers:  # unknown usage must not look like empty pools
@@ -233,11 +207,45 @@ def run_queries(  # noqa: PLR0913 - one keyword for each optional question
     if MANAGED_RESOURCES in answers:  # this needs no mgr, and has its own timeout
         records = store_view.filter_bucket_claims(answers[MANAGED_RESOURCES], only_claims)
         answers[STORES] = store_view.query(client, answers, records, claimed, thorough=thorough)
-        seconds = max(timeout, until - time.monotonic())
+        seconds = max(timeout, deadline - time.monotonic())
         answers[REALMS] = realm_view.query(
             client, answers[MANAGED_RESOURCES], answers.get("osd dump"), seconds
         )
     return answers
+
+
+def _queries(
+    client: ceph_client.CephClient, answers: Mapping[str, Any], timeout: float, *, grown: bool
+) -> dict[str, Callable[[], Any]]:
+    """Return the queries in the order to run them. Later ones read earlier results in `answers`."""
+    queries: dict[str, Callable[[], Any]] = {
+        command: partial(client.command, command, **_ARGUMENTS.get(command, {}))
+        for command in _COMMANDS
+    }
+    queries[config_dump.COMMAND] = partial(config_dump.read_options, client)
+    queries[MANAGED_RESOURCES] = partial(managed_resources.dump_records, client)
+    queries[STORED_REQUESTS] = partial(stored_requests.dump, client)
+    queries[OWNED_CONFIG] = partial(large_entries.get, client, owned.KEY)
+    queries[DOWN_SINCE] = lambda: down_times.query(client, answers.get("osd dump"))
+    queries["dashboard"] = lambda: config_view.read_dashboard(client, answers.get("mgr dump"))
+    queries[SAFE_TO_DESTROY] = lambda: spare_osds.query(
+        client, answers.get("osd dump"), answers.get("mgr dump")
+    )
+    queries[REQUEST_STATES] = lambda: decommission_checks.request_states(
+        client, answers.get(STORED_REQUESTS), answers.get("osd dump"), answers.get("mgr dump")
+    )
+    queries[CEPHADM] = lambda: (
+        cephadm.describe(client) if cephadm.is_module_enabled(answers.get("mgr dump")) else None
+    )
+    if grown:
+        queries[GROWN_OSDS] = lambda: grown_osds.query(client, answers.get("mgr dump"))
+    queries[PEERS] = lambda: zone_peers.query(client, answers.get("versions"), timeout)
+    queries[USAGE] = lambda: osd_usage.query(client, answers.get("df"), answers.get("mgr dump"))
+    queries[NAMESPACES] = lambda: rados_namespaces.query(client, answers.get(MANAGED_RESOURCES))
+    queries[FILES] = lambda: file_view.query(client, answers, timeout)
+    # This comes last, so that an unreachable peer takes no time from other queries.
+    queries[MIRRORING] = lambda: mirror_view.query(client, answers, timeout)
+    return queries
 
 
 def quorum_facts(view: MonView) -> QuorumFacts:
@@ -274,10 +282,10 @@ def build_sections(
         SECRETS: frozenset((*secret_digests, *secret_option_digests)),
     }
     sections = {}
-    for section, (commands, make) in _SECTIONS.items():
+    for section, (commands, build) in _SECTIONS.items():
         if all(command in answers for command in commands):
             try:
-                sections[section] = make(*(answers[command] for command in commands))
+                sections[section] = build(*(answers[command] for command in commands))
             except ANY_ERROR as error:
                 errors.append(f"{section}: odd answer ({describe(error)})")
     return sections
@@ -348,12 +356,11 @@ def _osd(osd: Mapping[str, Any], host: str, device_class: str) -> OsdFacts:
 def osd_hosts_and_classes(tree: Mapping[str, Any]) -> dict[int, tuple[str, str]]:
     """Map each OSD's id to its host in the CRUSH map and to its device class."""
     nodes = tree["nodes"]
-    hosts = {
-        child: str(node["name"])
-        for node in nodes
-        if node.get("type") == "host"
-        for child in node.get("children", ())
-    }
+    hosts: dict[int, str] = {}
+    for node in nodes:
+        if node.get("type") == "host":
+            for child in node.get("children", ()):
+                hosts[child] = str(node["name"])
     return {
         int(node["id"]): (hosts.get(node["id"], ""), str(node.get("device_class") or ""))
         for node in (*nodes, *tree.get("stray", ()))
@@ -371,7 +378,7 @@ def crush_links(tree: Mapping[str, Any]) -> dict[str, list[dict[str, str]]]:
 
     `crush_hosts` returns only the last location of such a host.
     """
-    return {host: paths[:-1] for host, paths in _paths_of_hosts(tree).items() if paths[1:]}
+    return {host: paths[:-1] for host, paths in _paths_of_hosts(tree).items() if len(paths) > 1}
 
 
 def _paths_of_hosts(tree: Mapping[str, Any]) -> dict[str, list[dict[str, str]]]:
@@ -392,7 +399,7 @@ def _paths_of_hosts(tree: Mapping[str, Any]) -> dict[str, list[dict[str, str]]]:
             yield {}
 
     hosts = (node for node in tree["nodes"] if node.get("type") == "host")
-    return {str(node["name"]): list(paths(node["id"], ())) for node in hosts}
+    return {str(node["name"]): list(paths(node["id"], visited=())) for node in hosts}
 
 
 def crush_weights(tree: Mapping[str, Any]) -> dict[str, float]:
@@ -412,11 +419,11 @@ def osd_flags(dump: Mapping[str, Any]) -> dict[str, list[str]]:
         **dump.get("device_class_flags", {}),
         **{f"osd.{osd['osd']}": osd.get("state", ()) for osd in dump["osds"]},
     }
-    blocking_flags = {
-        name: [flag for flag in all_flags[name] if flag.startswith(("no", "pause"))]
-        for name in all_flags
-    }
-    return {name: flags for name, flags in blocking_flags.items() if flags}
+    blocking_flags: dict[str, list[str]] = {}
+    for name, flags in all_flags.items():
+        if blocking := [flag for flag in flags if flag.startswith(("no", "pause"))]:
+            blocking_flags[name] = blocking
+    return blocking_flags
 
 
 def required_release(dump: Mapping[str, Any]) -> str:
@@ -430,15 +437,14 @@ def pass_through(answer: Any) -> Any:  # noqa: ANN401 - it already has its final
 def failure_domains(dump: Mapping[str, Any], rules: Any) -> list[str]:  # noqa: ANN401 - JSON
     """List the failure domains that the pools' CRUSH rules use, such as `host`."""
     used = {pool["crush_rule"] for pool in dump["pools"]}
-    return sorted(
-        {
-            str(step["type"])
-            for rule in rules
-            if rule["rule_id"] in used
-            for step in named_steps(rule)
-            if str(step["op"]).startswith("choose")
-        }
-    )
+    domains: set[str] = set()
+    for rule in rules:
+        if rule["rule_id"] in used:
+            choose_steps = (
+                step for step in named_steps(rule) if str(step["op"]).startswith("choose")
+            )
+            domains.update(str(step["type"]) for step in choose_steps)
+    return sorted(domains)
 
 
 def mgr(dump: Mapping[str, Any]) -> MgrFacts:
@@ -529,7 +535,7 @@ _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
     "osd_usage": ((USAGE,), pass_through),
     "full_ratios": (("osd dump",), full_ratios.ratios),
     "required_osd_release": (("osd dump",), required_release),
-    "pg_limit": ((_PG_LIMIT,), int),
+    "pg_limit": ((_PG_LIMIT_COMMAND,), int),
     "crush_hosts": (("osd tree",), crush_hosts),
     "crush_links": (("osd tree",), crush_links),
     "osd_flags": (("osd dump",), osd_flags),
@@ -545,7 +551,7 @@ _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
     "config": ((config_dump.COMMAND, OWNED_CONFIG, SECRETS), config_view.describe_settings),
     "dashboard": (("dashboard",), config_view.describe_dashboard),
     "auth": (("auth ls",), describe_users),
-    "locks": ((_LOCKS,), lock_holders),
+    "locks": ((_LOCKS_COMMAND,), lock_holders),
     "intents": ((STORED_REQUESTS,), stored_requests.parse),
     "rados_namespaces": ((NAMESPACES,), pass_through),
     "realms": ((REALMS,), pass_through),

@@ -188,28 +188,28 @@ class Objects:
 
     def deleted_nodes(self, ready: Collection[str]) -> set[str]:
         """Return the nodes that no longer exist, but still have a crash collector or exporter."""
-        unready = {
-            node
-            for name in kubernetes_services.NAMES
-            for node in kubernetes_services.deployments_by_node(name, self.deployments)
-            if node not in ready
-        }
-        return unready - set(self.api.nodes(self.cluster.hostname_label)) if unready else unready
+        unready: set[str] = set()
+        for service in kubernetes_services.NAMES:
+            deployments = kubernetes_services.deployments_by_node(service, self.deployments)
+            unready.update(node for node in deployments if node not in ready)
+        if not unready:
+            return unready
+        return unready - set(self.api.nodes(self.cluster.hostname_label))
 
     @property
     def _needed_secret_names(self) -> set[str]:
         """The names of the Secrets that daemons and services need."""
-        daemon_reader = kubernetes_daemons
-        daemons = (
-            (daemon_reader.kind_of(deployment), daemon_reader.id_of(deployment))
-            for deployment in self.deployments
-        )
-        of_daemons = (daemon_types.by_name(kind).secret(name) for kind, name in daemons if kind)
+        daemon_secrets: list[str] = []
+        for deployment in self.deployments:
+            kind = kubernetes_daemons.kind_of(deployment)
+            daemon_id = kubernetes_daemons.id_of(deployment)
+            if kind and (secret := daemon_types.by_name(kind).secret(daemon_id)):
+                daemon_secrets.append(secret)
         users = kubernetes_services.USERS.values()
         return {
             kubernetes_mon.KEYRING,
             kubernetes_identity.ADMIN_KEYRING,
-            *filter(None, of_daemons),
+            *daemon_secrets,
             *map(kubernetes_identity.keyring_name, users),
             *kubernetes_csi.SECRETS,
         }
@@ -237,8 +237,8 @@ def collect(parameters: Mapping[str, Any]) -> Object:
     """
     if "stored" in parameters:
         stored = kubernetes_client_conf.Stored(parameters["stored"])
-        # Item 2 is the `CephAnswer`.
-        return {"hosts": {}, **vars(_query_cluster(stored, parameters)[2])}
+        _identity, _mon_map, ceph_answer = _query_cluster(stored, parameters)
+        return {"hosts": {}, **vars(ceph_answer)}
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
     # The store, bucket and user of each bound ObjectBucketClaim.
@@ -283,28 +283,38 @@ def collect(parameters: Mapping[str, Any]) -> Object:
         deleted_nodes=objects.deleted_nodes(parameters.get("nodes") or ()),
         hostnames=objects.hostnames if has_claims else {},
     )
+    nodes = parameters.get("nodes") or {}
+    hosts = _reports_by_node(snapshot, objects, nodes, has_claims=has_claims)
+    return {"hosts": hosts, "cluster": ceph_facts}
+
+
+def _reports_by_node(
+    snapshot: kubernetes_daemons.Snapshot,
+    objects: Objects,
+    nodes: Mapping[str, Any],
+    *,
+    has_claims: bool,
+) -> dict[str, Object]:
+    api = objects.api
     mon_host_secret = kubernetes_identity.secret_values(
         api.get("Secret", kubernetes_identity.CONFIG)
     )
-    nodes = parameters.get("nodes") or {}
     first_node_facts = {"user_secrets": kubernetes_user_secrets.report_secrets(objects.secrets)}
     first_node_facts["workloads"] = kubernetes_workloads.report(
         api, objects.deployments, objects.pods
     )
     if has_claims:
         first_node_facts["claims"] = kubernetes_claim_report.report(api, snapshot)
-    hosts = {
-        name: {
-            **node_facts(snapshot, name, node, mon_host_secret),
-            **cluster_wide_facts(snapshot, nodes, first=node["first"]),
-            **(first_node_facts if node["first"] else {}),
-            **(
-                {"free_volumes": objects.free_volumes[name]} if name in objects.free_volumes else {}
-            ),
-        }
-        for name, node in nodes.items()
-    }
-    return {"hosts": hosts, "cluster": ceph_facts}
+    reports: dict[str, Object] = {}
+    for name, node in nodes.items():
+        report = node_facts(snapshot, name, node, mon_host_secret)
+        report.update(cluster_wide_facts(snapshot, nodes, first=node["first"]))
+        if node["first"]:
+            report.update(first_node_facts)
+        if name in objects.free_volumes:
+            report["free_volumes"] = objects.free_volumes[name]
+        reports[name] = report
+    return reports
 
 
 def cluster_wide_facts(
@@ -361,8 +371,8 @@ def node_facts(
 ) -> Object:
     """Return the facts about one node, except for its disks, which are gathered separately."""
     # During deletion, report no config or keyring to clean up: Kubernetes garbage-collects them.
-    staying = not snapshot.cluster.deleting
-    mon_host = config.get("mon_host", "") if staying else ""
+    is_staying = not snapshot.cluster.deleting
+    mon_host = config.get("mon_host", "") if is_staying else ""
     return {
         "hostname": name,
         "fqdn": name,
@@ -374,7 +384,7 @@ def node_facts(
             "fsid": snapshot.identity.fsid if mon_host else "",
             "mon_host": mon_host,
         },
-        "admin_keyring": staying and kubernetes_identity.ADMIN_KEYRING in snapshot.keyrings,
+        "admin_keyring": is_staying and kubernetes_identity.ADMIN_KEYRING in snapshot.keyrings,
         # The mons that no longer exist. Their names must not be used again.
         "put_aside": kubernetes_daemons.former_mons(snapshot) if node.get("first") else [],
         "memory_bytes": int(node.get("memory_bytes") or 0),
@@ -406,9 +416,9 @@ def service_facts(snapshot: kubernetes_daemons.Snapshot, node: str, *, first: bo
     reports = kubernetes_services.report_for_node(
         snapshot.cluster, node, snapshot.objects_by_name, snapshot.keyrings, snapshot.programs
     )
-    of_node = [_with_orphans(report, snapshot, node) for report in reports]
+    node_reports = [_with_orphans(report, snapshot, node) for report in reports]
     if not first:
-        return of_node
+        return node_reports
     mons = kubernetes_identity.mon_endpoints(snapshot.mons)
     other_csi_drift = [
         *kubernetes_slices.drift_messages(snapshot.cluster, snapshot.mons, snapshot.slices),
@@ -422,7 +432,7 @@ def service_facts(snapshot: kubernetes_daemons.Snapshot, node: str, *, first: bo
         kubernetes_monitors.report_state(snapshot.cluster, snapshot.monitors),
         kubernetes_pruner.report_state(snapshot.cluster, snapshot.pruner),
     ]
-    return [*of_node, *cluster_wide_reports]
+    return [*node_reports, *cluster_wide_reports]
 
 
 def _with_orphans(report: Object, snapshot: kubernetes_daemons.Snapshot, node: str) -> Object:
@@ -443,7 +453,7 @@ def _with_orphans(report: Object, snapshot: kubernetes_daemons.Snapshot, node: s
 
 
 def query_ceph(
-    user: str, timeout: float, waiting: questions.ExtraQueries, hidden: Sequence[str] = ()
+    user: str, timeout: float, extra_queries: questions.ExtraQueries, hidden: Sequence[str] = ()
 ) -> CephAnswer:
     """Query Ceph for the cluster state. The result is empty if there is no quorum or no answer.
 
@@ -460,7 +470,7 @@ def query_ceph(
     if not isinstance(status, dict) or not status.get("quorum"):
         return CephAnswer()
     mon_status = monmap.parse_status({**status, "state": "leader"})
-    cluster = cluster_view.collect(mon_status, timeout, [(user, "")], hidden, waiting)
+    cluster = cluster_view.collect(mon_status, timeout, [(user, "")], hidden, extra_queries)
     return CephAnswer(cluster=cluster, monmap_age=mon_status.age(datetime.now(timezone.utc)))
 
 

@@ -18,7 +18,7 @@ from ..kubernetes.startup.next_pod import NextPods
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-_IMAGE = "image.0"
+_IMAGE_SETTING = "image.0"
 """The name under which a change of the Ceph image appears among a daemon's edited settings."""
 _SCHEDULING_WORDS = ("placement", "priority", "requests", "limits", "network", "port", "shared")
 """Parts of the names of the settings that decide where a pod may run."""
@@ -31,17 +31,18 @@ def answer(parameters: Mapping[str, Any]) -> dict[str, Any]:
     """
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
-    next_pods, obstacles = NextPods(api), {}
+    next_pods = NextPods(api)
+    obstacles: dict[str, Any] = {}
     for daemon, edited in parameters["daemons"].items():
         if _may_change_scheduling(edited):
             continue  # the edit may fix what keeps the current template from being scheduled
         kind, __, daemon_id = daemon.partition(".")
-        live = api.get("Deployment", kubernetes_cluster.deployment_name(kind, daemon_id))
-        if live is None:
+        deployment = api.get("Deployment", kubernetes_cluster.deployment_name(kind, daemon_id))
+        if deployment is None:
             continue
-        template = _with_image(live, cluster.image) if _IMAGE in edited else None
-        has_other_edits = bool({*edited} - {_IMAGE})
-        if obstacle := next_pods.obstacle(live, template, has_unknown_edits=has_other_edits):
+        template = _with_image(deployment, cluster.image) if _IMAGE_SETTING in edited else None
+        has_other_edits = any(name != _IMAGE_SETTING for name in edited)
+        if obstacle := next_pods.obstacle(deployment, template, has_unknown_edits=has_other_edits):
             obstacles[daemon] = obstacle._asdict()
     return {"obstacles": obstacles}
 

@@ -49,7 +49,8 @@ def _describe(mon: str) -> dict[str, Any]:
         view = stores.extract_monmap(copy, f"{copy}/map")
         commits = osd_epoch = 0
         if view.epoch:  # a mon that was never in quorum has epoch 0
-            commits, osd_epoch = stores.version(copy, "paxos"), stores.version(copy, "osdmap")
+            commits = stores.version(copy, "paxos")
+            osd_epoch = stores.version(copy, "osdmap")
     return {
         "mon": mon,
         "fsid": view.fsid,
@@ -63,14 +64,19 @@ def _describe(mon: str) -> dict[str, Any]:
 
 def _port(member: monmap.Member) -> int:
     """Return a mon's port of msgr1 if it has one, as Rook does, or else that of msgr2."""
+    # Addresses look like `v1:IP:PORT/NONCE`, so `v1` sorts first.
     return int(min(member.addrs).partition("/")[0].rpartition(":")[2])
 
 
 def _has_quorum(mon: str, view: monmap.MonView) -> bool:
     hosts = ",".join(member.vector for member in view.members)
-    who = ("--name=mon.", f"--keyring={_data(mon)}/keyring", f"--mon-host={hosts}")
+    login_options = (
+        "--name=mon.",
+        f"--keyring={_store_folder(mon)}/keyring",
+        f"--mon-host={hosts}",
+    )
     try:
-        program.run(["ceph", "--conf=/dev/null", *who, "quorum_status"], _QUORUM_SECONDS)
+        program.run(["ceph", "--conf=/dev/null", *login_options, "quorum_status"], _QUORUM_SECONDS)
     except HostError:
         return False
     return True
@@ -94,28 +100,28 @@ def prepare(mon: str, copy: str, *, alone: bool) -> dict[str, Any]:
 
     With `alone`, then take all other mons out of the original store's monmap.
     """
-    if polling.wait_while(lambda: _is_in_use(mon), _SECONDS, 0.5):
+    if polling.wait_while(lambda: _is_in_use(mon), _SECONDS, pause=0.5):
         raise HostError(f"mon.{mon} still runs on its node; stop its process there")
-    partial = _data(mon).with_name("unfinished-copy")
+    partial = _store_folder(mon).with_name("unfinished-copy")
     shutil.rmtree(partial, ignore_errors=True)
-    stores.snapshot(_data(mon), partial)
+    stores.snapshot(_store_folder(mon), partial)
     program.run(["sync", "--file-system", str(partial)], _SECONDS)
     partial.rename(partial.with_name(copy))
     if alone:
-        members = stores.extract_monmap(_data(mon), "monmap").members
+        members = stores.extract_monmap(_store_folder(mon), "monmap").members
         stores.reduce_to_one(
-            _data(mon), mon, next(member.vector for member in members if member.name == mon)
+            _store_folder(mon), mon, next(member.vector for member in members if member.name == mon)
         )
     return {}
 
 
-def _data(mon: str) -> Path:
+def _store_folder(mon: str) -> Path:
     return _ROOT / f"mon-{mon}" / "data"
 
 
 def _is_in_use(mon: str) -> bool:
     try:
-        with (_data(mon) / "store.db" / "LOCK").open("rb") as lock:
+        with (_store_folder(mon) / "store.db" / "LOCK").open("rb") as lock:
             os.lockf(lock.fileno(), os.F_TEST, 0)
     except FileNotFoundError:
         return False
@@ -127,7 +133,7 @@ def _is_in_use(mon: str) -> bool:
 @contextmanager
 def _scratch_copy(mon: str) -> Iterator[Path]:
     with host_state.scratch_folder(_ROOT) as folder:
-        stores.snapshot(_data(mon), folder / "data")
+        stores.snapshot(_store_folder(mon), folder / "data")
         yield folder / "data"
 
 

@@ -32,10 +32,11 @@ def osds(fsid: str, passphrases: Mapping[str, str], on_claims: Sequence[int]) ->
         for osd in host_state.osds(fsid)
         if osd["id"] not in on_claims
     ]
-    for number in on_claims:
-        if (status := osd_maps.status(number, _ADMIN_SOCKET_FOLDER)).get("cluster_fsid") == fsid:
+    for osd_id in on_claims:
+        status = osd_maps.status(osd_id, _ADMIN_SOCKET_FOLDER)
+        if status.get("cluster_fsid") == fsid:
             state = {"epoch": osd_maps.newest_epoch(status), "runs": True, "on_claim": True}
-            reports.append({"id": number, "uuid": status["osd_fsid"], **state})
+            reports.append({"id": osd_id, "uuid": status["osd_fsid"], **state})
     return {"osds": reports}
 
 
@@ -67,11 +68,11 @@ def build(mon: str, addrs: str, copy: str, given: Mapping[str, Any]) -> dict[str
     data = ROOT / f"mon-{mon}" / "data"
     with host_state.scratch_folder(ROOT) as scratch:
         sources = rebuild.collect_sources({**given, "mon": mon}, data, scratch)
-        new = scratch / "new"
-        notes = rebuild.build_store(_MAPS, new, mon, addrs, sources)[1]
-        stores.chown_and_sync(new)
+        new_store = scratch / "new"
+        _users, notes = rebuild.build_store(_MAPS, new_store, mon, addrs, sources)
+        stores.chown_and_sync(new_store)
         data.parent.mkdir(exist_ok=True)
         if data.exists():
             data.rename(data.with_name(copy))
-        new.rename(data)
+        new_store.rename(data)
     return {"notes": notes}

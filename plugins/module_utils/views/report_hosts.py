@@ -39,7 +39,8 @@ class Hosts:
 
     def _get_or_create_host(self, name: str) -> dict[str, Any]:
         """Return a host's facts; add the host if it is new. `name` may be short or qualified."""
-        short = name if name.replace(".", "").isdecimal() else name.partition(".")[0]
+        is_ipv4 = name.replace(".", "").isdecimal()
+        short = name if is_ipv4 else name.partition(".")[0]
         exact_matches = (
             candidate for candidate in (name, short) if candidate in self.facts_by_host
         )
@@ -67,10 +68,10 @@ class Hosts:
     def _add_osds(self) -> None:
         osds = {osd["osd"]: osd for osd in self._report["osdmap"]["osds"]}
         metadata = {entry["id"]: entry for entry in self._report.get("osd_metadata", ())}
-        existing = [number for number, osd in osds.items() if "destroyed" not in osd["state"]]
-        described = [number for number in existing if "hostname" in metadata.get(number, ())]
-        for number in described:
-            self._add_osd(osds[number], metadata[number]["hostname"], metadata[number])
+        existing = [osd_id for osd_id, osd in osds.items() if "destroyed" not in osd["state"]]
+        described = [osd_id for osd_id in existing if "hostname" in metadata.get(osd_id, ())]
+        for osd_id in described:
+            self._add_osd(osds[osd_id], metadata[osd_id]["hostname"], metadata[osd_id])
         buckets = self._report["crushmap"]["buckets"]
         # A name with `~` is a shadow bucket of a device class, such as `host1~ssd`.
         hosts = (
@@ -78,12 +79,12 @@ class Hosts:
         )
         crush_hosts = {item["id"]: host["name"] for host in hosts for item in host["items"]}
         # An OSD without metadata is on the host with the same address, or on its CRUSH host.
-        for number in sorted((crush_hosts.keys() & existing) - set(described)):
-            osd = osds[number]
+        for osd_id in sorted((crush_hosts.keys() & existing) - set(described)):
+            osd = osds[osd_id]
             at_same_address = None
             if osd["up"]:
                 at_same_address = self._host_by_address.get(monmap.ip_of(osd["public_addr"]))
-            self._add_osd(osd, at_same_address or crush_hosts[number], {})
+            self._add_osd(osd, at_same_address or crush_hosts[osd_id], daemon_metadata={})
 
     def _add_osd(self, osd: Json, host: str, daemon_metadata: Json) -> None:
         self._add_daemon(host, "osd", osd["osd"], daemon_metadata)
@@ -112,25 +113,21 @@ class Hosts:
         metadata = {entry["name"]: entry for entry in self._answers.get("mds metadata", ())}
         fsmap = self._report["fsmap"]
         names = {fs["id"]: fs["mdsmap"]["fs_name"] for fs in fsmap["filesystems"]}
-        ranks = (
-            (daemon, fs["id"])
-            for fs in fsmap["filesystems"]
-            for daemon in fs["mdsmap"]["info"].values()
-        )
-        for mds, fs_id in (
-            *((standby, standby.get("join_fscid")) for standby in fsmap["standbys"]),
-            *ranks,
-        ):
+        daemons = [(standby, standby.get("join_fscid")) for standby in fsmap["standbys"]]
+        for fs in fsmap["filesystems"]:
+            daemons += [(daemon, fs["id"]) for daemon in fs["mdsmap"]["info"].values()]
+        for mds, fs_id in daemons:
             daemon_metadata = metadata.get(mds["name"], {})
-            name = daemon_metadata.get("hostname") or self._host_at(monmap.ip_of(mds["addr"]), "")
+            name = daemon_metadata.get("hostname") or self._host_at(
+                monmap.ip_of(mds["addr"]), guess=""
+            )
             # In Kubernetes, an MDS can restart on any node. So if its host is unknown, any host
             # will do.
             name = name or next(iter(self.facts_by_host), "")
             self._add_daemon(name, "mds", mds["name"], daemon_metadata)
             if name and fs_id in names:
-                self._get_or_create_host(name)["containers"]["services"][f"mds.{mds['name']}"] = (
-                    f"mds.{names[fs_id]}"
-                )
+                services = self._get_or_create_host(name)["containers"]["services"]
+                services[f"mds.{mds['name']}"] = f"mds.{names[fs_id]}"
 
     def _host_at(self, address: str, guess: str) -> str:
         """Return the name of the host that has an address.

@@ -29,7 +29,7 @@ _MOST_PGS = 1_000_000
 # A CRUSH weight of 1.0 normally stands for 1 TiB. Ceph stores that weight as the integer `ONE`.
 _USUAL_BYTES_PER_WEIGHT = (1 << 40) / ONE
 _SIZE_TOLERANCE = 0.05
-_MOST_AMPLIFICATION = 2
+_MAX_AMPLIFICATION = 2
 """The pools are assumed to use at most this many times the size of their data with its replicas.
 
 Whatever the OSDs use beyond that is counted as outside the pools.
@@ -39,19 +39,22 @@ Whatever the OSDs use beyond that is counted as outside the pools.
 def read(answers: Json, crush: CrushMap) -> Maps:
     """Return the maps and the PGs' placement. Raise HostError if it cannot be determined."""
     report = answers["report"]
-    dump, stats = report["osdmap"], {entry["poolid"]: entry for entry in report["pool_stats"]}
+    dump = report["osdmap"]
+    stats = {entry["poolid"]: entry for entry in report["pool_stats"]}
     if sum(entry["pg_num"] for entry in dump["pools"]) > _MOST_PGS:
         raise HostError(f"the cluster has more than {_MOST_PGS} PGs")
     raw_bytes_by_pool = _raw_bytes_by_pool(report)
-    # The `data` of a pool's erasure code is its number of data chunks, and 0 if it is replicated.
     pools = {
         pool["pool"]: Pool(
-            pool, erasure_codes.code_of_pool(pool, dump).data, (), raw_bytes_by_pool[pool["pool"]]
+            entry=pool,
+            data_chunks=erasure_codes.code_of_pool(pool, dump).data,
+            pgs=(),
+            raw_bytes=raw_bytes_by_pool[pool["pool"]],
         )
         for pool in dump["pools"]
     }
-    classes = sorted({*crush.classes.values()} - {""})
-    maps_without_pgs = Maps(dump, crush, classes, pools, sizes(answers, crush), {})
+    classes = sorted({name for name in crush.classes.values() if name != ""})
+    maps_without_pgs = Maps(dump, crush, classes, pools, sizes(answers, crush), used={})
     if listed := maps.parse_pgs(answers.get("pg ls", "")):
         pgs = {number: list(_pgs_from_listing(pool, listed)) for number, pool in pools.items()}
     else:
@@ -76,7 +79,8 @@ def _raw_bytes_by_pool(report: Json) -> Counter[int]:
     OSDs that were created before Ceph 14, or with FileStore, do not count by pool. The used bytes
     of all OSDs are then divided in proportion to what the pools store.
     """
-    total, stats = report["osd_sum"], {pool["poolid"]: pool for pool in report["pool_stats"]}
+    total = report["osd_sum"]
+    stats = {pool["poolid"]: pool for pool in report["pool_stats"]}
     store_stats = {number: stats[number].get("store_stats") for number in stats}
     if all(store_stats.values()) and total.get("num_per_pool_osds") == total.get("num_osds"):
         return Counter(
@@ -92,11 +96,9 @@ def _raw_bytes_by_pool(report: Json) -> Counter[int]:
         for pool in report["osdmap"]["pools"]
         if pool["pool"] in stats
     }
-    used, all_replicated_bytes = (
-        (total.get("kb_used_data") or total["kb_used"]) << 10,
-        sum(replicated_bytes.values()),
-    )
-    bytes_in_pools = min(used, _MOST_AMPLIFICATION * all_replicated_bytes)
+    used = (total.get("kb_used_data") or total["kb_used"]) << 10
+    all_replicated_bytes = sum(replicated_bytes.values())
+    bytes_in_pools = min(used, _MAX_AMPLIFICATION * all_replicated_bytes)
     return Counter(
         {
             number: bytes_in_pools * size // (all_replicated_bytes or 1)
@@ -115,8 +117,10 @@ def sizes(answers: Json, crush: CrushMap) -> dict[int, int]:
         return {node["id"]: node["kb"] << 10 for node in nodes if node["kb"]}
     report = answers["report"]
     in_osds = {osd["osd"] for osd in report["osdmap"]["osds"] if osd["in"]}
-    listed = (osd for osd in report.get("osd_metadata", ()) if osd["id"] in in_osds)
-    known_sizes = {osd["id"]: size for osd in listed if (size := _size_of_devices(osd))}
+    known_sizes: dict[int, int] = {}
+    for metadata in report.get("osd_metadata", ()):
+        if metadata["id"] in in_osds and (size := _size_of_devices(metadata)):
+            known_sizes[metadata["id"]] = size
     weights = {
         osd: crush.weights[osd] for osd in in_osds - known_sizes.keys() if crush.weights.get(osd)
     }
@@ -174,19 +178,18 @@ def _compute_pgs(
 
     Assume that each PG has an equal share of its pool's data, and that any PG may be recovering.
     """
-    # `osds_by_pg` includes the OSDs that are down.
-    future, pgs = SimulatedMaps(maps_without_pgs), {}
+    simulation = SimulatedMaps(maps_without_pgs)
+    pgs: dict[int, list[Pg]] = {}
     pg_temp = {entry["pgid"]: entry["osds"] for entry in maps_without_pgs.dump["pg_temp"]}
     state = "recovering" if recovering_pg_count(report) else "active"
     for number, pool in maps_without_pgs.pools.items():
         size = stored_bytes(stats[number]) // pool.entry["pg_num"] if number in stats else 0
-        up = [_alive(osds, pool, future) for osds in future.osds_by_pg(number)]
-        acting = (pg_temp.get(maps.pg_name(number, seed)) for seed in range(len(up)))
-        # The fields of `Pg` are: objects, bytes, state, up set, acting set.
-        pgs[number] = [
-            Pg(0, size, state, up_osds, _alive(temp_osds, pool, future) if temp_osds else up_osds)
-            for up_osds, temp_osds in zip(up, acting)
-        ]
+        up = [_without_down_osds(osds, pool, simulation) for osds in simulation.osds_by_pg(number)]
+        pgs[number] = []
+        for seed, up_osds in enumerate(up):
+            temp_osds = pg_temp.get(maps.pg_name(number, seed))
+            acting = _without_down_osds(temp_osds, pool, simulation) if temp_osds else up_osds
+            pgs[number].append(Pg(objects=0, bytes=size, state=state, up=up_osds, acting=acting))
     return pgs
 
 
@@ -194,12 +197,12 @@ def recovering_pg_count(report: Json) -> int:
     return sum(entry["num"] for entry in report["num_pg_by_state"] if "recover" in entry["state"])
 
 
-def _alive(osds: list[int], pool: Pool, future: SimulatedMaps) -> list[int]:
+def _without_down_osds(osds: list[int], pool: Pool, simulation: SimulatedMaps) -> list[int]:
     """Drop the OSDs that are down from a PG's list. An erasure-coded pool gets holes there."""
-    if future.down.isdisjoint(osds):
+    if simulation.down.isdisjoint(osds):
         return osds
-    shards = [HOLE if osd in future.down else osd for osd in osds]
-    return shards if pool.data_chunks else future.up_osds(osds)
+    shards = [HOLE if osd in simulation.down else osd for osd in osds]
+    return shards if pool.data_chunks else simulation.up_osds(osds)
 
 
 def pg_count_mismatch(cluster_maps: Maps, report: Json) -> str:
@@ -216,10 +219,10 @@ def pg_count_mismatch(cluster_maps: Maps, report: Json) -> str:
     return f"the places of the PGs are an estimate (the report counts {counts}); make a new report"
 
 
-def _estimate_used_bytes(maps: Maps, report: Json) -> dict[int, int]:
+def _estimate_used_bytes(cluster_maps: Maps, report: Json) -> dict[int, int]:
     """Estimate each OSD's used bytes from its PGs, and fit them to the sum of its device class."""
-    pg_bytes: dict[int, float] = dict.fromkeys(maps.sizes, 0.0)
-    for pool in maps.pools.values():
+    pg_bytes: dict[int, float] = dict.fromkeys(cluster_maps.sizes, 0.0)
+    for pool in cluster_maps.pools.values():
         # All PGs of a pool count as equal.
         bytes_per_replica = pool.pgs[0].bytes * pool.raw_per_stored_byte if pool.pgs else 0
         for osd, count in Counter(osd for pg in pool.pgs for osd in pg.acting).items():
@@ -227,22 +230,27 @@ def _estimate_used_bytes(maps: Maps, report: Json) -> dict[int, int]:
                 pg_bytes[osd] += count * bytes_per_replica
     totals = report.get("osd_sum_by_class", {})
     osds_by_class: dict[str, list[int]] = defaultdict(list)
-    has_all_classes = all(maps.crush.classes.get(osd) in totals for osd in maps.sizes)
-    for osd in maps.sizes:
-        if maps.osds[osd]["up"]:
-            osds_by_class[maps.crush.classes[osd] if has_all_classes else ""].append(osd)
+    has_all_classes = all(
+        cluster_maps.crush.classes.get(osd) in totals for osd in cluster_maps.sizes
+    )
+    for osd in cluster_maps.sizes:
+        if cluster_maps.osds[osd]["up"]:
+            osds_by_class[cluster_maps.crush.classes[osd] if has_all_classes else ""].append(osd)
     for device_class, osds in osds_by_class.items():
         total = totals.get(device_class, report["osd_sum"])
-        used = sum(maps.sizes[osd] for osd in osds) * total["kb_used"] / (total["kb"] or 1)
-        pg_bytes.update(_fitted({osd: pg_bytes[osd] for osd in osds}, used, maps.sizes))
+        used = sum(cluster_maps.sizes[osd] for osd in osds) * total["kb_used"] / (total["kb"] or 1)
+        pg_bytes.update(
+            _scaled_to_total({osd: pg_bytes[osd] for osd in osds}, used, cluster_maps.sizes)
+        )
     return {osd: int(size) for osd, size in pg_bytes.items()}
 
 
-def _fitted(
+def _scaled_to_total(
     pg_bytes: Mapping[int, float], used: float, sizes: Mapping[int, int]
 ) -> dict[int, float]:
     """Make the OSDs' bytes add up to `used`. Bytes outside pools are spread by the OSDs' sizes."""
-    in_pools, capacity = sum(pg_bytes.values()), sum(sizes[osd] for osd in pg_bytes)
+    in_pools = sum(pg_bytes.values())
+    capacity = sum(sizes[osd] for osd in pg_bytes)
     if in_pools > used:
         return {osd: size * used / in_pools for osd, size in pg_bytes.items()}
     return {osd: size + (used - in_pools) * sizes[osd] / capacity for osd, size in pg_bytes.items()}

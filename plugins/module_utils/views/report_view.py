@@ -82,12 +82,11 @@ class Report:
         return {**answer, "estimate": self.estimate}
 
     def _options_of_mons(self) -> dict[str, str]:
-        stored = {
-            option["name"]: option["value"]
-            for section in ("global", "mon")
-            for option in self._answers.get(config_dump.COMMAND, ())
-            if option["section"] == section
-        }
+        stored: dict[str, str] = {}
+        for section in ("global", "mon"):  # the later section wins
+            for option in self._answers.get(config_dump.COMMAND, ()):
+                if option["section"] == section:
+                    stored[option["name"]] = option["value"]
         return {**losses.OPTIONS, **stored}
 
     @cached_property
@@ -182,14 +181,19 @@ class Report:
             ],
             "rgw": [rgw["metadata"]["ceph_version"] for rgw in report_hosts.gateways(report)],
         }
-        every = {**texts, "overall": [text for versions in texts.values() for text in versions]}
-        return {kind: dict(Counter(versions)) for kind, versions in every.items() if versions}
+        texts_by_kind = {
+            **texts,
+            "overall": [text for versions in texts.values() for text in versions],
+        }
+        return {
+            kind: dict(Counter(versions)) for kind, versions in texts_by_kind.items() if versions
+        }
 
     def _local_options(self) -> dict[str, str]:
         """Return the options that one OSD's ceph.conf overrides. We assume them on all hosts."""
         with suppress(KeyError):
-            shown = self._answers["config show"]
-            local = (option for option in shown if option["source"] not in ("default", "mon"))
+            options = self._answers["config show"]
+            local = (option for option in options if option["source"] not in ("default", "mon"))
             return {
                 option["name"]: option["value"]
                 for option in local
