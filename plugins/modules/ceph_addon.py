@@ -144,8 +144,9 @@ from ..module_utils.host import found_addons
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    given, present = module.params, found_addons.names()
-    removed = present if "*" in given["removed"] else given["removed"]
+    params = module.params
+    present = found_addons.names()
+    removed = present if "*" in params["removed"] else params["removed"]
     actions: list[str] = []
     diffs: list[dict[str, Any]] = []
     failures: list[Failure] = []
@@ -156,7 +157,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             if not module.check_mode:
                 addon_setup.remove(name)
             actions.append(f"remove {name}")
-    for addon in (addon_setup.Addon(entry, given) for entry in given["addons"]):
+    for entry in params["addons"]:
+        addon = addon_setup.Addon(entry, params)
         with collect_failure(addon.name, failures):
             if not addon.is_current():
                 diffs += _set_up(addon, check_mode=module.check_mode)

@@ -171,7 +171,7 @@ from ..module_utils.shared.stored import TAKEN_PREFIX
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping, Sequence
 
-_ROTATED_DAEMONS = (
+_DAEMON_PREFIXES = (
     *("mgr.", "mds.", "client.rgw."),
     *("client.rbd-mirror.", "client.fs-mirror", "client.nfs-ganesha."),
 )
@@ -235,7 +235,7 @@ def _newest_key(entity: str, entry: Mapping[str, Any]) -> str:
     keyring file, return the pending key. The result may be written to that file, and the old key
     would undo the rotation.
     """
-    pending = entry.get("pending_key") if entity.startswith(_ROTATED_DAEMONS) else ""
+    pending = entry.get("pending_key") if entity.startswith(_DAEMON_PREFIXES) else ""
     return str(pending or entry["key"])
 
 
@@ -253,15 +253,18 @@ def difference(
     """
     changes = []
     for user in users:
-        entity, caps, present = user["entity"], _caps(user), user["state"] == "present"
+        entity = user["entity"]
+        caps = _caps(user)
+        present = user["state"] == "present"
         if not present and original_caps and entity in original_caps:
-            caps, present = dict(original_caps[entity]), entity in current
+            caps = dict(original_caps[entity])
+            present = entity in current
         if present and entity not in current:
             changes.append(Change("add", entity, caps, user.get("key_type", "")))
         elif present and current[entity].caps != caps and not user["keep_caps"]:
             changes.append(Change("caps", entity, caps))
         elif not present and entity in current:
-            changes.append(Change("remove", entity, {}))
+            changes.append(Change("remove", entity, caps={}))
     return changes
 
 
@@ -275,8 +278,9 @@ def record_original_caps(
     """
     updated = owned.OwnedConfig(record.document())
     for user in users:
-        entity, temporary = user["entity"], user["temporary"] and user["state"] == "present"
-        if temporary and entity in current and current[entity].caps != _caps(user):
+        entity = user["entity"]
+        is_temporary = user["temporary"] and user["state"] == "present"
+        if is_temporary and entity in current and current[entity].caps != _caps(user):
             updated.users.setdefault(entity, dict(current[entity].caps))
     return updated
 
@@ -333,11 +337,11 @@ def _retry_new_key_type(client: CephClient, change: Change, error: CephError) ->
     """
     if not cephx_keys.is_key_type_refused(error):
         return error
-    prefix, given = _command(change)
+    prefix, arguments = _command(change)
     try:
-        cephx_keys.retry_while_type_refused(partial(client.command, prefix, **given))
-    except CephError as last:
-        return last
+        cephx_keys.retry_while_type_refused(partial(client.command, prefix, **arguments))
+    except CephError as last_error:
+        return last_error
     return None
 
 
@@ -355,7 +359,8 @@ def resolve_names_and_key_types(
         return users, []
     monmap = client.command("quorum_status")["monmap"]
     # `accepted` is empty if this Ceph release has only one key type. Then no type is requested.
-    accepted, existing_keys = cephx_keys.accepted_types(monmap), cephx_keys.read_all_keys(client)
+    accepted = cephx_keys.accepted_types(monmap)
+    existing_keys = cephx_keys.read_all_keys(client)
     users_with_key_type = [
         {**user, "key_type": user["key_type"] if accepted else ""} for user in users
     ]
@@ -379,7 +384,8 @@ def diff(current: Mapping[str, User], changes: Sequence[Change]) -> dict[str, An
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    users, errors = module.params["users"], Errors()
+    users = module.params["users"]
+    errors = Errors()
     if module.check_mode and cluster.lacks_connection_files():
         changes = difference({}, users)
         return {"changed": bool(changes), "fsid": "", "keys": {}, "diff": diff({}, changes)}
@@ -436,7 +442,9 @@ def _users_to_rotate(
 ) -> list[str]:
     """Return the users with the option `rotated` whose key is older than `key_generation`."""
     to_rotate = []
-    for user in (user for user in users if user["rotated"]):
+    for user in users:
+        if not user["rotated"]:
+            continue
         with errors.isolate(user["entity"]):
             if key_rotation.client_needs_rotation(client, user["entity"], user["key_generation"]):
                 to_rotate.append(user["entity"])
@@ -496,8 +504,10 @@ def _read_ownership_record(
     Without such users, skip the read and return an empty record. This is the usual case, because
     most runs check only the users of daemons.
     """
-    matters = any(user["temporary"] or user["noted"] or user["state"] == "absent" for user in users)
-    return owned.read(client) if matters else owned.OwnedConfig()
+    is_needed = any(
+        user["temporary"] or user["noted"] or user["state"] == "absent" for user in users
+    )
+    return owned.read(client) if is_needed else owned.OwnedConfig()
 
 
 def main() -> None:

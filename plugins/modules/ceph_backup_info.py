@@ -91,8 +91,9 @@ def _install_age_if_missing() -> bool:
 
 
 def _read(module: AnsibleModule) -> dict[str, Any]:
+    may_install = module.params["install"] and not module.check_mode
     try:
-        installed = module.params["install"] and not module.check_mode and _install_age_if_missing()
+        installed = _install_age_if_missing() if may_install else False
     except HostError as error:
         raise CephError(errno.ENOPKG, str(error)) from error
     with cluster.connect(module.params) as client:

@@ -187,9 +187,9 @@ class Claims:
         self.failures: list[Failure] = []
         self.results: dict[str, Any] = {"secrets": {}, "variables": {}, "reclaimed": []}
 
-    def attempt(self, action: Callable[[Store, BucketEntries, Entry], None], given: Entry) -> None:
+    def attempt(self, action: Callable[[Store, BucketEntries, Entry], None], entry: Entry) -> None:
         """Run `provision` or `reclaim` for one claim, and save its error in `failures`."""
-        claim_options = {**given, "binding": {**_BINDING_DEFAULTS, **given["binding"]}}
+        claim_options = {**entry, "binding": {**_BINDING_DEFAULTS, **entry["binding"]}}
         try:
             store = self._store(claim_options)
             action(
@@ -202,16 +202,16 @@ class Claims:
 
     def provision(self, store: Store, bucket_entries: BucketEntries, claim_options: Entry) -> None:
         """Create the claim's user and bucket, and put its keys and address into `results`."""
-        claim, provisioning = (
-            claim_options["claim"],
-            Provisioning(store, bucket_entries, claim_options),
-        )
+        claim = claim_options["claim"]
+        provisioning = Provisioning(store, bucket_entries, claim_options)
         if self._check:
             if store.exists():
                 provisioning.check_and_read()  # raises if the claim may not have this bucket
             store.log_change(f"serve bucket claim {claim}")
         elif store.exists():
-            self.results["secrets"][claim], self.results["variables"][claim] = provisioning.apply()
+            secrets, variables = provisioning.apply()
+            self.results["secrets"][claim] = secrets
+            self.results["variables"][claim] = variables
         else:
             raise HostError(f"there is no object store {store.name}")
 

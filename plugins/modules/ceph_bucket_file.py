@@ -65,8 +65,8 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
 
-def _write(claim: str, given: Mapping[str, Any], *, check: bool) -> Iterator[str]:
-    text = bucket_files.content({**given["secrets"][claim], **given["variables"][claim]})
+def _write(claim: str, params: Mapping[str, Any], *, check: bool) -> Iterator[str]:
+    text = bucket_files.content({**params["secrets"][claim], **params["variables"][claim]})
     wanted = managed_file.ManagedFile(str(bucket_files.path_of(claim)), text, bucket_files.MODE)
     for file in managed_file.outdated_files([wanted]):
         if not check:
@@ -82,16 +82,18 @@ def _remove(claim: str, *, check: bool) -> Iterator[str]:
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    given = module.params
-    done: list[str] = []
+    params = module.params
+    actions: list[str] = []
     failures: list[Failure] = []
-    for claim in (claim for claim in given["claims"] if claim in given["variables"]):
+    for claim in params["claims"]:
+        if claim not in params["variables"]:
+            continue
         with collect_failure(f"bucket claim {claim}", failures):
-            done += _write(claim, given, check=module.check_mode)
-    for claim in given["removed"]:
+            actions += _write(claim, params, check=module.check_mode)
+    for claim in params["removed"]:
         with collect_failure(f"bucket claim {claim}", failures):
-            done += _remove(claim, check=module.check_mode)
-    return commands.result_or_fail(module, done, failures)
+            actions += _remove(claim, check=module.check_mode)
+    return commands.result_or_fail(module, actions, failures)
 
 
 def main() -> None:

@@ -239,20 +239,23 @@ class NotificationWriter:
 
     def apply(self, entries: Sequence[Entry], state: str, action: Callable[[Entry], bool]) -> None:
         """Run `action` for each entry with this `state`, and collect the changes and failures."""
-        for entry in (candidate for candidate in entries if candidate["state"] == state):
+        for entry in entries:
+            if entry["state"] != state:
+                continue
             try:
                 if action(entry):
                     verb = "write" if state == "present" else "remove"
                     self.change_log.append(f"{verb} {_subject(entry)}")
-            except ANY_ERROR as error:  # noqa: PERF203 - continue with the others
+            except ANY_ERROR as error:
                 self.failures.append(Failure(_subject(entry), error))
                 if "bucket" not in entry:  # the entry is a topic
                     self._failed_topics.add((entry["store"], entry["name"]))
 
     def write_topic(self, topic: Entry) -> bool:
-        if self._check and not self._pool(topic):  # a real run may create the store first
+        if self._check and not self._meta_pool_id(topic):  # a real run may create the store first
             return True
-        store, wanted = self._store(topic), topics.attributes(topic, self._endpoint(topic))
+        store = self._store(topic)
+        wanted = topics.attributes(topic, self._endpoint(topic))
         existing = store.topic(topic["name"])
         differing = topics.differences(wanted, existing) if existing else []
         if existing and not self._is_ours(topic, existing):
@@ -267,7 +270,7 @@ class NotificationWriter:
         return changed
 
     def remove_topic(self, topic: Entry) -> bool:
-        existing = self._store(topic).topic(topic["name"]) if self._pool(topic) else None
+        existing = self._store(topic).topic(topic["name"]) if self._meta_pool_id(topic) else None
         if existing and self._has_other_owner(topic, existing):
             existing = None
         if not self._check:
@@ -280,12 +283,15 @@ class NotificationWriter:
         return bool(self._namespace) and topic["namespace"] != self._namespace
 
     def _is_ours(self, topic: Entry, existing: Entry) -> bool:
-        has_current_record = self._record_text(TOPIC, topic).endswith(f"-{self._pool(topic)}")
+        has_current_record = self._record_text(TOPIC, topic).endswith(
+            f"-{self._meta_pool_id(topic)}"
+        )
         return has_current_record and not self._has_other_owner(topic, existing)
 
     def _has_other_owner(self, topic: Entry, existing: Entry) -> bool:
         """Return whether another user owns the topic, even if we have a record for its name."""
-        owner, record = store_events.owner_of(existing), self._record_text(TOPIC, topic)
+        owner = store_events.owner_of(existing)
+        record = self._record_text(TOPIC, topic)
         if not owner:
             # We only began to create a topic of this name, so an ownerless one is not from us.
             return record.startswith(f"{NEW_MARK}-")
@@ -313,19 +319,23 @@ class NotificationWriter:
             raise HostError(f"its topic {entry['topic']} is not ready")
         if self._check and not self._exists_already(entry):
             return True
-        store, user_and_bucket = self._store(entry), (entry["user"], entry["bucket"])
+        store = self._store(entry)
+        user_and_bucket = (entry["user"], entry["bucket"])
         wanted = notifications.configuration(entry, store.arn(entry["topic"]))
         present = store.notifications_named(*user_and_bucket, entry["name"])
         # A notification that we created for an earlier topic is ours, and needs no takeover.
-        others = [old for old in present if not self._had_topic(entry, notifications.topic_of(old))]
-        differing = [name for old in others for name in notifications.differences(wanted, old)]
+        unrecorded = [
+            old for old in present if not self._had_topic(entry, notifications.topic_of(old))
+        ]
+        differing = [name for old in unrecorded for name in notifications.differences(wanted, old)]
         record = self._check_ownership(
-            NOTIFICATION, entry, exists=bool(others), differing=differing
+            NOTIFICATION, entry, exists=bool(unrecorded), differing=differing
         )
         changes_topic = any(notifications.topic_of(old) != entry["topic"] for old in present)
         # Before Ceph 19, a bucket stores its own copy of the topic. So also write the notification
         # if its hash (`record`) has changed.
-        changed = not present or changes_topic or bool(differing) or not self._is_recorded(entry)
+        is_outdated = not present or changes_topic or bool(differing)
+        changed = is_outdated or not self._is_recorded(entry)
         if changed and not self._check:
             store.write_notification(*user_and_bucket, wanted)
             # The bucket now has notifications for the old and the new topic with the same id. Ceph
@@ -350,21 +360,21 @@ class NotificationWriter:
         belongs to somebody else, so it stays.
         """
         bucket, name = entry["bucket"], entry["name"]
-        owner = self._store(entry).bucket_owner(bucket) if self._pool(entry) else ""
+        owner = self._store(entry).bucket_owner(bucket) if self._meta_pool_id(entry) else ""
         present = self._store(entry).notifications_named(owner, bucket, name) if owner else []
-        ours = bool(present) and notifications.topic_of(present[0]) == entry["topic"]
+        is_ours = bool(present) and notifications.topic_of(present[0]) == entry["topic"]
         if not self._check:
-            if ours:
+            if is_ours:
                 self._store(entry).remove_notification(owner, bucket, name)
             managed_resources.delete_record(self._ceph, NOTIFICATION, _record_name(entry))
-        return ours
+        return is_ours
 
     def _exists_already(self, entry: Entry) -> bool:
         """Return whether the object store, the topic and the bucket all exist.
 
         In check mode, they may not have been created yet.
         """
-        store = self._store(entry) if self._pool(entry) else None
+        store = self._store(entry) if self._meta_pool_id(entry) else None
         return bool(store and store.topic(entry["topic"]) and store.bucket_owner(entry["bucket"]))
 
     def _is_recorded(self, entry: Entry) -> bool:
@@ -382,7 +392,8 @@ class NotificationWriter:
         Raise an error if somebody else created the object and it differs from the entry, unless the
         entry has `take_over`. If the object does not exist, write the record with NEW_MARK.
         """
-        name, pool = _record_name(entry), self._pool(entry)
+        name = _record_name(entry)
+        pool = self._meta_pool_id(entry)
         record = managed_resources.OwnerMark(self._ceph, kind, name, pool, check=self._check)
         record.claim(exists=exists, differences=() if entry["take_over"] else differing)
         return record
@@ -397,12 +408,12 @@ class NotificationWriter:
         # On hosts the cluster has no namespace, and neither have its Secrets.
         return given_keys.secret_value(source, namespace if self._namespace else "", self._secrets)
 
-    def _pool(self, entry: Entry) -> int:
+    def _meta_pool_id(self, entry: Entry) -> int:
         """Return the id of the object store's metadata pool, or 0 if the pool does not exist."""
         return int(self._pools.get(object_stores.meta_pool(entry), 0))
 
     def _store(self, entry: Entry) -> store_events.StoreEvents:
-        if not self._pool(entry):  # radosgw-admin would create the pools
+        if not self._meta_pool_id(entry):  # radosgw-admin would create the pools
             raise HostError(f"there is no object store {entry['store']}")
         if entry["store"] not in self._stores:
             events = store_events.StoreEvents(self._ceph, entry, self._namespace)
@@ -427,20 +438,20 @@ def _subject(entry: Entry) -> str:
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    given = module.params
+    params = module.params
     if module.check_mode and cluster.lacks_connection_files():
-        every = (*given["topics"], *given["notifications"])
+        all_entries = (*params["topics"], *params["notifications"])
         return commands.result(
-            [f"write {_subject(entry)}" for entry in every if entry["state"] == "present"]
+            [f"write {_subject(entry)}" for entry in all_entries if entry["state"] == "present"]
         )
-    with cluster.connect(given) as ceph:
-        writer = NotificationWriter(ceph, given, check=module.check_mode)
-        entries = given["notifications"]
+    with cluster.connect(params) as ceph:
+        writer = NotificationWriter(ceph, params, check=module.check_mode)
+        entries = params["notifications"]
         wanted_keys = {_notification_key(entry) for entry in entries if entry["state"] == "present"}
         unwanted = [entry for entry in entries if _notification_key(entry) not in wanted_keys]
         writer.apply(unwanted, "absent", writer.remove_notification)
-        writer.apply(given["topics"], "absent", writer.remove_topic)
-        writer.apply(given["topics"], "present", writer.write_topic)
+        writer.apply(params["topics"], "absent", writer.remove_topic)
+        writer.apply(params["topics"], "present", writer.write_topic)
         writer.apply(entries, "present", writer.write_notification)
         # Remove a notification from its earlier topic only after it was written for the new topic.
         moved = [entry for entry in entries if _notification_key(entry) in writer.written]

@@ -94,9 +94,9 @@ _STEPS = {
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    given = module.params
-    with cluster.connect(given) as client:
-        actions = [] if module.check_mode else _STEPS[given["state"]](client, given)
+    params = module.params
+    with cluster.connect(params) as client:
+        actions = [] if module.check_mode else _STEPS[params["state"]](client, params)
         return {"changed": bool(actions), "actions": actions, **hand_back.ssh_user_and_key(client)}
 
 

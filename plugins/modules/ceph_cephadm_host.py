@@ -103,31 +103,34 @@ def _use_host_conf() -> list[str]:
     return container_confs.merge_and_link()
 
 
-def _run_step(given: Mapping[str, Any]) -> list[str]:
-    if given["state"] == "pinned":
-        return prometheus.freeze_targets(given["mgrs"], given["active_mgr"])
-    if given["state"] == "joined":
+def _run_step(params: Mapping[str, Any]) -> list[str]:
+    if params["state"] == "pinned":
+        return prometheus.freeze_targets(params["mgrs"], params["active_mgr"])
+    if params["state"] == "joined":
         return _use_host_conf()
-    if given["state"] == "parted":
+    if params["state"] == "parted":
         # Also write each daemon's service to its `unit.meta`, or cephadm might remove the daemon.
-        return [*container_confs.split_into_copies(), *hosts.write_service_names(given["services"])]
+        return [
+            *container_confs.split_into_copies(),
+            *hosts.write_service_names(params["services"]),
+        ]
     # The state is `open`. First undo the state `pinned`.
     return [
-        *hosts.authorize_ssh_key(given["user"], given["public_key"]),
+        *hosts.authorize_ssh_key(params["user"], params["public_key"]),
         *prometheus.restore_target_discovery(),
     ]
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    given = module.params
-    layout.CALLER.fsid = given["fsid"]  # tells `layout` the fsid, which the host's files may lack
-    if (conf_fsid := layout.conf_fsid()) not in ("", given["fsid"]):
+    params = module.params
+    layout.CALLER.fsid = params["fsid"]  # tells `layout` the fsid, which the host's files may lack
+    if (conf_fsid := layout.conf_fsid()) not in ("", params["fsid"]):
         raise managed_file.HostError(
-            f"{layout.CONF} names the cluster {conf_fsid}, not {given['fsid']}"
+            f"{layout.CONF} names the cluster {conf_fsid}, not {params['fsid']}"
         )
-    actions = [] if module.check_mode else _run_step(given)
+    actions = [] if module.check_mode else _run_step(params)
     # `settings` are the options that daemons would lose when cephadm rewrites their config files.
-    settings = hosts.options_only_in_conf() if given["state"] == "parted" else {}
+    settings = hosts.options_only_in_conf() if params["state"] == "parted" else {}
     return {"changed": bool(actions), "actions": actions, "settings": settings}
 
 

@@ -209,11 +209,11 @@ def _is_same(current: str | None, value: str | None) -> bool:
 
 def apply(client: CephClient, changes: Mapping[Setting, Wanted]) -> Failures:
     """Try to make all changes. Return the error of each change that failed."""
-    tried = (
-        (setting, _try_apply_setting(client, setting, desired))
-        for setting, desired in changes.items()
-    )
-    return {setting: failure for setting, failure in tried if failure}
+    failures: Failures = {}
+    for setting, desired in changes.items():
+        if failure := _try_apply_setting(client, setting, desired):
+            failures[setting] = failure
+    return failures
 
 
 def _try_apply_setting(client: CephClient, setting: Setting, desired: Wanted) -> CephError | None:
@@ -332,13 +332,10 @@ def diff(current: Mapping[Setting, str], changes: Changes) -> dict[str, dict[str
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     settings = parse_settings(module.params["settings"])
     if not settings:
-        return result({}, {}, record_changed=False)
+        return result(current={}, changes={}, record_changed=False)
     if module.check_mode and cluster.lacks_connection_files():
-        return result(
-            {},
-            difference({}, mark_secrets_hidden(settings, owned.OwnedConfig())),
-            record_changed=False,
-        )
+        settings = mark_secrets_hidden(settings, owned.OwnedConfig())
+        return result(current={}, changes=difference({}, settings), record_changed=False)
     with cluster.connect(module.params) as client:
         current = observe(client)
         record = owned.read(client) if module.params["record"] else owned.OwnedConfig()
@@ -350,7 +347,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         if module.params["record"]:
             record_changed, failures = _apply_and_record(client, record, current, settings, changes)
         else:
-            record_changed, failures = False, apply(client, changes)
+            record_changed = False
+            failures = apply(client, changes)
     if failures:
         causes = [vars(Failure(f"config {'/'.join(key)}", why)) for key, why in failures.items()]
         errors = list(failures.values())

@@ -90,12 +90,9 @@ from ..module_utils.shared import redact
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    Tell = Callable[..., None]
-    Keep = Callable[[str], None]
 
-
-_STORE = "mgr/dashboard/"
-_LENGTH = 20
+_KEY_PREFIX = "mgr/dashboard/"
+_PASSWORD_LENGTH = 20
 _ALPHABET = string.ascii_letters + string.digits
 # These errors mean that the mgr does not know the command yet, has not loaded the module, or does
 # not answer.
@@ -130,8 +127,8 @@ class Wanted(NamedTuple):
 
 def observe(client: CephClient, username: str) -> DashboardState:
     active = client.command("mgr dump").get("active_name", "")
-    keys = (f"{_STORE}crt", f"{_STORE}{active}/crt")
-    accounts = config_keys.get(client, f"{_STORE}accessdb_v2") or {}
+    keys = (f"{_KEY_PREFIX}crt", f"{_KEY_PREFIX}{active}/crt")
+    accounts = config_keys.get(client, f"{_KEY_PREFIX}accessdb_v2") or {}
     login = config_keys.get(client, owned.DASHBOARD) or {}
     return DashboardState(
         certificate=any(config_keys.exists(client, key) for key in keys),
@@ -163,7 +160,7 @@ def random_password() -> str:
 
     It has only letters and digits, so it needs no quotes in a shell or a file.
     """
-    return "".join(secrets.choice(_ALPHABET) for _turn in range(_LENGTH))
+    return "".join(secrets.choice(_ALPHABET) for __ in range(_PASSWORD_LENGTH))
 
 
 class Mgr:
@@ -178,7 +175,7 @@ class Mgr:
     def send(self, prefix: str, inbuf: bytes = b"", **arguments: Any) -> None:  # noqa: ANN401
         attempts = max(1, self._parameters["attempts"])
         error = self._try_command(prefix, inbuf, arguments)
-        for _turn in range(attempts - 1):
+        for __ in range(attempts - 1):
             if error is None or error.errno not in _NOT_READY:
                 break
             time.sleep(self._parameters["pause"])
@@ -220,25 +217,36 @@ def apply(
     password = wanted.password or current.password or random_password()
     if not wanted.password:
         save_password(password)
-    inbuf, forced = password.encode(), {"force_password": True}
+    inbuf = password.encode()
     if "user" in changes:
-        role = {"rolename": "administrator"}
         send_to_mgr(
-            "dashboard ac-user-create", inbuf=inbuf, username=wanted.username, **role, **forced
+            "dashboard ac-user-create",
+            inbuf=inbuf,
+            username=wanted.username,
+            rolename="administrator",
+            force_password=True,
         )
     else:
         send_to_mgr(
-            "dashboard ac-user-set-password", inbuf=inbuf, username=wanted.username, **forced
+            "dashboard ac-user-set-password",
+            inbuf=inbuf,
+            username=wanted.username,
+            force_password=True,
         )
     if wanted.password:
         save_password(password)
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    wanted = Wanted(*(module.params[name] for name in Wanted._fields))
+    wanted = Wanted(
+        certificate=module.params["certificate"],
+        username=module.params["username"],
+        password=module.params["password"],
+    )
     current = DashboardState(certificate=False, users=frozenset(), password="")
     # `chain` is the user's own certificate. It replaces a self-signed one.
-    chain, stored_chain = module.params["chain"], ""
+    chain = module.params["chain"]
+    stored_chain = ""
     if not (module.check_mode and cluster.lacks_connection_files()):
         with cluster.connect(module.params) as client:
             current = observe(client, wanted.username)
@@ -292,8 +300,8 @@ def main() -> None:
     try:
         module.exit_json(**_reconcile(module))
     except CephError as error:
-        given = module.params["password"]
-        text = error.message.replace(given, redact.HIDDEN) if given else error.message
+        password = module.params["password"]
+        text = error.message.replace(password, redact.HIDDEN) if password else error.message
         module.fail_json(msg=text, errno=error.errno)
 
 

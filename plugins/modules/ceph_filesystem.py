@@ -143,8 +143,8 @@ _PAUSE_SECONDS = 0.5
 _MGR_TRIES = 10
 _CREATE_GROUP_COMMAND = "fs subvolumegroup create"
 
-_SERVING = ("up:active", "up:standby")
-_FILESYSTEM: dict[str, dict[str, Any]] = {
+_SERVING_STATES = ("up:active", "up:standby")
+_FILESYSTEM_OPTIONS: dict[str, dict[str, Any]] = {
     "name": {"type": "str", "required": True},
     "metadata_pool": {"type": "str", "default": ""},
     "data_pools": {"type": "list", "elements": "str", "default": []},
@@ -164,10 +164,11 @@ def observe(client: CephClient) -> dict[str, Mapping[str, Any]]:
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = module.params["filesystems"]
     if module.check_mode and cluster.lacks_connection_files():
-        new = (
-            command for filesystem in wanted for command in filesystems.commands(filesystem, None)
-        )
-        return commands.result([command.command_line for command in new])
+        lines: list[str] = []
+        for filesystem in wanted:
+            creation = filesystems.commands(filesystem, existing=None)
+            lines += [command.command_line for command in creation]
+        return commands.result(lines)
     command_log: list[str] = []
     with cluster.connect(module.params) as client:
         existing = observe(client)
@@ -184,7 +185,9 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
 def _serving(client: CephClient) -> list[str]:
     with suppress(CephError):  # the list is only used to display progress
         states = filesystems.mds_states(client.command("fs dump"))
-        return [f"mds.{name}" for name, state in states.items() if state.startswith(_SERVING)]
+        return [
+            f"mds.{name}" for name, state in states.items() if state.startswith(_SERVING_STATES)
+        ]
     return []
 
 
@@ -241,7 +244,7 @@ def _remove_filesystem(
             return
         rules = client.command("osd crush rule dump")
         existing_pools = {
-            pool["name"]: pool for pool in pools.pools(client.command("osd dump"), rules, {})
+            pool["name"]: pool for pool in pools.pools(client.command("osd dump"), rules, df={})
         }
         for command in filesystem_removal.commands(
             name, existing, filesystem["pools"], existing_pools
@@ -309,9 +312,9 @@ def _list_groups(client: CephClient, name: str) -> Any:  # noqa: ANN401 - JSON
     When a filesystem goes down, it evicts the mgr's client session. The mgr keeps using that dead
     session as long as it gets requests, so on ESHUTDOWN we fail the mgr over and retry.
     """
-    ask = partial(client.command, "fs subvolumegroup ls", target="mgr", vol_name=name)
+    list_groups = partial(client.command, "fs subvolumegroup ls", target="mgr", vol_name=name)
     try:
-        return ask()
+        return list_groups()
     except CephError as error:
         if error.errno != errno.ESHUTDOWN:
             raise
@@ -319,9 +322,9 @@ def _list_groups(client: CephClient, name: str) -> Any:  # noqa: ANN401 - JSON
     for __ in range(_MGR_TRIES):
         with suppress(CephError):
             client.reconnect()
-            return ask()
+            return list_groups()
         time.sleep(4 * _PAUSE_SECONDS)
-    return ask()
+    return list_groups()
 
 
 def main() -> None:
@@ -332,7 +335,7 @@ def main() -> None:
                 "type": "list",
                 "elements": "dict",
                 "default": [],
-                "options": _FILESYSTEM,
+                "options": _FILESYSTEM_OPTIONS,
             },
             "removed": {
                 "type": "list",

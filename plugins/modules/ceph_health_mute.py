@@ -114,23 +114,25 @@ def updated_record(
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     muted, unmuted = module.params["muted"], module.params["unmuted"]
     if module.check_mode and cluster.lacks_connection_files():
-        return result({}, muted, [], changed=bool(muted))
+        return result(current={}, to_mute=muted, to_unmute=[], changed=bool(muted))
     with cluster.connect(module.params) as client:
+        current = observe(client)
         # `record.mutes` is our list of the codes that we muted. It is stored in the cluster.
-        current, record = observe(client), owned.read(client)
+        record = owned.read(client)
         to_mute, to_unmute = difference(current, muted, unmuted)
         unwanted = set(unmuted) - set(muted)
         errors: dict[str, CephError] = {}
         if not module.check_mode:
             # Add the codes to our list before muting them, in case the run is interrupted.
-            planned_record = updated_record(record, to_mute, ())
+            planned_record = updated_record(record, added_codes=to_mute, removed_codes=())
             owned.write(client, record, planned_record)
             errors = apply(client, to_mute, to_unmute)
             # Drop a new code from our list only if Ceph has refused the mute. After another error,
             # such as a lost answer, the mute may still take effect.
             refused = {code for code in to_mute if code in errors and errors[code].is_refusal}
             to_drop = (unwanted - errors.keys()) | (refused - record.mutes)
-            owned.write(client, planned_record, updated_record(planned_record, (), to_drop))
+            final_record = updated_record(planned_record, added_codes=(), removed_codes=to_drop)
+            owned.write(client, planned_record, final_record)
     now_muted = [code for code in to_mute if code not in errors]
     now_unmuted = [code for code in to_unmute if code not in errors]
     dropped_from_record = record.mutes & (unwanted - errors.keys())

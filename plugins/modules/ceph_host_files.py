@@ -95,7 +95,7 @@ class State:
 
     - `conf`: the text of ceph.conf
     - `folders`: the daemons' data directories, and the paths that their containers share
-    - `keyrings`: the keyrings and our state files; see `_keyrings`
+    - `keyrings`: the keyrings and our state files; see `_keyrings_and_state_files`
     - `crashes`: the crash reports
     - `tools`: our helper programs and the links to them, if no unit needs them any more
     - `records`: the notes about unfinished OSD preparations
@@ -154,14 +154,14 @@ def observe(fsid: str, daemons: list[daemon_description.Daemon]) -> State:
         conf_fsid=ceph_conf.parse(text).get("global", {}).get("fsid", "").lower(),
         has_other_cluster=any(other not in ("", fsid) for other in _local_fsids()),
         folders=tuple(str(path) for path in folders if path.is_symlink() or path.exists()),
-        keyrings=tuple(path for path in _keyrings() if Path(path).exists()),
+        keyrings=tuple(path for path in _keyrings_and_state_files() if Path(path).exists()),
         crashes=tuple(file_paths.crash_dumps()),
         tools=tuple(path for path in tools if Path(path).exists() and not are_tools_in_use),
         records=tuple(record for record in prepare_records.all_records() if record.fsid == fsid),
     )
 
 
-def _keyrings() -> list[str]:
+def _keyrings_and_state_files() -> list[str]:
     """List the paths of the keyrings to remove, and of related files.
 
     - the cluster's keyrings
@@ -235,7 +235,12 @@ def _daemon(entry: DaemonName) -> daemon_description.Daemon:
     """Describe a daemon whose data is to be deleted. Only its name and data directory matter."""
     path = str(found_daemons.data_dir(entry["type"], entry["id"]))
     return daemon_description.Daemon(
-        entry["type"], entry["id"], "", "", path, data_on_removal=removal.DELETE
+        entry["type"],
+        entry["id"],
+        config_hash="",
+        program="",
+        data_dir=path,
+        data_on_removal=removal.DELETE,
     )
 
 
@@ -248,13 +253,10 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     diff = managed_file.diff([changes.conf]) if changes.conf else []
     if not module.check_mode:
         apply(changes)
-    kept = (
-        []
-        if state.conf_fsid in ("", fsid)
-        else [f"{cluster.CONF} of the cluster {state.conf_fsid}"]
-    )
+    is_foreign_conf = state.conf_fsid not in ("", fsid)
+    kept_files = [f"{cluster.CONF} of the cluster {state.conf_fsid}"] if is_foreign_conf else []
     removed = changes.removed()
-    return {"changed": bool(removed), "removed": removed, "kept": kept, "diff": diff}
+    return {"changed": bool(removed), "removed": removed, "kept": kept_files, "diff": diff}
 
 
 def main() -> None:

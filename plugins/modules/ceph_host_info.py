@@ -722,7 +722,7 @@ if TYPE_CHECKING:
     from ..module_utils.mon import monmap
 
 
-_NAMES_SECONDS = 1.0
+_RESOLVER_SECONDS = 1.0
 _LVM_SECONDS = 20.0
 
 
@@ -772,7 +772,7 @@ def observe(
         "adoption": adoption.facts(errors),
         "daemons": [daemon.result() for daemon in daemons],
         "other_clusters": other_clusters.collect(errors),
-        "mon_ports": [] if _has_mon(daemons) else listeners.collect(),
+        "mon_ports": [] if _has_active_mon(daemons) else listeners.collect(),
         "held_ports": [port.result() for port in held_ports],
         "system": system.collect(disks, errors),
         "firewalls": firewall.running_firewalls(),
@@ -797,7 +797,7 @@ def observe(
     }
 
 
-def _has_mon(daemons: Sequence[found_daemons.Daemon]) -> bool:
+def _has_active_mon(daemons: Sequence[found_daemons.Daemon]) -> bool:
     return any(daemon.type == "mon" and daemon.active == "active" for daemon in daemons)
 
 
@@ -827,9 +827,10 @@ def _lvm_osds(disks: Sequence[devices.Device]) -> tuple[list[lvm_list.LvmOsd], l
 
 
 def _machine_facts(errors: list[str]) -> dict[str, Any]:
-    hostname, fqdn = addresses.hostname_and_fqdn(_NAMES_SECONDS)
+    hostname, fqdn = addresses.hostname_and_fqdn(_RESOLVER_SECONDS)
     host_addresses = addresses.collect()
-    packages, programs = installation.facts(), container_facts.programs()
+    packages = installation.facts()
+    programs = container_facts.programs()
     return {
         "hostname": hostname,
         "fqdn": fqdn,

@@ -124,7 +124,8 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    fsid, keys = module.params["fsid"].lower(), _keys(module.params)
+    fsid = module.params["fsid"].lower()
+    keys = _keys(module.params)
     current = observe()
     problem = conflict_message(current, fsid, keys)
     if problem:

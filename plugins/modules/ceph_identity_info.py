@@ -143,7 +143,9 @@ def observe() -> HostIdentity:
         mon_key=_mon_key(mons),
         admin_key=_admin_key(mons),
         osd_fsids=_osd_fsids(),
-        other_clusters=tuple(other["fsid"] or "unknown" for other in other_clusters.collect([])),
+        other_clusters=tuple(
+            other["fsid"] or "unknown" for other in other_clusters.collect(errors=[])
+        ),
     )
 
 
@@ -177,7 +179,8 @@ def _osd_fsids() -> tuple[str, ...]:
         disks = devices.collect(_DEVICE_SECONDS)
     except (devices.DeviceError, bluestore_label.LabelError):
         return ()
-    return tuple(sorted({str(device.osd["fsid"]) for device in disks if device.osd} - {""}))
+    fsids = {str(device.osd["fsid"]) for device in disks if device.osd}
+    return tuple(sorted(fsid for fsid in fsids if fsid))
 
 
 def conflict_message(identity: HostIdentity, wanted_fsid: str) -> str:
@@ -186,16 +189,16 @@ def conflict_message(identity: HostIdentity, wanted_fsid: str) -> str:
     The fsids in ceph.conf and in the mon stores must match the expected fsid. An unreadable mon
     store is accepted only if ceph.conf contains `wanted_fsid`.
     """
-    unread = [f"{mon.path}: {mon.problem}" for mon in identity.mons if mon.problem]
-    if unread and (not wanted_fsid or identity.conf_fsid != wanted_fsid):
-        return f"cluster state unknown: {'; '.join(unread)}"
+    unreadable = [f"{mon.path}: {mon.problem}" for mon in identity.mons if mon.problem]
+    if unreadable and (not wanted_fsid or identity.conf_fsid != wanted_fsid):
+        return f"cluster state unknown: {'; '.join(unreadable)}"
     expected = wanted_fsid or identity.fsid
     foreign = {place: fsid for place, fsid in identity.places.items() if fsid != expected}
     if not foreign:
         return ""
-    named = ", ".join(f"{place} belongs to {fsid}" for place, fsid in sorted(foreign.items()))
+    details = ", ".join(f"{place} belongs to {fsid}" for place, fsid in sorted(foreign.items()))
     return (
-        f"this host does not belong to the cluster {expected}: {named}. Nothing was changed. If "
+        f"this host does not belong to the cluster {expected}: {details}. Nothing was changed. If "
         f"that cluster is gone, remove {', '.join(sorted(foreign))} by hand and run again"
     )
 
@@ -206,9 +209,8 @@ def result(identity: HostIdentity) -> dict[str, Any]:
         "mon_key": identity.mon_key,
         "admin_key": identity.admin_key,
         "mons": [asdict(mon) for mon in identity.mons],
-        "formed": any(
-            mon.formed for mon in identity.mons
-        ),  # a mon was, or may have been, in quorum
+        # Whether a mon was, or may have been, in quorum.
+        "formed": any(mon.formed for mon in identity.mons),
         "osd_fsids": list(identity.osd_fsids),
         "other_clusters": list(identity.other_clusters),
         # A new fsid, and each key that is missing, in case the caller creates a new cluster.

@@ -113,8 +113,10 @@ def _install(module: AnsibleModule) -> list[str]:
 
 
 def _pull_and_select(module: AnsibleModule) -> list[str]:
-    parameters, state_before = module.params, host_image.read_state_file()
-    name, should_use = parameters["name"], parameters["state"] == "used"
+    parameters = module.params
+    state_before = host_image.read_state_file()
+    name = parameters["name"]
+    should_use = parameters["state"] == "used"
     if bool(parameters["username"]) != bool(parameters["password"]):
         raise HostError("ceph_secrets.registry needs the keys username and password")
     stored_digests = {}  # the digests of the images in the state file, by name
@@ -125,9 +127,8 @@ def _pull_and_select(module: AnsibleModule) -> list[str]:
     if module.check_mode:
         return actions if name in stored_digests else [*actions, f"pull {name}"]
     digest = parameters["digest"] or stored_digests.get(name, "")
-    image = images.pull(
-        name, digest, parameters if parameters["username"] else {}, parameters["timeout"]
-    )
+    login = parameters if parameters["username"] else {}
+    image = images.pull(name, digest, login, parameters["timeout"])
     if should_use:
         for folder in ("/etc/ceph", "/var/log/ceph", "/var/lib/ceph"):
             managed_file.make_folder(folder, "root", 0o755)

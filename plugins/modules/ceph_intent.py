@@ -55,10 +55,10 @@ from ..module_utils.cluster import cluster, commands, stored_requests
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     days = module.params["days"]
-    times = stored_requests.expiry_fields(days) if days else {}
-    wanted = {name: {**intent, **times} for name, intent in module.params["intents"].items()}
+    expiry = stored_requests.expiry_fields(days) if days else {}
+    wanted = {name: {**intent, **expiry} for name, intent in module.params["intents"].items()}
     if module.check_mode and cluster.lacks_connection_files():
-        return _result(list(wanted), [])
+        return _result(written=list(wanted), removed=[])
     with cluster.connect(module.params) as client:
         stored = {
             name: stored_requests.get(client, name) for name in (*wanted, *module.params["removed"])

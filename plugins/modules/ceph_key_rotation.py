@@ -132,36 +132,36 @@ if TYPE_CHECKING:
 _MON_USER = "mon."
 
 
-def begin(given: Mapping[str, Any]) -> dict[str, Any]:
-    """Create pending keys and return them. `given` has the module's parameters.
+def begin(params: Mapping[str, Any]) -> dict[str, Any]:
+    """Create pending keys and return them.
 
     If daemons will restart, first wait until they may stop. For OSDs, ask Ceph only if
     `osds_need_consent` is set. `instances` in the result identifies their current processes, so
     that `finish` can wait for new ones.
     """
-    daemons = restart_checks.batch_of(given["restarted"], given["other_osds"])
-    if daemons and (given["osds_need_consent"] or not daemons[0].startswith("osd.")):
-        restart_checks.wait_until_stoppable(given, daemons)
-    with cluster.connect(given) as client:
-        if given["cipher"]:
-            key_rotation.prefer_type(client, given["cipher"])
+    daemons = restart_checks.batch_of(params["restarted"], params["other_osds"])
+    if daemons and (params["osds_need_consent"] or not daemons[0].startswith("osd.")):
+        restart_checks.wait_until_stoppable(params, daemons)
+    with cluster.connect(params) as client:
+        if params["cipher"]:
+            key_rotation.prefer_type(client, params["cipher"])
         instances = restart_checks.all_process_ids(client, daemons)
-        keys = key_rotation.begin(client, given["group"], given["users"], given["generation"])
-        if _must_keep_mon_key(given):
+        keys = key_rotation.begin(client, params["group"], params["users"], params["generation"])
+        if _must_keep_mon_key(params):
             keys = {_MON_USER: key_rotation.active_key(client, _MON_USER)}
-        if given["commit_first"]:  # for daemons that fetch their key from Ceph
-            _commit(client, given)
+        if params["commit_first"]:  # for daemons that fetch their key from Ceph
+            _commit(client, params)
     return {"new_keys": keys, "instances": instances}
 
 
-def send_keys(given: Mapping[str, Any]) -> dict[str, Any]:
-    """Send each running daemon its active cephx key. `given["live"]` lists the daemons.
+def send_keys(params: Mapping[str, Any]) -> dict[str, Any]:
+    """Send each running daemon its active cephx key. `params["live"]` lists the daemons.
 
     If one daemon fails, continue with the others, and raise CephError at the end.
     """
     errors = []
-    with cluster.connect(given) as client:
-        for user in given["live"]:
+    with cluster.connect(params) as client:
+        for user in params["live"]:
             try:
                 key_rotation.send_active_key(client, user)
             except CephError as error:  # noqa: PERF203 - continue with the other daemons
@@ -171,19 +171,19 @@ def send_keys(given: Mapping[str, Any]) -> dict[str, Any]:
     return {}
 
 
-def finish(given: Mapping[str, Any]) -> dict[str, Any]:
+def finish(params: Mapping[str, Any]) -> dict[str, Any]:
     """Commit the new keys, wait until the restarted daemons are back, and store the progress."""
-    if given["users"] and not given["commit_first"] and not _must_keep_mon_key(given):
-        with cluster.connect(given) as client:
-            _commit(client, given)
-    for daemon in restart_checks.batch_of(given["restarted"], given["other_osds"]):
-        restart_checks.wait_for_new_process(given, daemon, given["instances"])
-    with cluster.connect(given) as client:
-        _record_progress(client, given)
+    if params["users"] and not params["commit_first"] and not _must_keep_mon_key(params):
+        with cluster.connect(params) as client:
+            _commit(client, params)
+    for daemon in restart_checks.batch_of(params["restarted"], params["other_osds"]):
+        restart_checks.wait_for_new_process(params, daemon, params["instances"])
+    with cluster.connect(params) as client:
+        _record_progress(client, params)
     return {}
 
 
-def _must_keep_mon_key(given: Mapping[str, Any]) -> bool:
+def _must_keep_mon_key(params: Mapping[str, Any]) -> bool:
     """Return whether the rotation of the `mon.` key must wait for unreachable hosts.
 
     If a mon is offline when the new key becomes active, that mon cannot rejoin the cluster. So the
@@ -194,23 +194,26 @@ def _must_keep_mon_key(given: Mapping[str, Any]) -> bool:
 
     `only_hosts` lists the hosts that get the key, and is empty unless other hosts must go without.
     """
-    return given["users"] == [_MON_USER] and bool(given["only_hosts"])
+    return params["users"] == [_MON_USER] and bool(params["only_hosts"])
 
 
-def _commit(client: CephClient, given: Mapping[str, Any]) -> None:
-    for user in given["users"]:
-        key_rotation.commit(client, user, live=user in given["live"])
+def _commit(client: CephClient, params: Mapping[str, Any]) -> None:
+    for user in params["users"]:
+        key_rotation.commit(client, user, live=user in params["live"])
 
 
-def _record_progress(client: CephClient, given: Mapping[str, Any]) -> None:
+def _record_progress(client: CephClient, params: Mapping[str, Any]) -> None:
     """Store which users are done or, with `only_hosts`, which hosts have the new key so far."""
-    for name in filter(None, given["users"] or [given["restarted"]]):
-        if given["only_hosts"]:
-            key_rotation.record_hosts(client, given["group"], name, given["only_hosts"])
+    names = params["users"] or [params["restarted"]]  # a daemon may restart without a new key
+    for name in names:
+        if not name:
+            continue
+        if params["only_hosts"]:
+            key_rotation.record_hosts(client, params["group"], name, params["only_hosts"])
         else:
-            key_rotation.record_done(client, given["group"], name, given["generation"])
+            key_rotation.record_done(client, params["group"], name, params["generation"])
     # Mark the rotation as complete for each group whose users all have their new keys.
-    key_rotation.finish_groups(client, given["groups"], given["generation"])
+    key_rotation.finish_groups(client, params["groups"], params["generation"])
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:

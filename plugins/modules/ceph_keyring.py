@@ -116,7 +116,7 @@ from ..module_utils.host import client_keyrings
 
 _FOLDER_MODE = 0o750
 _SHARED_FOLDER_MODE = 0o755
-_EVERYBODY = 0o007
+_ACCESS_FOR_OTHERS = 0o007
 
 
 def wanted_keyrings(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
@@ -162,7 +162,7 @@ def application_keyrings(entries: list[dict[str, Any]]) -> list[managed_file.Man
                 )
             elif keyring.key_of(text, entity) != entry["key"]:
                 text = ceph_conf.edit(text, {entity: {"key": entry["key"]}})
-            is_private = Path(path).exists() and not Path(path).stat().st_mode & _EVERYBODY
+            is_private = Path(path).exists() and not Path(path).stat().st_mode & _ACCESS_FOR_OTHERS
             files[path] = managed_file.ManagedFile(
                 path, text, 0o600, entry["owner"], keep_attributes=is_private
             )
@@ -175,13 +175,13 @@ def record_files(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile
     Each service, such as the crash collector, has its own backup file.
     """
     present = [entry for entry in entries if entry["state"] == "present"]
-    files = [
-        keyring_record.build_record_file(
-            service, [_keyring_file(entry) for entry in present if entry["service"] == service]
-        )
-        for service in sorted({entry["service"] for entry in present} - {""})
-    ]
-    return [note for note in files if note]
+    services = {entry["service"] for entry in present if entry["service"] != ""}
+    backups: list[managed_file.ManagedFile] = []
+    for service in sorted(services):
+        keyrings = [_keyring_file(entry) for entry in present if entry["service"] == service]
+        if backup := keyring_record.build_record_file(service, keyrings):
+            backups.append(backup)
+    return backups
 
 
 def keyrings_to_restore(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
@@ -236,7 +236,8 @@ def _update_keyrings(
         removals = [file.path for file in all_files if not ceph_conf.parse(file.content)]
         files = [file for file in all_files if file.path not in removals]
     else:
-        files, removals = wanted_keyrings(entries), paths_to_remove(entries)
+        files = wanted_keyrings(entries)
+        removals = paths_to_remove(entries)
     changes = managed_file.outdated_files([*files, *keyrings_to_restore(entries)])
     rekeyed = [entry["entity"] for entry in filter(_replaces_key, entries)]
     diff = managed_file.diff(changes)
@@ -262,8 +263,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     failures: list[Failure] = []
     for path in dict.fromkeys(entry["path"] for entry in application_entries):
         with collect_failure(path, failures):
-            of_file = [entry for entry in entries if entry["path"] == path]
-            for name, items in _update_keyrings(of_file, noted=True, check=check).items():
+            file_entries = [entry for entry in entries if entry["path"] == path]
+            for name, items in _update_keyrings(file_entries, noted=True, check=check).items():
                 result[name] += items
     changed = bool(result["written"] or result["removed"])
     if failures:

@@ -113,7 +113,7 @@ _CLAIM: dict[str, dict[str, Any]] = {
 
 
 def _write(
-    api: kubernetes_api.Api, claim: str, entry: Mapping[str, Any] | None, given: Mapping[str, Any]
+    api: kubernetes_api.Api, claim: str, entry: Mapping[str, Any] | None, params: Mapping[str, Any]
 ) -> list[str]:
     """Write the Kubernetes objects for one bucket claim.
 
@@ -121,26 +121,26 @@ def _write(
     """
     if entry is None:
         return ["phase of ObjectBucket"] if bucket_claims.release(api, claim) else []
-    delivery = bucket_claims.ClaimObjectsWriter(api, entry)
-    delivery.write(given["secrets"][claim], given["variables"][claim])
-    return delivery.written
+    writer = bucket_claims.ClaimObjectsWriter(api, entry)
+    writer.write(params["secrets"][claim], params["variables"][claim])
+    return writer.written
 
 
-def _reconcile(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
+def _reconcile(params: dict[str, Any], *, check: bool) -> dict[str, Any]:
     # A claim without variables is skipped, because its bucket could not be created. A released
     # claim has the entry None.
     entries_by_claim = {
-        obc["claim"]: obc for obc in given["claims"] if obc["claim"] in given["variables"]
+        obc["claim"]: obc for obc in params["claims"] if obc["claim"] in params["variables"]
     }
-    entries_by_claim.update(dict.fromkeys(given["released"]))
+    entries_by_claim.update(dict.fromkeys(params["released"]))
     if check or not entries_by_claim:
         return commands.result(list(entries_by_claim))
-    api = kubernetes_api.Api("")
+    api = kubernetes_api.Api(namespace="")
     done: list[str] = []
     failures: list[Failure] = []
     for claim, entry in entries_by_claim.items():
         try:
-            done += [f"{claim}: {kind}" for kind in _write(api, claim, entry, given)]
+            done += [f"{claim}: {kind}" for kind in _write(api, claim, entry, params)]
         except ANY_ERROR as error:  # noqa: PERF203 - continue with the others
             failures.append(Failure(f"bucket claim {claim}", error))
     if failures:

@@ -46,7 +46,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
 
-_LINES = 3
+_LOG_LINES = 3
 
 
 def container_problems(pod: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
@@ -58,11 +58,11 @@ def container_problems(pod: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     for condition in status.get("conditions") or []:
         if condition.get("type") == "PodScheduled" and condition.get("status") != "True":
             yield "", f"has no node: {condition.get('message') or condition.get('reason')}"
-    listed = [
+    container_statuses = [
         *(status.get("initContainerStatuses") or []),
         *(status.get("containerStatuses") or []),
     ]
-    for entry in listed:
+    for entry in container_statuses:
         state = entry.get("state") or {}
         last = (entry.get("lastState") or {}).get("terminated") or {}
         waiting, ended = state.get("waiting"), state.get("terminated")
@@ -83,11 +83,11 @@ def _explain_daemon(
     pods = api.list("Pod", kubernetes_cluster.format_selector(selector))
     if not pods:
         return f"{name}: no pod"
-    problems = [
-        f"{text} {api.log(pod['metadata']['name'], container, _LINES) if container else ''}".strip()
-        for pod in pods
-        for container, text in container_problems(pod)
-    ]
+    problems: list[str] = []
+    for pod in pods:
+        for container, text in container_problems(pod):
+            log = api.log(pod["metadata"]["name"], container, _LOG_LINES) if container else ""
+            problems.append(f"{text} {log}".strip())
     return f"{name}: {'; '.join(problems) or 'its pod runs'}"
 
 

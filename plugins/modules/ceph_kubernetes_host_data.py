@@ -79,17 +79,17 @@ from ..module_utils.common import managed_file
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-_SHARED = ("log", "crash", "orchestrator")
+_SHARED_FOLDERS = ("log", "crash", "orchestrator")
 """The folders whose content cannot be assigned to one cluster."""
-_OSD = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}_.+")
+_OSD_FOLDER = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}_.+")
 """The name of an OSD's folder: the cluster's fsid, an underscore, and a suffix."""
-_MON = re.compile(r"mon-[a-z]+")
+_MON_FOLDER = re.compile(r"mon-[a-z]+")
 
 
 def mon_store_folders(root: Path) -> list[Path]:
     """List the folders that contain mons' stores."""
     entries = root.iterdir() if root.is_dir() else iter(())
-    return sorted(path for path in entries if _MON.fullmatch(path.name) and path.is_dir())
+    return sorted(path for path in entries if _MON_FOLDER.fullmatch(path.name) and path.is_dir())
 
 
 def belongs_to_cluster(store: Path, mon_key: str) -> bool:
@@ -110,9 +110,9 @@ def _folders(namespace_dir: Path) -> list[Path]:
 
 def _osd_folders(namespace_dir: Path, fsid: str) -> tuple[list[Path], list[Path]]:
     """Return the folders of this cluster's OSDs, and the folders of other clusters' OSDs."""
-    folders = [path for path in _folders(namespace_dir) if _OSD.fullmatch(path.name)]
-    ours = [path for path in folders if path.name.startswith(f"{fsid}_")]
-    return ours, [path for path in folders if path not in ours]
+    folders = [path for path in _folders(namespace_dir) if _OSD_FOLDER.fullmatch(path.name)]
+    our_folders = [path for path in folders if path.name.startswith(f"{fsid}_")]
+    return our_folders, [path for path in folders if path not in our_folders]
 
 
 def _remove_cluster_data(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
@@ -122,20 +122,23 @@ def _remove_cluster_data(parameters: Mapping[str, Any], *, check: bool) -> dict[
     """
     root = Path(parameters["root"])
     namespace_dir = root / parameters["namespace"]
-    mons = {
+    is_ours_by_store = {
         store: belongs_to_cluster(store, parameters["mon_key"]) for store in mon_store_folders(root)
     }
-    osds, others = _osd_folders(namespace_dir, parameters["fsid"])
-    kept = [*(store for store, is_ours in mons.items() if not is_ours), *others]
-    shared = [] if kept else [path for path in _folders(namespace_dir) if path.name in _SHARED]
-    to_remove = [*(store for store, is_ours in mons.items() if is_ours), *osds, *shared]
+    osds, foreign_osds = _osd_folders(namespace_dir, parameters["fsid"])
+    our_stores = [store for store, is_ours in is_ours_by_store.items() if is_ours]
+    foreign_stores = [store for store, is_ours in is_ours_by_store.items() if not is_ours]
+    to_keep = [*foreign_stores, *foreign_osds]
+    to_remove = [*our_stores, *osds]
+    if not to_keep:
+        to_remove += [path for path in _folders(namespace_dir) if path.name in _SHARED_FOLDERS]
     if not check:
         for path in to_remove:
             _remove(path)
         _remove_if_empty(namespace_dir)
-        kept += [path for path in to_remove if path.exists()]
-        to_remove = [path for path in to_remove if path not in kept]
-    paths = {"removed": [str(path) for path in to_remove], "kept": [str(path) for path in kept]}
+        to_keep += [path for path in to_remove if path.exists()]
+        to_remove = [path for path in to_remove if path not in to_keep]
+    paths = {"removed": [str(path) for path in to_remove], "kept": [str(path) for path in to_keep]}
     return {"changed": bool(to_remove), **paths}
 
 
@@ -144,7 +147,7 @@ def _remove(path: Path) -> None:
 
     Errors are ignored for folders that hold only logs, crash reports or empty mount points.
     """
-    if path.name in _SHARED:
+    if path.name in _SHARED_FOLDERS:
         shutil.rmtree(path, ignore_errors=True)
         return
     if path.is_symlink():

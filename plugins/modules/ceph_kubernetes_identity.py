@@ -104,11 +104,11 @@ def conflict_message(mon_secret: Mapping[str, Any] | None, parameters: Mapping[s
         return (
             f"{where} belongs to the cluster {existing.fsid}, not to {parameters['fsid']}: refused"
         )
-    for entity, key, given in (
+    for entity, key, wanted_key in (
         ("mon.", existing.mon_key, parameters["mon_key"]),
         ("client.admin", existing.admin_key, parameters["admin_key"]),
     ):
-        if key and key != given:
+        if key and key != wanted_key:
             return f"{where} holds another key of {entity} than was given: refused"
     return ""
 
@@ -132,14 +132,14 @@ class Writer:
         Pass `user_edited=True` for an object that people edit by hand. Such an object is written
         only if data is missing.
         """
-        live = self._api.get(body["kind"], body["metadata"]["name"]) or {}
-        live_data = live.get("data") or {}
-        complete = bool(live) and not set(body["data"]) - set(live_data)
-        if complete and (user_edited or not _lacks_owner_or_label(live, body)):
+        existing = self._api.get(body["kind"], body["metadata"]["name"]) or {}
+        existing_data = existing.get("data") or {}
+        is_complete = bool(existing) and set(body["data"]) <= set(existing_data)
+        if is_complete and (user_edited or not _lacks_owner_or_label(existing, body)):
             return
         self._record_write(body)
         if not self._check:
-            self._api.ensure({**body, "data": {**body["data"], **live_data}})
+            self._api.ensure({**body, "data": {**body["data"], **existing_data}})
 
     def ensure(self, body: dict[str, Any], keep: Sequence[str] = ()) -> None:
         """Create or update an object. The `spec` fields in `keep` retain their current values."""
@@ -151,26 +151,28 @@ class Writer:
 
         A different order of the addresses is not a change.
         """
-        live = self._api.get("Secret", body["metadata"]["name"])
-        existing = kubernetes_identity.secret_values(live)
+        existing = self._api.get("Secret", body["metadata"]["name"])
+        existing_values = kubernetes_identity.secret_values(existing)
         wanted = kubernetes_identity.secret_values(body)
-        same = kubernetes_identity.has_same_mons(existing, wanted)
-        if live is None or not same or _lacks_owner_or_label(live, body):
+        same = kubernetes_identity.has_same_mons(existing_values, wanted)
+        if existing is None or not same or _lacks_owner_or_label(existing, body):
             self.ensure(body)
 
     def _record_write(self, body: Mapping[str, Any]) -> None:
         self.written.append(f"{body['kind']} {body['metadata']['name']}")
 
 
-def _lacks_owner_or_label(live: Mapping[str, Any], body: Mapping[str, Any]) -> bool:
+def _lacks_owner_or_label(existing: Mapping[str, Any], body: Mapping[str, Any]) -> bool:
     """Return whether the existing object lacks a required ownerReference or label.
 
     A missing label on a Secret is ignored. Adding the label would change the Secret, and Rook
     restarts a daemon when its Secret changes.
     """
-    existing, wanted = live["metadata"], body["metadata"]
-    lacks_owner = bool(wanted.get("ownerReferences")) and not existing.get("ownerReferences")
-    has_labels = wanted["labels"].items() <= (existing.get("labels") or {}).items()
+    existing_metadata, wanted = existing["metadata"], body["metadata"]
+    lacks_owner = bool(wanted.get("ownerReferences")) and not existing_metadata.get(
+        "ownerReferences"
+    )
+    has_labels = wanted["labels"].items() <= (existing_metadata.get("labels") or {}).items()
     return lacks_owner or (not has_labels and body["kind"] != "Secret")
 
 
@@ -188,7 +190,8 @@ def assign_mon_addresses(
     address is left out. `mon_map` has the mons that are stored in the endpoints ConfigMap.
     """
     nodes = api.nodes(cluster.hostname_label)  # the address of each node, by its name
-    assigned, external = {}, kubernetes_mon.external_ids(cluster)
+    assigned: dict[str, Mon] = {}
+    external = kubernetes_mon.external_ids(cluster)
     for mon in mons:
         existing = mon_map.mons.get(mon["name"])
         address = mon["address"] or (existing.address if existing else "")
@@ -241,7 +244,7 @@ def _write_identity(parameters: Mapping[str, Any], *, check: bool) -> dict[str, 
     for body in kubernetes_identity.identity_secrets(cluster, parameters["fsid"].lower(), *keys):
         writer.create_or_complete(body)
     writer.create_or_complete(kubernetes_identity.override_config_map(cluster), user_edited=True)
-    live_endpoints = api.get("ConfigMap", MON_ENDPOINTS) or {}
+    existing_endpoints = api.get("ConfigMap", MON_ENDPOINTS) or {}
     current_map = kubernetes_client_conf.read_mon_map(api)
     mons = assign_mon_addresses(cluster, writer, api, parameters["mons"], current_map)
     external = tuple(sorted(mons.keys() & set(kubernetes_mon.external_ids(cluster))))
@@ -250,8 +253,8 @@ def _write_identity(parameters: Mapping[str, Any], *, check: bool) -> dict[str, 
     endpoints = kubernetes_identity.endpoints_config_map(cluster, wanted_map)
     if (
         wanted_map != current_map
-        or not live_endpoints
-        or _lacks_owner_or_label(live_endpoints, endpoints)
+        or not existing_endpoints
+        or _lacks_owner_or_label(existing_endpoints, endpoints)
     ):
         writer.ensure(endpoints)
     writer.config(kubernetes_identity.mon_host_secret(cluster, wanted_map))
@@ -260,7 +263,8 @@ def _write_identity(parameters: Mapping[str, Any], *, check: bool) -> dict[str, 
             listed = kubernetes_identity.mon_endpoints(wanted_map)
             kubernetes_csi_objects.update_mon_addresses(api, cluster, listed)
         mon_host = kubernetes_identity.mon_host(wanted_map)
-        fsid, admin_key = parameters["fsid"].lower(), parameters["admin_key"]
+        fsid = parameters["fsid"].lower()
+        admin_key = parameters["admin_key"]
         user = kubernetes_identity.ADMIN
         kubernetes_client_conf.write(fsid, mon_host, user, admin_key, cluster.namespace)
     addresses = {name: {"address": mon.address, "addrs": mon.addrs} for name, mon in mons.items()}

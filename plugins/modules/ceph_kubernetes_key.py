@@ -89,15 +89,16 @@ def with_key(values: Mapping[str, str], user: str, key: str) -> dict[str, str]:
 
 def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     cluster = kubernetes_cluster.parse(parameters["cluster"])
-    api, written = kubernetes_api.Api(cluster.namespace), []
+    api = kubernetes_api.Api(cluster.namespace)
+    written: list[str] = []
     for user, key in parameters["new_keys"].items():
         for name in secret_names(user):
-            live = api.get("Secret", name)
-            values = with_key(identity.secret_values(live), user, key)
-            if live and values != identity.secret_values(live):
+            secret = api.get("Secret", name)
+            values = with_key(identity.secret_values(secret), user, key)
+            if secret and values != identity.secret_values(secret):
                 written.append(name)
                 if not check:
-                    api.replace({**live, "data": identity.secret(cluster, name, values)["data"]})
+                    api.replace({**secret, "data": identity.secret(cluster, name, values)["data"]})
     if not check:
         client_conf.load_and_write_conf(api)  # the next task may need the admin's new key
         for daemon in parameters["restarts"]:

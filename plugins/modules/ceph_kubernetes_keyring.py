@@ -136,17 +136,17 @@ class Keyrings:
     def remove(self, entry: dict[str, Any]) -> bool:
         """Delete the user's Secret if the cluster owns it. Return whether it was deleted."""
         name = kubernetes_identity.keyring_name(entry["entity"])
-        live = self._api.get("Secret", name)
+        secret = self._api.get("Secret", name)
         if (
             entry["entity"] in _PERMANENT_USERS
-            or live is None
-            or not self._is_owned_by_cluster(live)
+            or secret is None
+            or not self._is_owned_by_cluster(secret)
         ):
             return False
         return self._check or self._api.delete("Secret", name)
 
-    def _is_owned_by_cluster(self, live: dict[str, Any]) -> bool:
-        owners = live["metadata"].get("ownerReferences") or []
+    def _is_owned_by_cluster(self, secret: dict[str, Any]) -> bool:
+        owners = secret["metadata"].get("ownerReferences") or []
         uids = {str(owner["uid"]) for owner in owners}
         if not self._cluster.uid:  # without a uid we create Secrets without owners
             return not uids

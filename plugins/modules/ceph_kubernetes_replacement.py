@@ -80,24 +80,25 @@ if TYPE_CHECKING:
 
 def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     api = kubernetes_api.Api(kubernetes_cluster.parse(parameters["cluster"]).namespace)
-    actions, stopped = [], []
+    actions, stopped_pod_selectors = [], []
     osds: list[ReplacedOsd] = parameters["osds"]
     for osd in osds:
         name = kubernetes_cluster.deployment_name("osd", osd["id"])
-        live = api.get("Deployment", name)
-        if live is None:
+        deployment = api.get("Deployment", name)
+        if deployment is None:
             continue
-        wanted = kubernetes_replacement.deployment_for_stage(live, osd["stage"])
-        if wanted != live:
+        wanted = kubernetes_replacement.deployment_for_stage(deployment, osd["stage"])
+        if wanted != deployment:
             actions.append(f"change Deployment {name}")
             if not check:
                 api.replace(wanted)
         if osd["stage"] == "stopped" and not check:
-            stopped.append(
-                kubernetes_cluster.format_selector(live["spec"]["selector"]["matchLabels"])
+            stopped_pod_selectors.append(
+                kubernetes_cluster.format_selector(deployment["spec"]["selector"]["matchLabels"])
             )
     kubernetes_api.wait_until(
-        lambda: not any(api.list("Pod", selector) for selector in stopped), parameters["wait"]
+        lambda: not any(api.list("Pod", selector) for selector in stopped_pod_selectors),
+        parameters["wait"],
     )
     return {"changed": bool(actions), "actions": actions}
 

@@ -67,21 +67,23 @@ def _restart_daemons(parameters: Mapping[str, Any], *, check: bool) -> dict[str,
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
     in_maintenance = kubernetes_maintenance.fetch_daemons(api)
-    names = [
-        name for name in map(_type_and_id, parameters["daemons"]) if name not in in_maintenance
+    daemons = [
+        daemon
+        for daemon in map(_type_and_id, parameters["daemons"])
+        if daemon not in in_maintenance
     ]
     old_pod_names = {
-        pod["metadata"]["name"] for name in names for pod in _pods(api, cluster, *name)
+        pod["metadata"]["name"] for daemon in daemons for pod in _pods(api, cluster, *daemon)
     }
     if not check:
-        for kind, daemon_id in names:
+        for kind, daemon_id in daemons:
             if kind in _TYPES_WITH_SEVERAL_PODS:
                 one_by_one.restart(api, daemon_types.by_name(kind).entity(daemon_id), _POD_SECONDS)
             else:
                 _delete_pods(api, cluster, kind, daemon_id)
         watch = stuck_pods.Watch(api)
         kubernetes_api.wait_until(
-            lambda: _are_pods_replaced(api, watch, cluster, names, old_pod_names),
+            lambda: _are_pods_replaced(api, watch, cluster, daemons, old_pod_names),
             float(parameters["wait"]),
         )
     return {
@@ -94,8 +96,8 @@ def _delete_pods(
     api: kubernetes_api.Api, cluster: kubernetes_cluster.Cluster, kind: str, daemon_id: str
 ) -> None:
     """Delete the daemon's pods. Raise CannotStartError first if a new pod could not start."""
-    if live := api.get("Deployment", kubernetes_cluster.deployment_name(kind, daemon_id)):
-        next_pod.require_start(api, live)
+    if deployment := api.get("Deployment", kubernetes_cluster.deployment_name(kind, daemon_id)):
+        next_pod.require_start(api, deployment)
     for pod in _pods(api, cluster, kind, daemon_id):
         api.delete("Pod", pod["metadata"]["name"])
 
@@ -108,8 +110,8 @@ def _pods(
     api: kubernetes_api.Api, cluster: kubernetes_cluster.Cluster, kind: str, daemon_id: str
 ) -> list[dict[str, Any]]:
     selector = kubernetes_cluster.selector(cluster, kind, daemon_id)
-    if live := api.get("Deployment", kubernetes_cluster.deployment_name(kind, daemon_id)):
-        selector = live["spec"]["selector"]["matchLabels"]
+    if deployment := api.get("Deployment", kubernetes_cluster.deployment_name(kind, daemon_id)):
+        selector = deployment["spec"]["selector"]["matchLabels"]
     return api.list("Pod", kubernetes_cluster.format_selector(selector))
 
 
@@ -117,16 +119,16 @@ def _are_pods_replaced(
     api: kubernetes_api.Api,
     watch: stuck_pods.Watch,
     cluster: kubernetes_cluster.Cluster,
-    names: Sequence[tuple[str, str]],
+    daemons: Sequence[tuple[str, str]],
     old_pod_names: set[str],
 ) -> bool:
     """Return whether the old pods are gone and every Deployment has a new pod that runs."""
-    for name in names:
-        if old_pod_names & {pod["metadata"]["name"] for pod in _pods(api, cluster, *name)}:
+    for daemon in daemons:
+        if old_pod_names & {pod["metadata"]["name"] for pod in _pods(api, cluster, *daemon)}:
             return False
-        live = api.get("Deployment", kubernetes_cluster.deployment_name(*name))
-        if live and not kubernetes_desired.is_rolled_out(live):
-            watch.raise_if_stuck(live["metadata"]["name"])
+        deployment = api.get("Deployment", kubernetes_cluster.deployment_name(*daemon))
+        if deployment and not kubernetes_desired.is_rolled_out(deployment):
+            watch.raise_if_stuck(deployment["metadata"]["name"])
             return False
     return True
 

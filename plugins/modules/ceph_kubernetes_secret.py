@@ -113,28 +113,30 @@ class Secrets:
         self.failures: list[Failure] = []
 
     def reconcile(self, entry: Mapping[str, Any]) -> None:
-        name, present = entry["name"], entry["state"] == "present"
+        name = entry["name"]
+        present = entry["state"] == "present"
         try:
             self._api = self._api_of(entry["namespace"] or self._cluster.namespace)
-            live = self._api.get("Secret", name)
-            if live and kubernetes_user_secrets.owner_uid(live) != entry["owner"]["uid"]:
+            existing = self._api.get("Secret", name)
+            if existing and kubernetes_user_secrets.owner_uid(existing) != entry["owner"]["uid"]:
                 if present:
                     self.failures.append(Failure(f"Secret {name}", _name_conflict_message(entry)))
             elif present:
-                self._write(entry, live)
-            elif live:
+                self._write(entry, existing)
+            elif existing:
                 self._remove(name)
         except ANY_ERROR as error:
             self.failures.append(Failure(f"Secret {name}", error))
 
-    def _write(self, entry: Mapping[str, Any], live: dict[str, Any] | None) -> None:
+    def _write(self, entry: Mapping[str, Any], existing: dict[str, Any] | None) -> None:
         wanted = kubernetes_user_secrets.secret(self._cluster, entry)
-        if live:
-            wanted = kubernetes_user_secrets.build_replacement(live, wanted)
-            if not kubernetes_user_secrets.differs(live, wanted):
+        if existing:
+            wanted = kubernetes_user_secrets.build_replacement(existing, wanted)
+            if not kubernetes_user_secrets.differs(existing, wanted):
                 return
         if not self._check:
-            (self._api.replace if live else self._api.create)(wanted)
+            write = self._api.replace if existing else self._api.create
+            write(wanted)
         self.written.append(entry["name"])
 
     def _remove(self, name: str) -> None:

@@ -87,20 +87,22 @@ class ServiceReconciler:
     Some services exist once per namespace: the mon addresses for CSI, the PodDisruptionBudgets,
     the ServiceMonitors (`monitors`), and the CronJob that prunes crash reports.
 
-    A `record` is the hash of a service's settings, which is stored in an annotation. Despite its
-    name, `before` maps each object that is written to a summary of the fields that change.
+    A `record` is the hash of a service's settings, which is stored in an annotation.
+    `changed_fields` maps each object that is written to a summary of the fields that change.
     `api.newest(kind)` is the newest API version that the server has for a kind.
     """
 
     def __init__(self, parameters: Mapping[str, Any], *, check: bool) -> None:
-        self._check, self._node = check, str(parameters["node"])
+        self._check = check
+        self._node = str(parameters["node"])
         self._cluster = kubernetes_cluster.parse(parameters["cluster"])
         self._api = kubernetes_api.Api(self._cluster.namespace)
         self.actions: list[str] = []
-        self.before: dict[str, str] = {}
+        self.changed_fields: dict[str, str] = {}
 
     def present(self, service: Mapping[str, Any]) -> None:
-        name, record = str(service["name"]), str(service.get("record") or "")
+        name = str(service["name"])
+        record = str(service.get("record") or "")
         if name == kubernetes_csi.NAME:
             self._publish_mon_addresses(record)
             return
@@ -120,9 +122,9 @@ class ServiceReconciler:
 
     def _ensure_node_service(self, name: str, record: str) -> None:
         deployment = kubernetes_services.deployment(self._cluster, name, self._node, record)
-        live = self._api.get("Deployment", deployment["metadata"]["name"])
-        deployment = kubernetes_adoption.adopt_node_service(live, deployment, f"ceph-{name}")
-        deployment = privileges.with_privileges_if_needed(self._cluster, live, deployment)
+        existing = self._api.get("Deployment", deployment["metadata"]["name"])
+        deployment = kubernetes_adoption.adopt_node_service(existing, deployment, f"ceph-{name}")
+        deployment = privileges.with_privileges_if_needed(self._cluster, existing, deployment)
         for wanted in (deployment, *kubernetes_services.services(self._cluster, name)):
             self._ensure_object(wanted)
         self._delete_orphans(name)
@@ -130,10 +132,10 @@ class ServiceReconciler:
     def _delete_orphans(self, name: str) -> None:
         """Delete the service's Deployments on nodes that no longer exist."""
         names = kubernetes_services.deployments_by_node(name, self._deployments(name))
-        existing = set(self._api.nodes(self._cluster.hostname_label))
-        if self._node not in existing:
+        existing_nodes = set(self._api.nodes(self._cluster.hostname_label))
+        if self._node not in existing_nodes:
             return  # the caller names nodes by another label, so all of them would seem deleted
-        for node in sorted(names.keys() - existing):
+        for node in sorted(names.keys() - existing_nodes):
             self._delete_object("Deployment", names[node])
 
     def _publish_mon_addresses(self, record: str) -> None:
@@ -154,8 +156,8 @@ class ServiceReconciler:
         self.actions += kubernetes_csi_objects.write(
             self._api, self._cluster, endpoints, check=self._check
         )
-        live = self._api.get("ConfigMap", kubernetes_csi.CONFIG)
-        self._ensure_object(kubernetes_csi.config_map(self._cluster, endpoints, record, live))
+        existing = self._api.get("ConfigMap", kubernetes_csi.CONFIG)
+        self._ensure_object(kubernetes_csi.config_map(self._cluster, endpoints, record, existing))
 
     def _ensure_osd_budgets(self, drain_settings: Mapping[str, Any], record: str) -> None:
         """Write the PodDisruptionBudgets of OSDs and mons, then delete the obsolete ones.
@@ -174,10 +176,12 @@ class ServiceReconciler:
         ):
             self._ensure_object(budget)
         self._delete_osd_budgets({budget["metadata"]["name"] for budget in wanted})
-        live = self._api.get("ConfigMap", PDB_STATE)
+        existing = self._api.get("ConfigMap", PDB_STATE)
         now = datetime.now(timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
         self._ensure_object(
-            kubernetes_budgets.drain_config_map(self._cluster, drain_settings, record, live, now)
+            kubernetes_budgets.drain_config_map(
+                self._cluster, drain_settings, record, existing, now
+            )
         )
 
     def _delete_osd_budgets(self, names_to_keep: set[str]) -> None:
@@ -190,17 +194,19 @@ class ServiceReconciler:
 
     def _ensure_object(self, wanted: dict[str, Any]) -> None:
         kind, name = wanted["kind"], wanted["metadata"]["name"]
-        live = self._api.get(kind, name)
-        if kubernetes_cluster.has_do_not_reconcile(live):
+        existing = self._api.get(kind, name)
+        if kubernetes_cluster.has_do_not_reconcile(existing):
             return
-        differing = kubernetes_drift.paths_to_update(live, wanted) if live else ["all of it"]
+        differing = (
+            kubernetes_drift.paths_to_update(existing, wanted) if existing else ["all of it"]
+        )
         if not differing:
             return
-        self.before[name] = kubernetes_drift.summarize_paths(differing)
-        self.actions.append(f"{'change' if live else 'create'} {kind} {name}")
+        self.changed_fields[name] = kubernetes_drift.summarize_paths(differing)
+        self.actions.append(f"{'change' if existing else 'create'} {kind} {name}")
         if not self._check:
             # This raises an error if a running pod would be replaced by one that cannot start.
-            next_pod.require_update(self._api, live, wanted)
+            next_pod.require_update(self._api, existing, wanted)
             self._api.ensure(wanted, keep=_IMMUTABLE_FIELDS.get(kind, ()))
 
     def absent(self, name: str) -> None:
@@ -213,7 +219,7 @@ class ServiceReconciler:
         deleted, each would still see the other's Deployment. Then the Service would stay forever.
         """
         if name == kubernetes_budgets.NAME:
-            self._delete_osd_budgets(set())
+            self._delete_osd_budgets(names_to_keep=set())
             # The mons' budget is deleted only if it was written for mons in maintenance.
             if kubernetes_budgets.mons_away(self._api.get("ConfigMap", PDB_STATE)):
                 self._delete_object(kubernetes_cluster.BUDGET, kubernetes_budgets.OF_MONS)
@@ -262,7 +268,10 @@ def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     return {
         "changed": bool(reconciler.actions),
         "actions": reconciler.actions,
-        "diff": {"before": dict.fromkeys(reconciler.before, ""), "after": reconciler.before},
+        "diff": {
+            "before": dict.fromkeys(reconciler.changed_fields, ""),
+            "after": reconciler.changed_fields,
+        },
     }
 
 

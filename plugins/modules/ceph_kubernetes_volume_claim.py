@@ -87,7 +87,7 @@ if TYPE_CHECKING:
 
     Object = dict[str, Any]
 
-_KIND = kubernetes_volume_claims.KIND
+_PVC = kubernetes_volume_claims.KIND
 _DISCARD_SECONDS = 30.0
 
 
@@ -97,7 +97,9 @@ class PvcReconciler:
     def __init__(self, parameters: Mapping[str, Any], *, check: bool) -> None:
         self._cluster = kubernetes_cluster.parse(parameters["cluster"])
         self._api = kubernetes_api.Api(self._cluster.namespace)
-        self._fsid, self._program, self._check = parameters["fsid"], parameters["program"], check
+        self._check = check
+        self._fsid = parameters["fsid"]
+        self._program = parameters["program"]
         self._encryption_program = parameters["encryption_program"]
         self._succession_program = parameters["succession_program"]
         self.actions: list[str] = []
@@ -106,7 +108,7 @@ class PvcReconciler:
         """Create the missing PVCs of one OSD (data, DB, WAL), and the Job that prepares it."""
         device_set, index = request["job"]["device_set"], request["index"]
         labels = {kubernetes_volume_claims.SET: device_set, kubernetes_volume_claims.INDEX: index}
-        pvcs = self._api.list(_KIND, kubernetes_cluster.format_selector(labels))
+        pvcs = self._api.list(_PVC, kubernetes_cluster.format_selector(labels))
         existing_by_role = {kubernetes_volume_claims.role_of(pvc): pvc for pvc in pvcs}
         claims = {}
         for role, template in request["templates"].items():
@@ -119,7 +121,8 @@ class PvcReconciler:
                 claims[role] = self._create(new_pvc)
         names = {role: pvc["metadata"]["name"] for role, pvc in claims.items()}
         if not self._jobs(kubernetes_claim_job.name(names["data"])):
-            job, data = {**request["job"], "volumes": names}, claims["data"]
+            job = {**request["job"], "volumes": names}
+            data = claims["data"]
             if "succession" in job:
                 job["succession"] = {**job["succession"], "program": self._succession_program}
             if kubernetes_osd_encryption.needs_secret(job) and not self._key_secret(names["data"]):
@@ -139,34 +142,37 @@ class PvcReconciler:
             self._replace(secret, kubernetes_volume_claims.without_cluster_as_owner(secret))
         self._change(
             request,
-            lambda live: kubernetes_volume_claims.with_fsid_annotation(live, self._fsid, osd),
+            lambda existing: kubernetes_volume_claims.with_fsid_annotation(
+                existing, self._fsid, osd
+            ),
         )
 
     def grow(self, request: Mapping[str, Any]) -> None:
         self._change(
-            request, lambda live: kubernetes_volume_claims.resized_claim(live, request["size"])
+            request,
+            lambda existing: kubernetes_volume_claims.resized_claim(existing, request["size"]),
         )
 
     def delete(self, request: Mapping[str, Any]) -> None:
         """Delete a PVC and the Secret with its key, if its annotation names this cluster."""
-        metadata = (self._api.get(_KIND, request["name"]) or {}).get("metadata") or {}
+        metadata = (self._api.get(_PVC, request["name"]) or {}).get("metadata") or {}
         if (metadata.get("annotations") or {}).get(kubernetes_volume_claims.FSID) == self._fsid:
             if secret := self._key_secret(request["name"]):
                 self._delete("Secret", secret["metadata"])
-            self._delete(_KIND, metadata)
+            self._delete(_PVC, metadata)
 
     def discard(self, request: Mapping[str, Any]) -> None:
         """Delete a PVC that never had a volume, and its key Secret if that is empty."""
         name = request["name"]
-        live = self._api.get(_KIND, name)
-        if live is None or not kubernetes_volume_claims.is_unbound(live):
+        existing = self._api.get(_PVC, name)
+        if existing is None or not kubernetes_volume_claims.is_unbound(existing):
             return
         if not self._check:
-            metadata = live["metadata"]
-            self._api.delete(_KIND, name, metadata["uid"], metadata["resourceVersion"])
+            metadata = existing["metadata"]
+            self._api.delete(_PVC, name, metadata["uid"], metadata["resourceVersion"])
             # A replacement PVC for a mon has the same name, so the old PVC must be gone first.
-            kubernetes_api.wait_until(lambda: not self._api.get(_KIND, name), _DISCARD_SECONDS)
-        self.actions.append(f"delete {_KIND} {name}")
+            kubernetes_api.wait_until(lambda: not self._api.get(_PVC, name), _DISCARD_SECONDS)
+        self.actions.append(f"delete {_PVC} {name}")
         if (secret := self._key_secret(name)) and not any((secret.get("data") or {}).values()):
             self._delete("Secret", secret["metadata"])
 
@@ -176,7 +182,7 @@ class PvcReconciler:
 
     def rotate(self, request: Mapping[str, Any]) -> None:
         """Write the CronJob that rotates the encryption key of the OSD on a PVC."""
-        if claim := self._api.get(_KIND, request["name"]):
+        if claim := self._api.get(_PVC, request["name"]):
             version = self._api.newest(kubernetes_cluster.CRON_JOB)
             body = kubernetes_key_rotation.cron_job(
                 self._cluster, request, claim, version, self._encryption_program
@@ -185,8 +191,8 @@ class PvcReconciler:
                 self.actions.append(f"write {body['kind']} {body['metadata']['name']}")
 
     def remove_rotation(self, request: Mapping[str, Any]) -> None:
-        if live := self._api.get(kubernetes_cluster.CRON_JOB, request["name"]):
-            self._delete(kubernetes_cluster.CRON_JOB, live["metadata"])
+        if existing := self._api.get(kubernetes_cluster.CRON_JOB, request["name"]):
+            self._delete(kubernetes_cluster.CRON_JOB, existing["metadata"])
 
     def _key_secret(self, claim: str) -> Object | None:
         return self._api.get("Secret", kubernetes_osd_encryption.secret_name(claim))
@@ -196,20 +202,24 @@ class PvcReconciler:
 
     def _create(self, body: Object) -> Object:
         """Create and return the object. In check mode, return it with a stand-in name and uid."""
-        named = {"name": body["metadata"].get("generateName"), "uid": "", **body["metadata"]}
-        made = {**body, "metadata": named} if self._check else self._api.create(body)
-        self.actions.append(f"create {body['kind']} {made['metadata']['name']}")
-        return made
+        stand_in_metadata = {
+            "name": body["metadata"].get("generateName"),
+            "uid": "",
+            **body["metadata"],
+        }
+        created = {**body, "metadata": stand_in_metadata} if self._check else self._api.create(body)
+        self.actions.append(f"create {body['kind']} {created['metadata']['name']}")
+        return created
 
-    def _change(self, request: Mapping[str, Any], changed: Callable[[Object], Object]) -> None:
-        if live := self._api.get(_KIND, request["name"]):
-            self._replace(live, changed(live))
+    def _change(self, request: Mapping[str, Any], edit: Callable[[Object], Object]) -> None:
+        if existing := self._api.get(_PVC, request["name"]):
+            self._replace(existing, edit(existing))
 
-    def _replace(self, live: Object, wanted: Object) -> None:
-        if wanted != live:
+    def _replace(self, existing: Object, wanted: Object) -> None:
+        if wanted != existing:
             if not self._check:
                 self._api.replace(wanted)
-            self.actions.append(f"change {live['kind']} {live['metadata']['name']}")
+            self.actions.append(f"change {existing['kind']} {existing['metadata']['name']}")
 
     def _delete(self, kind: str, metadata: Mapping[str, Any]) -> None:
         if not self._check:

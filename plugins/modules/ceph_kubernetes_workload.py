@@ -111,8 +111,7 @@ if TYPE_CHECKING:
 class Workloads:
     """Writes and removes COSI drivers and NVMe-oF gateways. Each method yields its changes.
 
-    `workload["object"]` is the custom resource that owns the workload. `live` is an object as it is
-    in the API server, or None.
+    `workload["object"]` is the custom resource that owns the workload.
     """
 
     def __init__(self, cluster: kubernetes_cluster.Cluster, *, check: bool) -> None:
@@ -122,18 +121,20 @@ class Workloads:
     def write(self, workload: Mapping[str, Any]) -> Iterator[str]:
         is_driver = workload["object"]["kind"] == kubernetes_cosi.KIND
         wanted = self._driver_objects(workload) if is_driver else self._gateway_objects(workload)
-        existing = [self._api.get(body["kind"], body["metadata"]["name"]) for body in wanted]
-        for body, live in zip(wanted, existing):
-            if live and not _belongs_to(live, workload):
+        existing_objects = [
+            self._api.get(body["kind"], body["metadata"]["name"]) for body in wanted
+        ]
+        for body, existing in zip(wanted, existing_objects):
+            if existing and not _belongs_to(existing, workload):
                 raise KubernetesError(
                     f"{body['kind']} {body['metadata']['name']} was made for something else, so it "
                     "stays as it is. Delete it, or choose another name"
                 )
-        for body, live in zip(wanted, existing):
+        for body, existing in zip(wanted, existing_objects):
             if body["kind"] == "Deployment":
                 # Store the settings in an annotation, so that later plans can show what changed.
-                kubernetes_cluster.describe(body, live, own=workload.get("described"))
-            yield from self._ensure(body, live)
+                kubernetes_cluster.describe(body, existing, own=workload.get("described"))
+            yield from self._ensure(body, existing)
 
     def remove(self, workload: Mapping[str, Any]) -> Iterator[str]:
         """Delete the workload's ConfigMap, Service and Deployment.
@@ -144,19 +145,19 @@ class Workloads:
         name = workload["name"]
         config = kubernetes_nvmeof.config_map_name(name)
         for kind, object_name in (("ConfigMap", config), ("Service", name), ("Deployment", name)):
-            live = self._api.get(kind, object_name)
-            if live and _belongs_to(live, workload):
+            existing = self._api.get(kind, object_name)
+            if existing and _belongs_to(existing, workload):
                 if not self._check:
-                    self._api.delete(kind, object_name, live["metadata"]["uid"])
+                    self._api.delete(kind, object_name, existing["metadata"]["uid"])
                 yield f"{kind} {object_name} removed"
 
-    def _ensure(self, wanted: Object, live: Object | None) -> Iterator[str]:
+    def _ensure(self, wanted: Object, existing: Object | None) -> Iterator[str]:
         kind, name = wanted["kind"], wanted["metadata"]["name"]
-        if live and _is_headless(live) != _is_headless(wanted) and not self._check:
+        if existing and _is_headless(existing) != _is_headless(wanted) and not self._check:
             self._api.delete(kind, name)  # Kubernetes cannot change the address of a Service
         if not self._check:
             # Raise an error if a running pod would be replaced by one that cannot start.
-            next_pod.require_update(self._api, live, wanted)
+            next_pod.require_update(self._api, existing, wanted)
         # `keep` lists the fields of the spec that an update must leave as they are.
         keep = kubernetes_api.SERVICE_KEEPS if kind == "Service" else ("selector",)
         if outcome := self._api.ensure(wanted, keep=keep, check=self._check):
@@ -201,9 +202,9 @@ def _default_image(user: str) -> str:
     return str(image).strip()
 
 
-def _belongs_to(live: Mapping[str, Any], workload: Mapping[str, Any]) -> bool:
+def _belongs_to(existing: Mapping[str, Any], workload: Mapping[str, Any]) -> bool:
     owner = workload["object"]
-    return kubernetes_workloads.owner_of(live) == (owner["kind"], owner["name"])
+    return kubernetes_workloads.owner_of(existing) == (owner["kind"], owner["name"])
 
 
 def _is_headless(service: Mapping[str, Any]) -> bool:
@@ -214,11 +215,11 @@ def _reconcile(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
     workloads = Workloads(kubernetes_cluster.parse(parameters["cluster"]), check=check)
     actions: list[str] = []
     failures = []
-    for given in parameters["workloads"]:
+    for entry in parameters["workloads"]:
         workload = {
-            **given,
+            **entry,
             # `record` is a config hash; `descriptions` maps it to the settings that were hashed.
-            "described": parameters.get("descriptions", {}).get(given.get("record")),
+            "described": parameters.get("descriptions", {}).get(entry.get("record")),
         }
         try:
             actions += (

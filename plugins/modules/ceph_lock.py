@@ -151,11 +151,11 @@ def open_locks(parameters: Mapping[str, Any], *, check: bool) -> Iterator[Locks]
     Only the lock file is used then.
     """
     own_claim = lock_attempts.LockAttempt(
-        parameters["owner"], parameters["id"], parameters["seconds"], 0.0
+        parameters["owner"], parameters["id"], parameters["seconds"], expires=0.0
     )
     may_skip_ceph = check or parameters["state"] == "absent"
     if not parameters["in_cluster"] or (may_skip_ceph and cluster.lacks_connection_files()):
-        yield Locks(own_claim, None)
+        yield Locks(own_claim, store=None)
         return
     with cluster.connect(parameters) as client:
         yield Locks(own_claim, locks.CephStore(client))
@@ -180,9 +180,11 @@ def difference(
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    state, now = module.params["state"], time.time()
+    state = module.params["state"]
+    now = time.time()
     with open_locks(module.params, check=module.check_mode) as cluster_lock:
-        claims, own_claim = cluster_lock.observe(), cluster_lock.own_claim
+        claims = cluster_lock.observe()
+        own_claim = cluster_lock.own_claim
         diff = difference(claims, own_claim, state, now)
         has_own_claim = own_claim.id in claims
         competitor = None

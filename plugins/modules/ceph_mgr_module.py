@@ -138,7 +138,8 @@ class Modules(NamedTuple):
 
 
 def observe(client: CephClient) -> Modules:
-    listed, dump = client.command("mgr module ls"), client.command("mgr dump")
+    listed = client.command("mgr module ls")
+    dump = client.command("mgr dump")
     return Modules(
         available=bool(dump.get("available")),
         enabled=frozenset(map(_name, listed.get("enabled_modules", ()))),
@@ -177,7 +178,8 @@ def modules_to_restart(current: Modules, wanted: Sequence[Mapping[str, Any]]) ->
 
 
 def _must_restart(current: Modules, module: Mapping[str, Any]) -> bool:
-    url, wanted_url = current.services.get(module["name"], ""), module["serves"] or {}
+    url = current.services.get(module["name"], "")
+    wanted_url = module["serves"] or {}
     if module["restart"]:
         return current.available
     return bool(url) and not _url_matches(url, wanted_url)
@@ -213,23 +215,27 @@ def restart(
 ) -> list[Failure]:
     """Disable and enable the mgr modules, and wait after each step. Return the failures."""
 
-    def now() -> Modules:
+    def read_modules() -> Modules:
         return read_until(time.monotonic() + wait_seconds, client, lambda: observe(client))
 
     failures: list[Failure] = []
     for name in names:
         with collect_failure(_subject(name), failures):
             client.command("mgr module disable", module=name)
-    disabled, deadline = _without_failed(names, failures), time.monotonic() + _MOVING_SECONDS
-    while time.monotonic() < deadline and _is_disable_pending(now(), disabled, before):
+    disabled = _without_failed(names, failures)
+    deadline = time.monotonic() + _MOVING_SECONDS
+    while time.monotonic() < deadline and _is_disable_pending(read_modules(), disabled, before):
         time.sleep(_PAUSE / 4)
     for name in names:  # even a failed command may have disabled the module
         # Report only the first failure of each module.
         with collect_failure(_subject(name), failures if name in disabled else []):
             _force_enable(client, name)
-    enabled, deadline = _without_failed(names, failures), time.monotonic() + wait_seconds
+    enabled = _without_failed(names, failures)
+    deadline = time.monotonic() + wait_seconds
     while (
-        enabled and time.monotonic() < deadline and not _are_modules_serving(now(), enabled, before)
+        enabled
+        and time.monotonic() < deadline
+        and not _are_modules_serving(read_modules(), enabled, before)
     ):
         time.sleep(_PAUSE)
     return failures
@@ -244,18 +250,20 @@ def _without_failed(names: Iterable[str], failures: Sequence[Failure]) -> list[s
     return [name for name in names if _subject(name) not in failed]
 
 
-def _are_modules_serving(now: Modules, names: Sequence[str], before: Modules) -> bool:
+def _are_modules_serving(current: Modules, names: Sequence[str], before: Modules) -> bool:
     """Return whether a mgr is active and the restarted modules publish their URLs again."""
-    return now.available and all(name in now.services for name in names if name in before.services)
+    return current.available and all(
+        name in current.services for name in names if name in before.services
+    )
 
 
-def _is_disable_pending(now: Modules, names: Sequence[str], before: Modules) -> bool:
+def _is_disable_pending(current: Modules, names: Sequence[str], before: Modules) -> bool:
     """Return whether the active mgr still serves any of the modules that we just disabled.
 
     A mgr needs a moment to notice that a module was disabled. It then restarts with a new id.
     """
-    is_same_mgr = now.available and now.active_gid == before.active_gid
-    return is_same_mgr and any(name in now.services for name in names)
+    is_same_mgr = current.available and current.active_gid == before.active_gid
+    return is_same_mgr and any(name in current.services for name in names)
 
 
 def apply(
@@ -334,11 +342,12 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted, wait_seconds = module.params["modules"], module.params["patience"]
     if module.check_mode and cluster.lacks_connection_files():
         current = Modules(available=False, enabled=frozenset(), always_on=frozenset())
-        return _result(difference(current, wanted), [])
+        return _result(difference(current, wanted), restarts=[])
     failures: list[Failure] = []
     with cluster.connect(module.params) as client:
         current = observe(client) if module.check_mode else wait_for_urls(client, wanted)
-        changes, restarts = difference(current, wanted), modules_to_restart(current, wanted)
+        changes = difference(current, wanted)
+        restarts = modules_to_restart(current, wanted)
         if not module.check_mode:
             failures += _change_modules(client, current, changes, module.params)
             failures += restart(client, restarts, current, wait_seconds=wait_seconds)

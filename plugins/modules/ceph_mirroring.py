@@ -180,7 +180,9 @@ class MirroringSetup:
     """Applies the task's mirroring settings to one pool, namespace or filesystem at a time."""
 
     def __init__(self, session: mirror_steps.Session, parameters: Entry) -> None:
-        self._session, self._client, self._parameters = session, session.client, parameters
+        self._session = session
+        self._client = session.client
+        self._parameters = parameters
         # The id of each existing pool and filesystem, by names such as `pool/images`.
         self._ids = mirror_records.pool_and_filesystem_ids(
             self._client.command("osd dump"), self._client.command("fs dump")
@@ -253,9 +255,8 @@ class MirroringSetup:
 
     def _exists(self, name: str) -> bool:
         __, pool, *namespace = name.split("/")
-        if (
-            mirror_records.without_namespace(name) not in self._ids
-        ):  # the pool or filesystem is missing
+        pool_or_filesystem = mirror_records.without_namespace(name)
+        if pool_or_filesystem not in self._ids:
             return False
         return not namespace or namespace[0] in pool_removal.namespaces(pool)
 
@@ -301,15 +302,15 @@ def _sort_key(entry: Entry) -> tuple[bool, int]:
     Mirroring is enabled for a pool first, and then for its namespaces. It is disabled in
     the opposite order.
     """
-    present, depth = entry["state"] == "present", entry["name"].count("/")
+    present = entry["state"] == "present"
+    depth = entry["name"].count("/")
     return present, depth if present else -depth
 
 
 def _subject(name: str) -> str:
     kind, pool_or_fs, *namespace = name.split("/")
-    return (
-        f"mirroring of {''.join(f'namespace {part} of ' for part in namespace)}{kind} {pool_or_fs}"
-    )
+    prefix = "".join(f"namespace {part} of " for part in namespace)
+    return f"mirroring of {prefix}{kind} {pool_or_fs}"
 
 
 def _attempt(subject: str, action: Callable[[], None]) -> Iterator[Failure]:

@@ -199,7 +199,8 @@ def apply(
     Stop if a mon with new addresses does not rejoin the quorum in time. Return two lists: the mons
     that got new addresses, and the mon that did not rejoin, if any.
     """
-    staying, done = set(current.quorum), []
+    staying = set(current.quorum)
+    readdressed: list[str] = []
     for name in changes.removals:
         staying.discard(name)
         if successor := _next_tiebreaker(client.command("mon dump"), name, staying):
@@ -208,10 +209,11 @@ def apply(
     for name, addrs in changes.addresses.items():
         arguments = {"name": name, "addrs": addrs}
         epoch = _change_monmap(client, "mon set-addrs", arguments, staying - {name}, timeout)
-        done.append(name)
-        if _wait_for_quorum(client, epoch, {name}, min(timeout, _REJOIN_SECONDS)):
-            return done, [name]
-    return done, []
+        readdressed.append(name)
+        missing = _wait_for_quorum(client, epoch, {name}, min(timeout, _REJOIN_SECONDS))
+        if missing:
+            return readdressed, [name]
+    return readdressed, []
 
 
 def _next_tiebreaker(monmap: Mapping[str, Any], leaving: str, in_quorum: set[str]) -> str:
@@ -238,7 +240,7 @@ def _change_monmap(
 
     The change starts an election. Return the election epoch from before the change.
     """
-    before = int(client.command("quorum_status")["election_epoch"])
+    old_epoch = int(client.command("quorum_status")["election_epoch"])
     try:
         client.command(command, **arguments)
     except CephError as error:
@@ -246,10 +248,10 @@ def _change_monmap(
         # quorum shows whether the command worked.
         if error.errno != errno.ETIMEDOUT:
             raise
-    missing = _wait_for_quorum(client, before, required_mons, timeout)
+    missing = _wait_for_quorum(client, old_epoch, required_mons, timeout)
     if missing:
         raise CephError(0, f"after {command} {arguments['name']} not in quorum: {missing}")
-    return before
+    return old_epoch
 
 
 def _wait_for_quorum(
@@ -283,17 +285,17 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         if problem:
             module.fail_json(msg=problem)
         removals, addresses = changes
-        done: list[str] = sorted(addresses)
+        readdressed: list[str] = sorted(addresses)
         outside: list[str] = []
         if not module.check_mode:
-            done, outside = apply(client, changes, current, module.params["wait"])
+            readdressed, outside = apply(client, changes, current, module.params["wait"])
     staying = [name for name in current.all if name not in removals]
     diff = {
         "before": {"mons": current.all, **_format_addresses(current, addresses)},
         "after": {"mons": staying, **addresses},
     }
-    details = {"removed": removals, "readdressed": done, "outside": outside}
-    return {"changed": any(changes), **details, "diff": diff}
+    details = {"removed": removals, "readdressed": readdressed, "outside": outside}
+    return {"changed": bool(removals or addresses), **details, "diff": diff}
 
 
 def _format_addresses(current: Members, names: Mapping[str, str]) -> dict[str, str]:

@@ -80,8 +80,8 @@ _TRIES = 20
 def _store_request(module: AnsibleModule) -> dict[str, Any]:
     """Store the request in the config-key store, if a move is under way.
 
-    "Intents" are our entries in that store. `MOVE_STATE_KEY` has the progress of the current move,
-    and `MOVE_REQUEST` the user's request, such as `{"wish": "pause"}`.
+    The entry `MOVE_STATE_KEY` has the progress of the current move, and `MOVE_REQUEST` the user's
+    request, such as `{"wish": "pause"}`.
     """
     request = {"wish": module.params["action"]}
     with cluster.connect(module.params) as client:
@@ -116,7 +116,8 @@ def _move(module: AnsibleModule) -> dict[str, Any]:
     with cluster.connect(parameters) as client:
         try:
             move = _read(client, check=module.check_mode)
-            move.state.share, move.state.hours = parameters["share"], parameters["hours"]
+            move.state.share = parameters["share"]
+            move.state.hours = parameters["hours"]
             if parameters["action"] == "hold":
                 move.hold(parameters["replaced"])
             else:

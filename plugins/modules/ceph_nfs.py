@@ -113,7 +113,7 @@ _CLUSTER: dict[str, dict[str, Any]] = {
     "principal": {"type": "str", "default": ""},
     "record": {"type": "str", "default": ""},
 }
-_NO_ANSWER = (
+_POOL_TIMEOUT_MESSAGE = (
     f"the pool {POOL} does not answer. If the cluster has too few hosts for its replicas, describe "
     f"the pool with a CephBlockPool that has `name: {POOL}`"
 )
@@ -125,12 +125,14 @@ def _find_pool(client: CephClient) -> Mapping[str, Any] | None:
 
 
 def _pool_commands(pool: Mapping[str, Any] | None, *, create: bool) -> list[commands.Command]:
-    on_pool = {"pool": POOL, "yes_i_really_mean_it": True}
-    enable_application = commands.Command("osd pool application enable", {**on_pool, "app": "nfs"})
+    pool_arguments = {"pool": POOL, "yes_i_really_mean_it": True}
+    enable_application = commands.Command(
+        "osd pool application enable", {**pool_arguments, "app": "nfs"}
+    )
     if pool is None and not create:
         raise CephError(errno.ENOENT, f"the pool {POOL} does not exist")
     if pool is None:
-        return [commands.Command("osd pool create", on_pool), enable_application]
+        return [commands.Command("osd pool create", pool_arguments), enable_application]
     return [] if pool["application_metadata"] else [enable_application]
 
 
@@ -140,9 +142,8 @@ def _request_restart_for_new_pool(client: CephClient, name: str, pool_id: int) -
     That is the case if the cluster's record ends with another pool id. The request is a `REMOUNT`
     record: the orchestrator restarts the servers when its value changes.
     """
-    record = str(config_keys.get(client, f"{managed_resources.PREFIX}{KIND}/{name}") or "").strip(
-        '"'
-    )
+    stored = config_keys.get(client, f"{managed_resources.PREFIX}{KIND}/{name}")
+    record = str(stored or "").strip('"')
     if record and record.rpartition("-")[2] != str(pool_id):
         managed_resources.write_record(client, export_changes.REMOUNT, name, f"pool-{pool_id}")
 
@@ -155,21 +156,22 @@ class _Task:
         self.change_log: list[str] = []
         self.failures: list[Failure] = []
 
-    def ensure_clusters(self, given: Mapping[str, Any]) -> None:
+    def ensure_clusters(self, params: Mapping[str, Any]) -> None:
         pool_commands = _pool_commands(
-            _find_pool(self._client), create=given["create_pool"] or self._check
+            _find_pool(self._client), create=params["create_pool"] or self._check
         )
         if not self._check:
             for command in pool_commands:
                 self._client.command(command.prefix, **command.arguments)
         self.change_log += [command.command_line for command in pool_commands]
         if pool := _find_pool(self._client):
-            for wanted in given["clusters"]:
+            for wanted in params["clusters"]:
                 with self._isolate_errors(f"NFS cluster {wanted['name']}"):
                     self._ensure(wanted, pool["pool_id"])
 
     def _ensure(self, wanted: Mapping[str, Any], pool_id: int) -> None:
-        client, check, name = self._client, self._check, wanted["name"]
+        client, check = self._client, self._check
+        name = wanted["name"]
         self.change_log += client.call(partial(rados_objects.prepare, wanted=wanted, check=check))
         if wanted["record"]:
             if not check:
@@ -182,10 +184,10 @@ class _Task:
                 for server in wanted["servers"]:
                     managed_resources.write_record(client, SERVER, server, name)
 
-    def remove(self, given: Mapping[str, Any]) -> None:
+    def remove(self, params: Mapping[str, Any]) -> None:
         client, check = self._client, self._check
-        has_pool = given["former_servers"] and _find_pool(client)
-        for server in given["former_servers"]:
+        has_pool = params["former_servers"] and _find_pool(client)
+        for server in params["former_servers"]:
             with self._isolate_errors(f"nfs.{server}"):
                 removal = partial(rados_objects.remove_server, server=server, check=check)
                 if has_pool:
@@ -194,7 +196,7 @@ class _Task:
                     managed_resources.delete_record(client, SERVER, server)
         if check:
             return
-        for name in given["former_clusters"]:
+        for name in params["former_clusters"]:
             with self._isolate_errors(f"NFS cluster {name}"):
                 managed_resources.delete_record(client, export_changes.REMOUNT, name)
                 managed_resources.delete_record(client, KIND, name)
@@ -219,21 +221,21 @@ def _evict(client: CephClient, module: AnsibleModule) -> list[str]:
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    given, check = module.params, module.check_mode
+    params, check = module.params, module.check_mode
     if check and cluster.lacks_connection_files():
-        return commands.result([f"prepare {nfs['name']}" for nfs in given["clusters"]])
-    with cluster.connect(given) as client:
+        return commands.result([f"prepare {nfs['name']}" for nfs in params["clusters"]])
+    with cluster.connect(params) as client:
         try:
             task = _Task(client, check=check)
-            if given["clusters"]:
-                task.ensure_clusters(given)
-            task.remove(given)
+            if params["clusters"]:
+                task.ensure_clusters(params)
+            task.remove(params)
             done = [*task.change_log, *_evict(client, module)]
             return commands.result_or_fail(module, done, task.failures)
         except CephError as error:
             if error.errno != errno.ETIMEDOUT:
                 raise
-            raise CephError(error.errno, f"{_NO_ANSWER} ({error.message})") from error
+            raise CephError(error.errno, f"{_POOL_TIMEOUT_MESSAGE} ({error.message})") from error
 
 
 def main() -> None:

@@ -137,11 +137,11 @@ _EXPORT: dict[str, dict[str, Any]] = {
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = module.params["exports"]
     if module.check_mode and cluster.lacks_connection_files():
-        shown = (
+        lines = (
             f"nfs export apply {export['cluster']} {export['pseudo_path']}" for export in wanted
         )
-        return commands.result(list(shown))
-    done: list[str] = []
+        return commands.result(list(lines))
+    command_log: list[str] = []
     failures: list[Failure] = []
     with cluster.connect(module.params) as client:
         for nfs_cluster in dict.fromkeys(export["cluster"] for export in wanted):
@@ -152,10 +152,10 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
                 failures += cluster_exports.reconcile(
                     [export for export in wanted if export["cluster"] == nfs_cluster]
                 )
-                done += cluster_exports.change_log
+                command_log += cluster_exports.change_log
             except ANY_ERROR as error:  # noqa: PERF203 - continue with the others
                 failures.append(Failure(f"NFS cluster {nfs_cluster}", error))
-    return commands.result_or_fail(module, done, failures)
+    return commands.result_or_fail(module, command_log, failures)
 
 
 def main() -> None:

@@ -177,15 +177,14 @@ _OPTION_LIST_KINDS = {
     "gateway_options": gateway_options.KIND,
     "hidden_options": gateway_options.SECRETS,
 }
-# The suboptions of the entries in `removed` (_REMOVED), in `stores` (_STORE), and in both.
-_SHARED: dict[str, dict[str, Any]] = {
+_COMMON_OPTIONS: dict[str, dict[str, Any]] = {
     "name": {"type": "str", "required": True},
     "pools": {"type": "list", "elements": "str", "default": []},
     **{name: {"type": "str", "default": ""} for name in ("realm", "zonegroup", "zone")},
 }
-_REMOVED = {**_SHARED, "shared_pool": {"type": "str", "default": ""}}
-_STORE = {
-    **_SHARED,
+_REMOVED_OPTIONS = {**_COMMON_OPTIONS, "shared_pool": {"type": "str", "default": ""}}
+_STORE_OPTIONS = {
+    **_COMMON_OPTIONS,
     "layout": {"type": "dict", "default": {}},
     "record": {"type": "str", "default": ""},
     "default": {"type": "bool", "default": False},
@@ -249,8 +248,10 @@ def _update_external_stores(
 
 
 def _creation_commands(store: Mapping[str, Any]) -> Iterator[str]:
-    nothing = object_stores.ExistingSites()
-    yield from (_format_command(store, words) for words in object_stores.commands(store, nothing))
+    no_sites = object_stores.ExistingSites()
+    yield from (
+        _format_command(store, arguments) for arguments in object_stores.commands(store, no_sites)
+    )
 
 
 def _ensure_store(
@@ -283,11 +284,11 @@ def _ensure_store(
             store_layouts.ensure(admin, records, store, existing_pools)
             return
         existing = object_stores.observe(name)
-        for words in object_stores.commands(store, existing):
+        for arguments in object_stores.commands(store, existing):
             # `zonegroup set` restores the zone group as the realm's current period has it
             # (`committed`). It is the only command that needs a document as its input.
-            restores = words == object_stores.RESTORE_GROUP
-            admin.change(*words, document=existing.committed if restores else None)
+            restores = arguments == object_stores.RESTORE_GROUP
+            admin.change(*arguments, document=existing.committed if restores else None)
     except ANY_ERROR as error:
         yield Failure(f"object store {name}", error)
 
@@ -304,7 +305,7 @@ def _remove_store(
     try:
         rules = client.command("osd crush rule dump")
         existing_pools = {
-            pool["name"]: pool for pool in pools.pools(client.command("osd dump"), rules, {})
+            pool["name"]: pool for pool in pools.pools(client.command("osd dump"), rules, df={})
         }
         existing = object_store_removal.observe(name, existing_pools)
         if remaining_buckets := object_store_removal.describe_buckets(
@@ -312,10 +313,10 @@ def _remove_store(
         ):
             yield Failure(f"object store {name}", NotEmptyError(f"buckets: [{remaining_buckets}]"))
             return
-        for words in object_store_removal.realm_commands(name, existing):
+        for arguments in object_store_removal.realm_commands(name, existing):
             if not check:
-                object_stores.run_admin(name, words)
-            command_log.append(_format_command(store, words))
+                object_stores.run_admin(name, arguments)
+            command_log.append(_format_command(store, arguments))
         last = object_store_removal.is_last_store(name, existing)
         for command in object_store_removal.pool_commands(store, existing_pools, last=last):
             if not check:
@@ -336,12 +337,17 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             **cluster.ARGUMENTS,
-            "stores": {"type": "list", "elements": "dict", "default": [], "options": _STORE},
+            "stores": {
+                "type": "list",
+                "elements": "dict",
+                "default": [],
+                "options": _STORE_OPTIONS,
+            },
             "removed": {
                 "type": "list",
                 "elements": "dict",
                 "default": [],
-                "options": _REMOVED,
+                "options": _REMOVED_OPTIONS,
             },
             "external": {"type": "list", "elements": "dict", "default": []},
             "secrets": {"type": "dict", "default": {}, "no_log": True},

@@ -265,12 +265,12 @@ _ACCOUNT = {
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = module.params["users"]
     if module.check_mode and cluster.lacks_connection_files():
-        new = (
-            _format_command(user, words)
-            for user in wanted
-            for words in object_users.commands(user, None)
-        )
-        return commands.result(list(new))
+        lines: list[str] = []
+        for user in wanted:
+            lines += [
+                _format_command(user, command) for command in object_users.commands(user, None)
+            ]
+        return commands.result(lines)
     command_log: list[str] = []
     failures: list[Failure] = []
     foreign: list[dict[str, str]] = []
@@ -295,11 +295,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
                 )
                 if isinstance(error, managed_resources.NotOursError):
                     foreign.append({"name": user["name"], "store": user["store"]})
-        failures += [
-            failure
-            for user in module.params["removed"]
-            for failure in _remove_user(client, user, pools, command_log, check=module.check_mode)
-        ]
+        for user in module.params["removed"]:
+            failures += _remove_user(client, user, pools, command_log, check=module.check_mode)
         for account in module.params["removed_accounts"]:
             failures += _reconcile_account(
                 module, client, {**account, "absent": True}, pools, command_log
@@ -318,7 +315,8 @@ def _reconcile_account(
     key = f"{account['store']}/{account['name']}"
     pool_id = pools.get(object_stores.meta_pool(account))
     subject = f"account {account['name']} of object store {account['store']}"
-    check, absent = module.check_mode, account.get("absent")
+    check = module.check_mode
+    absent = account.get("absent")
     if pool_id is None:
         if not (check or absent):
             yield Failure(subject, "there is no such object store")
@@ -414,7 +412,8 @@ def _check_ownership(
     differing = []
     if existing and not user["take_over"]:
         differing = object_users.differences(user, existing)
-        differing += ["other keys"] if _lacks_keys(user, existing) else []
+        if _lacks_keys(user, existing):
+            differing.append("other keys")
     record.claim(exists=existing is not None, differences=differing)
 
 
@@ -491,14 +490,14 @@ def _run(
     *,
     check: bool,
 ) -> None:
-    for words in pending:
+    for command in pending:
         if not check:
-            user_commands.run(user, words)
-        command_log.append(_format_command(user, words))
+            user_commands.run(user, command)
+        command_log.append(_format_command(user, command))
 
 
-def _format_command(user: Mapping[str, Any], words: Collection[str]) -> str:
-    return f"{user['store']}: {' '.join(words)}"
+def _format_command(user: Mapping[str, Any], command: Collection[str]) -> str:
+    return f"{user['store']}: {' '.join(command)}"
 
 
 def main() -> None:

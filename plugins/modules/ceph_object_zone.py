@@ -275,7 +275,7 @@ class _Task:
 
     def _create_zone(self, zone: Entry) -> None:
         """Create or update a zone. If that fails and the zone is unusable, add it to `missing`."""
-        failure_count, joined = len(self.failures), False
+        failure_count = len(self.failures)
         with self._admin_catching_errors(zone["realm"], zone["zonegroup"], zone["name"]) as admin:
             absent = [name for name in zone["pools"] if name not in self._pools]
             if absent and not admin.check:  # in check mode, the pools may not be created yet
@@ -283,6 +283,7 @@ class _Task:
             zones.ensure_zone(admin, self._records, zone, self._keys(zone))
         if len(self.failures) == failure_count:
             return
+        joined = False
         with suppress(ANY_ERROR):  # a zone that was there before the failure still serves
             joined = zones.has_joined(admin)
         if not joined:
@@ -328,9 +329,8 @@ class _Task:
         if not entry["keys_from"]:
             return None
         secret_data = self._parameters["secrets"].get(entry["keys_from"]) or {}
-        access, secret = (
-            str(secret_data.get(key) or "").strip() for key in ("access-key", "secret-key")
-        )
+        access = str(secret_data.get("access-key") or "").strip()
+        secret = str(secret_data.get("secret-key") or "").strip()
         if not access or not secret:
             raise HostError(f"the Secret {entry['keys_from']} lacks access-key or secret-key")
         return Keys(access, secret)

@@ -58,7 +58,7 @@ from ..module_utils.shared.stored import ORCH_MODULE
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-_OPTION = "mgr/orchestrator/orchestrator"
+_BACKEND_OPTION = "mgr/orchestrator/orchestrator"
 _PREFIX = "ceph-orchestrator/snapshot/"
 _SECONDS = 120.0
 
@@ -79,12 +79,12 @@ def _store(client: CephClient, snapshot: Mapping[str, Any]) -> None:
 
 def _is_backend(client: CephClient) -> bool:
     return any(
-        (option["name"], option["value"]) == (_OPTION, ORCH_MODULE)
+        (option["name"], option["value"]) == (_BACKEND_OPTION, ORCH_MODULE)
         for option in client.command("config dump")
     )
 
 
-def _enable(client: CephClient, given: Mapping[str, Any]) -> None:
+def _enable(client: CephClient, params: Mapping[str, Any]) -> None:
     """Enable the mgr module as the backend of `ceph orch`, and wait until it answers.
 
     Both commands need `force`: the mgrs find the module only when they restart, and the option
@@ -94,12 +94,12 @@ def _enable(client: CephClient, given: Mapping[str, Any]) -> None:
         client.command("mgr module enable", module=ORCH_MODULE, force=True)
     except CephError:  # up to Ceph 16, `force` is a string, not a boolean
         client.command("mgr module enable", module=ORCH_MODULE, force="--force")
-    client.command("config set", who="mgr", name=_OPTION, value=ORCH_MODULE, force=True)
+    client.command("config set", who="mgr", name=_BACKEND_OPTION, value=ORCH_MODULE, force=True)
 
     def probe() -> readiness.ProbeResult:
         try:
-            with cluster.connect(given) as fresh:
-                fresh.command("orch status", target="mgr")
+            with cluster.connect(params) as new_client:
+                new_client.command("orch status", target="mgr")
         except CephError as error:
             return readiness.ProbeResult([error.message], {})
         return readiness.ProbeResult([], {})
@@ -112,33 +112,37 @@ def _enable(client: CephClient, given: Mapping[str, Any]) -> None:
 
 def _disable(client: CephClient) -> None:
     if _is_backend(client):
-        client.command("config rm", who="mgr", name=_OPTION)
-    _store(client, {})
+        client.command("config rm", who="mgr", name=_BACKEND_OPTION)
+    _store(client, snapshot={})
     client.command("mgr module disable", module=ORCH_MODULE)
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    given, enabled, done = module.params, module.params["enabled"], []
-    with cluster.connect(given) as client:
-        if given["snapshot"]:
-            done.append(f"ceph config-key set {_PREFIX}*")
+    params = module.params
+    enabled = params["enabled"]
+    command_log: list[str] = []
+    with cluster.connect(params) as client:
+        if params["snapshot"]:
+            command_log.append(f"ceph config-key set {_PREFIX}*")
             if not module.check_mode:
-                _store(client, given["snapshot"])
-        for key, value in given["plain_keys"].items():
+                _store(client, params["snapshot"])
+        for key, value in params["plain_keys"].items():
             if client.command("config-key dump", key=key).get(key) != value:
-                done.append(f"ceph config-key set {key}")
+                command_log.append(f"ceph config-key set {key}")
                 if not module.check_mode:
                     client.command("config-key set", key=key, inbuf=str(value).encode())
         if enabled is not None:
             is_enabled = ORCH_MODULE in client.command("mgr dump")["modules"]
             is_selected = _is_backend(client)
             if is_enabled != enabled or is_selected != enabled:
-                done.append(f"ceph mgr module {'enable' if enabled else 'disable'} {ORCH_MODULE}")
+                command_log.append(
+                    f"ceph mgr module {'enable' if enabled else 'disable'} {ORCH_MODULE}"
+                )
                 if enabled and not module.check_mode:
-                    _enable(client, given)
+                    _enable(client, params)
                 elif not module.check_mode:
                     _disable(client)
-    return commands.result(done)
+    return commands.result(command_log)
 
 
 def main() -> None:

@@ -96,7 +96,7 @@ if TYPE_CHECKING:
     from ..module_utils.shared.removal_arguments import SanitizeArguments
 
 
-_AT_ONCE = 8
+_DISKS_AT_ONCE = 8
 _LIST_SECONDS = 60.0
 _ZAP_SECONDS = 24 * 3600.0
 
@@ -162,8 +162,10 @@ def apply(
     wipe_options: sanitize.WipeOptions,
 ) -> list[WipeResult]:
     """Wipe the disks that passed the safety check, in parallel because large disks are slow."""
-    with ThreadPoolExecutor(max_workers=_AT_ONCE) as pool:
-        return list(pool.map(lambda decision: _wipe_disk(decision, owner, wipe_options), decisions))
+    with ThreadPoolExecutor(max_workers=_DISKS_AT_ONCE) as threads:
+        return list(
+            threads.map(lambda decision: _wipe_disk(decision, owner, wipe_options), decisions)
+        )
 
 
 def _wipe_disk(
@@ -231,26 +233,24 @@ def _raise_if_running(osd: lvm_list.LvmOsd) -> None:
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    given: SanitizeArguments = module.params
-    owner = owner_of(given["fsid"])
-    decisions = observe(owner, given["devices"])
-    lvm_osds = _list_lvm_osds(module) if given["osds"] else []
-    lvm_results = decide_lvm_removals(given["osds"], given["fsid"], lvm_osds)
+    params: SanitizeArguments = module.params
+    owner = owner_of(params["fsid"])
+    decisions = observe(owner, params["devices"])
+    lvm_osds = _list_lvm_osds(module) if params["osds"] else []
+    lvm_results = decide_lvm_removals(params["osds"], params["fsid"], lvm_osds)
     uuids_to_zap = {volume.path for volume in lvm_results if volume.changed}
     protected_by_osd = {
         osd: _partition_blockers(osd) for osd in lvm_osds if osd.uuid in uuids_to_zap
     }
     if module.check_mode:
-        results = [
-            WipeResult(disk.path, disk.clear, disk.refusal) for disk in decisions
-        ] + lvm_results
+        results = [WipeResult(disk.path, disk.clear, disk.refusal) for disk in decisions]
+        results += lvm_results
     else:
         wipe_options = sanitize.WipeOptions(
-            given["method"], given["data_source"], given["iteration"]
+            params["method"], params["data_source"], params["iteration"]
         )
-        results = apply(decisions, owner, wipe_options) + [
-            volume for volume in lvm_results if not volume.changed
-        ]
+        results = apply(decisions, owner, wipe_options)
+        results += [volume for volume in lvm_results if not volume.changed]
         for osd, protected in protected_by_osd.items():
             results.append(_zap_lvm_osd(osd, wipe_options, protected))
         _rescan_devices([disk.device for disk in decisions if disk.clear])

@@ -97,9 +97,11 @@ def apply(client: CephClient, kinds: list[str], wanted: Mapping[str, float]) -> 
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    given = {kind: module.params[kind] for kind in full_ratios.KINDS}
+    requested = {kind: module.params[kind] for kind in full_ratios.KINDS}
     wanted = {
-        kind: full_ratios.round_ratio(value) for kind, value in given.items() if value is not None
+        kind: full_ratios.round_ratio(value)
+        for kind, value in requested.items()
+        if value is not None
     }
     if module.check_mode and cluster.lacks_connection_files():
         return result(_DEFAULTS, difference(_DEFAULTS, wanted), wanted)

@@ -166,8 +166,8 @@ def apply(client: CephClient, changes: Changes, crush_location: str) -> None:
         if osd_id in changes.placed:
             client.command("osd crush reweight", name=f"osd.{osd_id}", weight=weight)
         else:
-            place = crush_location.replace(",", " ").replace(";", " ").split()
-            client.command("osd crush create-or-move", id=osd_id, weight=weight, args=place)
+            location = crush_location.replace(",", " ").replace(";", " ").split()
+            client.command("osd crush create-or-move", id=osd_id, weight=weight, args=location)
     for osd_id, affinity in changes.affinities.items():
         client.command("osd primary-affinity", id=osd_id, weight=affinity)
 
@@ -177,21 +177,23 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         return {"changed": False, "weights": {}, "affinities": {}}
     with cluster.connect(module.params) as client:
         current = observe(client)
-        place = module.params["crush_location"]
-        changes = difference(current, module.params["osds"], placing=bool(place))
+        location = module.params["crush_location"]
+        changes = difference(current, module.params["osds"], placing=bool(location))
         if not module.check_mode:
-            apply(client, changes, place)
-    before = {f"osd.{osd_id}": current.affinities[osd_id] for osd_id in changes.affinities}
-    after = {f"osd.{osd_id}": affinity for osd_id, affinity in changes.affinities.items()}
-    new = {f"osd.{osd_id}": weight for osd_id, weight in changes.weights.items()}
-    weights = {f"osd.{osd_id}": current.weights.get(osd_id, "none") for osd_id in changes.weights}
+            apply(client, changes, location)
+    old_affinities = {f"osd.{osd_id}": current.affinities[osd_id] for osd_id in changes.affinities}
+    new_affinities = {f"osd.{osd_id}": affinity for osd_id, affinity in changes.affinities.items()}
+    new_weights = {f"osd.{osd_id}": weight for osd_id, weight in changes.weights.items()}
+    old_weights = {
+        f"osd.{osd_id}": current.weights.get(osd_id, "none") for osd_id in changes.weights
+    }
     return {
         "changed": bool(changes.weights or changes.affinities),
         "weights": {str(osd_id): weight for osd_id, weight in changes.weights.items()},
         "affinities": {str(osd_id): affinity for osd_id, affinity in changes.affinities.items()},
         "diff": {
-            "before": {"primary_affinity": before, "weight": weights},
-            "after": {"primary_affinity": after, "weight": new},
+            "before": {"primary_affinity": old_affinities, "weight": old_weights},
+            "after": {"primary_affinity": new_affinities, "weight": new_weights},
         },
     }
 

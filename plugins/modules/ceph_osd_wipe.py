@@ -1,6 +1,6 @@
 """Wipes the devices of one destroyed OSD, and leaves other OSDs on the same disks alone.
 
-`given` has the module's options: the cluster's `fsid`, the OSD's `uuid`, and `data`, which says
+`params` has the module's options: the cluster's `fsid`, the OSD's `uuid`, and `data`, which says
 whether the data device is wiped too. The argument `volumes` maps each logical volume (`vg/lv`) to
 its LVM tags. `links` are the /dev/disk/by-partuuid links of the OSD's DB and WAL partitions.
 """
@@ -94,34 +94,34 @@ _ZAP_SECONDS = 600.0
 _DEVICE_TAGS = ("ceph.db_uuid=", "ceph.wal_uuid=")
 
 
-def volumes_to_wipe(volumes: Mapping[str, Sequence[str]], given: WipeArguments) -> list[str]:
+def volumes_to_wipe(volumes: Mapping[str, Sequence[str]], params: WipeArguments) -> list[str]:
     """Return the paths of the volumes to wipe. The data volume comes last."""
-    osd_tags = {f"ceph.osd_fsid={given['uuid']}", f"ceph.cluster_fsid={given['fsid']}"}
-    return [
-        f"/dev/{name}"
-        for kind in ("wal", "db", *(["block"] if given["data"] else []))
-        for name, tags in volumes.items()
-        if {*osd_tags, f"ceph.type={kind}"} <= set(tags)
-    ]
+    osd_tags = {f"ceph.osd_fsid={params['uuid']}", f"ceph.cluster_fsid={params['fsid']}"}
+    kinds = ("wal", "db", "block") if params["data"] else ("wal", "db")
+    paths: list[str] = []
+    for kind in kinds:
+        required_tags = {*osd_tags, f"ceph.type={kind}"}
+        paths += [f"/dev/{name}" for name, tags in volumes.items() if required_tags <= set(tags)]
+    return paths
 
 
-def devices_to_wipe(disks: Sequence[devices.Device], given: WipeArguments) -> list[str]:
+def devices_to_wipe(disks: Sequence[devices.Device], params: WipeArguments) -> list[str]:
     """Return the paths of the devices whose BlueStore label has the OSD's uuid.
 
-    If `given["data"]` is false, return only the DB and WAL devices. The label tells them apart
+    If `params["data"]` is false, return only the DB and WAL devices. The label tells them apart
     from the data device: only the data device's label contains an OSD id.
     """
-    return [
-        disk.path
-        for disk in disks
-        if disk.osd and disk.osd["uuid"] == given["uuid"] and not disk.holders
-        if given["data"] or disk.osd["id"] < 0
-        if _is_chosen(disk.path, given)
-    ]
+    paths: list[str] = []
+    for disk in disks:
+        if not disk.osd or disk.osd["uuid"] != params["uuid"] or disk.holders:
+            continue
+        if (params["data"] or disk.osd["id"] < 0) and _is_chosen(disk.path, params):
+            paths.append(disk.path)
+    return paths
 
 
-def _is_chosen(path: str, given: WipeArguments) -> bool:
-    return not given["device"] or blank.resolve(path) == blank.resolve(given["device"])
+def _is_chosen(path: str, params: WipeArguments) -> bool:
+    return not params["device"] or blank.resolve(path) == blank.resolve(params["device"])
 
 
 def encrypted_partitions(
@@ -143,23 +143,22 @@ def encrypted_partitions(
 
 def _partition_links(volumes: Mapping[str, Sequence[str]], uuid: str) -> set[str]:
     """Return the partitions that the OSD's tags name as its DB and WAL."""
-    return {
-        lvm_list.partition_link(tag.partition("=")[2])
-        for tags in volumes.values()
-        if f"ceph.osd_fsid={uuid}" in tags
-        for tag in tags
-        if tag.startswith(_DEVICE_TAGS)
-    }
+    links: set[str] = set()
+    for tags in volumes.values():
+        if f"ceph.osd_fsid={uuid}" in tags:
+            partuuids = (tag.partition("=")[2] for tag in tags if tag.startswith(_DEVICE_TAGS))
+            links.update(lvm_list.partition_link(partuuid) for partuuid in partuuids)
+    return links
 
 
 def volumes_on_device(
-    volumes: Mapping[str, Sequence[str]], given: WipeArguments
+    volumes: Mapping[str, Sequence[str]], params: WipeArguments
 ) -> dict[str, Sequence[str]]:
     """Return those of `volumes` that are on the given device, or that are this device.
 
     Raise HostError if one of them belongs to no OSD. A plan does not see inactive volumes.
     """
-    device = blank.resolve(given["device"])
+    device = blank.resolve(params["device"])
     group = osd_volumes.find_group(device) if volumes else None
     on_device = {
         name: tags
@@ -168,7 +167,7 @@ def volumes_on_device(
     }
     for name, tags in on_device.items():
         if not any(tag.startswith("ceph.osd_fsid=") for tag in tags):
-            raise HostError(f"{given['device']} also holds the volume {name}, so it is left alone")
+            raise HostError(f"{params['device']} also holds the volume {name}, so it is left alone")
     return on_device
 
 
@@ -177,9 +176,9 @@ def _require_stopped(path: str) -> None:
         raise HostError(f"an OSD runs on {path}, so it is left alone")
 
 
-def _zap_partition(path: str, opened: Sequence[str]) -> None:
+def _zap_partition(path: str, crypt_devices: Sequence[str]) -> None:
     _require_stopped(path)
-    for device in opened:
+    for device in crypt_devices:
         program.run(["cryptsetup", "close", device], _ZAP_SECONDS)
     prepare_volumes.clear_head(path)
 
@@ -195,31 +194,34 @@ def _zap_volume(path: str) -> None:
         systemctl.trigger_udev([path], _LIST_SECONDS)
 
 
-def _wipe(given: WipeArguments, *, check: bool) -> tuple[list[str], dict[str, str]]:
+def _wipe(params: WipeArguments, *, check: bool) -> tuple[list[str], dict[str, str]]:
     """Return the wiped devices, and the reason for each partition that is left alone."""
     all_devices = devices.collect(_LIST_SECONDS)
     tags_by_volume = (
         prepare_volumes.read_volume_tags() if lvm_list.may_hold_osds(all_devices) else {}
     )
-    if given["device"]:
-        volume_paths = volumes_to_wipe(volumes_on_device(tags_by_volume, given), given)
+    if params["device"]:
+        volume_paths = volumes_to_wipe(volumes_on_device(tags_by_volume, params), params)
     else:
-        volume_paths = volumes_to_wipe(tags_by_volume, given)
-    links = _partition_links(tags_by_volume, given["uuid"])
-    partitions = encrypted_partitions(all_devices, links, given["uuid"])
-    partitions = {path: partitions[path] for path in partitions if _is_chosen(path, given)}
-    refusals = osd_partitions.unproven_partitions(links, all_devices, given["uuid"])
+        volume_paths = volumes_to_wipe(tags_by_volume, params)
+    links = _partition_links(tags_by_volume, params["uuid"])
+    partitions = encrypted_partitions(all_devices, links, params["uuid"])
+    partitions = {path: partitions[path] for path in partitions if _is_chosen(path, params)}
+    refusals = osd_partitions.unproven_partitions(links, all_devices, params["uuid"])
     zapped = [*partitions, *volume_paths]
     if check:
-        return zapped or devices_to_wipe(all_devices, given), refusals
-    for path, opened in partitions.items():  # first, because only the volumes' tags name them
-        _zap_partition(path, opened)
+        return zapped or devices_to_wipe(all_devices, params), refusals
+    for (
+        path,
+        crypt_devices,
+    ) in partitions.items():  # first, because only the volumes' tags name them
+        _zap_partition(path, crypt_devices)
     for path in volume_paths:
         _zap_volume(path)
-    disks = devices_to_wipe(devices.collect(_LIST_SECONDS) if zapped else all_devices, given)
+    disks = devices_to_wipe(devices.collect(_LIST_SECONDS) if zapped else all_devices, params)
     # `sanitize.clear` wipes only a label with this uuid. The set also allows such a label if it has
     # no fsid, like that of a DB device.
-    owner = sanitize.Owner(given["fsid"], frozenset([given["uuid"]]), only_uuid=given["uuid"])
+    owner = sanitize.Owner(params["fsid"], frozenset([params["uuid"]]), only_uuid=params["uuid"])
     for path in disks:
         sanitize.clear(path, owner, sanitize.WipeOptions())
         systemctl.trigger_udev([path], _LIST_SECONDS)

@@ -223,7 +223,7 @@ _POOL: dict[str, dict[str, Any]] = {
 def observe(client: CephClient) -> tuple[dict[str, Mapping[str, Any]], set[str]]:
     """Return the pools by name, and the names of the CRUSH rules."""
     rules = client.command("osd crush rule dump")
-    existing = pools.pools(client.command("osd dump"), rules, {})
+    existing = pools.pools(client.command("osd dump"), rules, df={})
     return {pool["name"]: pool for pool in existing}, {rule["rule_name"] for rule in rules}
 
 
@@ -268,21 +268,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     command_log: list[str] = []
     with cluster.connect(module.params) as client:
         existing, rules = observe(client)
-        has_owned_pools = any(pool["owner"] for pool in wanted)
-        # Config-key entries mark the pools whose creation an interrupted run has begun.
-        creations_begun = (
-            client.command("config-key dump", key=managed_resources.NEW_POOL)
-            if has_owned_pools
-            else ()
-        )
-        pending: dict[str, list[commands.Command]] = {}
-        failures: list[Failure] = []
-        for pool in wanted:
-            name = pool["name"]
-            with collect_failure(f"pool {name}", failures):
-                pending[name] = list(
-                    pool_setup.commands(pool, existing.get(name), rules, creations_begun)
-                )
+        pending, failures = _plan_commands(client, wanted, existing, rules)
         wanted = [pool for pool in wanted if pool["name"] in pending]
         is_recording = bool(wanted) and module.params["record"] and not module.check_mode
         if is_recording:
@@ -313,6 +299,29 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     return commands.result_or_fail(module, command_log, failures)
 
 
+def _plan_commands(
+    client: CephClient,
+    wanted: Sequence[Mapping[str, Any]],
+    existing: Mapping[str, Mapping[str, Any]],
+    rules: set[str],
+) -> tuple[dict[str, list[commands.Command]], list[Failure]]:
+    """Return the commands for each pool, and a failure for each pool that cannot be set up."""
+    has_owned_pools = any(pool["owner"] for pool in wanted)
+    # Config-key entries mark the pools whose creation an interrupted run has begun.
+    creations_begun = (
+        client.command("config-key dump", key=managed_resources.NEW_POOL) if has_owned_pools else ()
+    )
+    pending: dict[str, list[commands.Command]] = {}
+    failures: list[Failure] = []
+    for pool in wanted:
+        name = pool["name"]
+        with collect_failure(f"pool {name}", failures):
+            pending[name] = list(
+                pool_setup.commands(pool, existing.get(name), rules, creations_begun)
+            )
+    return pending, failures
+
+
 def _record_earlier_values(
     client: CephClient,
     wanted: Iterable[Mapping[str, Any]],
@@ -328,7 +337,8 @@ def _record_earlier_values(
 def _record_pools(client: CephClient, finished: Iterable[Mapping[str, Any]]) -> Iterator[Failure]:
     """Update the pools' records after the changes. Yield a failure if that is not possible."""
     try:
-        stored, (existing_pools, __) = earlier_values.read(client), observe(client)
+        stored = earlier_values.read(client)
+        existing_pools, __ = observe(client)
         records = pool_records.after_changes(stored, finished, existing_pools)
         earlier_values.write(client, stored, records)
     except ANY_ERROR as error:
@@ -412,12 +422,8 @@ def _remove_pools(
         if contents:
             yield Failure(f"pool {name}", NotEmptyError(contents))
         else:
-            pending = {
-                name: list(
-                    pool_removal.commands(name, existing_pools.get(name), rules_of_other_pools)
-                )
-            }
-            yield from _send_commands(client, pending, command_log, check=check)
+            removal = pool_removal.commands(name, existing_pools.get(name), rules_of_other_pools)
+            yield from _send_commands(client, {name: list(removal)}, command_log, check=check)
 
 
 def _set_rbd_statistics(
@@ -461,20 +467,20 @@ def _send_commands(
     the list `command_log`.
     """
     failed: set[str] = set()
-    for number in range(max(map(len, pending_commands.values()), default=0)):
-        wave = {
-            pool: pool_commands[number]
+    for round_index in range(max(map(len, pending_commands.values()), default=0)):
+        batch = {
+            pool: pool_commands[round_index]
             for pool, pool_commands in pending_commands.items()
-            if number < len(pool_commands) and pool not in failed
+            if round_index < len(pool_commands) and pool not in failed
         }
         try:
-            errors = {} if check else send_batch(client, wave)
+            errors = {} if check else send_batch(client, batch)
         except CephError as error:  # the connection is lost
-            yield Failure(f"pools {', '.join(wave)}", error)
+            yield Failure(f"pools {', '.join(batch)}", error)
             return
         failed |= errors.keys()
         command_log.extend(
-            command.command_line for pool, command in wave.items() if pool not in errors
+            command.command_line for pool, command in batch.items() if pool not in errors
         )
         yield from (Failure(f"pool {pool}", error) for pool, error in errors.items())
 

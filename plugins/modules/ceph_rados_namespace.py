@@ -93,7 +93,10 @@ if TYPE_CHECKING:
 
 KIND = "CephBlockPoolRadosNamespace"
 _SECONDS = 60.0
-_PLACE = {"pool": {"type": "str", "required": True}, "name": {"type": "str", "required": True}}
+_NAMESPACE_OPTIONS = {
+    "pool": {"type": "str", "required": True},
+    "name": {"type": "str", "required": True},
+}
 
 
 class Namespaces:
@@ -118,7 +121,8 @@ class Namespaces:
                 raise HostError("there is no such pool")
             self._run("create", pool, name)
             return
-        key, exists = f"{pool}/{name}", name in _namespace_names(pool)
+        key = f"{pool}/{name}"
+        exists = name in _namespace_names(pool)
         record = managed_resources.OwnerMark(
             self._client, KIND, key, self._pools[pool], check=self._check
         )
@@ -156,15 +160,9 @@ def _format_command(verb: str, pool: str, name: str) -> str:
 
 
 def _namespace_names(pool: str) -> set[str]:
-    words = [
-        "rbd",
-        "namespace",
-        "ls",
-        *pool_removal.pool_and_namespace_options(pool),
-        "--format",
-        "json",
-    ]
-    return {str(entry["name"]) for entry in json.loads(program.run(words, _SECONDS) or "[]")}
+    pool_options = pool_removal.pool_and_namespace_options(pool)
+    command = ["rbd", "namespace", "ls", *pool_options, "--format", "json"]
+    return {str(entry["name"]) for entry in json.loads(program.run(command, _SECONDS) or "[]")}
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
@@ -199,9 +197,9 @@ def _apply_to_each(action: Any, namespaces: list[dict[str, str]]) -> Iterator[Fa
 
 
 def main() -> None:
-    places = {"type": "list", "elements": "dict", "default": [], "options": _PLACE}
+    places = {"type": "list", "elements": "dict", "default": [], "options": _NAMESPACE_OPTIONS}
     emptied = {"emptied": {"type": "bool", "default": False}}
-    removed = {**places, "options": {**_PLACE, **emptied}}
+    removed = {**places, "options": {**_NAMESPACE_OPTIONS, **emptied}}
     module = AnsibleModule(
         argument_spec={**cluster.ARGUMENTS, "namespaces": places, "removed": removed},
         supports_check_mode=True,

@@ -145,7 +145,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping
 
 
-_NOT_YET = (errno.ETIMEDOUT, errno.ENOENT, errno.ECONNREFUSED)
+_NO_QUORUM_ERRORS = (errno.ETIMEDOUT, errno.ENOENT, errno.ECONNREFUSED)
 _PAUSE = 0.5
 _PEERING_SECONDS = 60.0
 
@@ -185,15 +185,15 @@ def _connect_with_retries(parameters: Mapping[str, Any], seconds: float) -> Iter
     Mons on other hosts don't answer before there is a quorum. And a mon may answer late while
     other daemons start on its host.
     """
-    until = time.monotonic() + seconds
+    deadline = time.monotonic() + seconds
     while True:
         with contextlib.ExitStack() as stack:
             try:
                 client = stack.enter_context(cluster.connect(parameters))
             except CephError as error:
-                awaits_quorum = parameters["mons"] and error.errno in _NOT_YET
+                awaits_quorum = parameters["mons"] and error.errno in _NO_QUORUM_ERRORS
                 may_retry = awaits_quorum or error.errno == errno.ETIMEDOUT
-                if not may_retry or time.monotonic() >= until:
+                if not may_retry or time.monotonic() >= deadline:
                     raise
                 time.sleep(_PAUSE)
                 continue
@@ -234,14 +234,16 @@ def _wait(parameters: Mapping[str, Any], seconds: float) -> tuple[ProbeResult, f
             waited_for_daemons += _wait_for_peering(
                 client, restarted, min(seconds_left - waited_for_daemons, _PEERING_SECONDS)
             )
-        is_ready = seconds and not probe.missing
-        probe.return_values["ready"] = _ready(client, parameters, probe) if is_ready else {}
+        is_ready = seconds != 0 and not probe.missing
+        probe.return_values["ready"] = _ready_daemons(client, parameters, probe) if is_ready else {}
     for osd in probe.return_values["osds"]:
         osd["device_class"] = classes.get(osd["id"], "")
     return probe, waited + waited_for_daemons
 
 
-def _ready(client: CephClient, parameters: Mapping[str, Any], probe: ProbeResult) -> dict[str, str]:
+def _ready_daemons(
+    client: CephClient, parameters: Mapping[str, Any], probe: ProbeResult
+) -> dict[str, str]:
     """Map the names of the ready mgrs to "", and the names of the ready OSDs to their devices."""
     known = {osd["id"] for osd in probe.return_values["osds"]}
     osds = {f"osd.{osd['id']}": osd["path"] for osd in parameters["osds"] if osd["id"] in known}
@@ -269,7 +271,7 @@ def _wait_for_peering(client: CephClient, osds: list[int], seconds: float) -> fl
     return time.monotonic() - began
 
 
-_NOTHING: dict[str, Any] = {"fsid": "", "mons": [], "osds": [], "unknown_osds": []}
+_EMPTY_RESULT: dict[str, Any] = {"fsid": "", "mons": [], "osds": [], "unknown_osds": []}
 
 
 def _is_missing_quorum(parameters: Mapping[str, Any], error: CephError) -> bool:
@@ -278,7 +280,7 @@ def _is_missing_quorum(parameters: Mapping[str, Any], error: CephError) -> bool:
     If so, the task succeeds and reports the mons as missing. With the module option
     `fail: true`, the result is always False.
     """
-    return bool(parameters["mons"]) and not parameters["fail"] and error.errno in _NOT_YET
+    return bool(parameters["mons"]) and not parameters["fail"] and error.errno in _NO_QUORUM_ERRORS
 
 
 def main() -> None:
@@ -302,7 +304,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     if module.check_mode and cluster.lacks_connection_files():
-        module.exit_json(changed=False, missing=[], waited=0.0, **_NOTHING)
+        module.exit_json(changed=False, missing=[], waited=0.0, **_EMPTY_RESULT)
     names_daemons = any(module.params[kind] for kind in ("mons", "mgrs", "osds"))
     seconds = module.params["wait"] if names_daemons and not module.check_mode else 0.0
     try:
@@ -310,7 +312,7 @@ def main() -> None:
     except CephError as error:
         if _is_missing_quorum(module.params, error):
             names = [f"mon.{name}" for name in module.params["mons"]]
-            module.exit_json(changed=False, waited=seconds, missing=names, **_NOTHING)
+            module.exit_json(changed=False, waited=seconds, missing=names, **_EMPTY_RESULT)
         module.fail_json(msg=error.message, errno=error.errno)
     if probe.missing and module.params["fail"] and not module.check_mode:
         module.fail_json(

@@ -77,44 +77,48 @@ _NOT_JOINABLE = 1  # CEPH_MDSMAP_NOT_JOINABLE
 
 
 def begin(client: CephClient, note: str, *, check: bool) -> list[str]:
-    borrowed = stored_requests.get(client, SHUTDOWN_KEY)
-    if borrowed is None:
-        osd_map, maps = client.command("osd dump"), _mds_maps(client)
-        borrowed = {
+    request = stored_requests.get(client, SHUTDOWN_KEY)
+    if request is None:
+        osd_map = client.command("osd dump")
+        maps = _mds_maps(client)
+        request = {
             "note": note,
             "flags": [flag for flag in FLAGS if flag not in osd_map["flags_set"]],
             "filesystems": [name for name in maps if not maps[name]["flags"] & _NOT_JOINABLE],
             "osds": sorted(_up_osds(client)),
         }
         if not check:
-            stored_requests.put(client, SHUTDOWN_KEY, borrowed)
-    return _switch(client, borrowed, is_shut_down=True, check=check)
+            stored_requests.put(client, SHUTDOWN_KEY, request)
+    return _set_flags(client, request, is_shut_down=True, check=check)
 
 
 def end(client: CephClient, osds: Collection[int], seconds: float, *, check: bool) -> list[str]:
-    if (borrowed := stored_requests.get(client, SHUTDOWN_KEY)) is None:
+    if (request := stored_requests.get(client, SHUTDOWN_KEY)) is None:
         return []
-    awaited = {*osds} & {*borrowed["osds"]}
-    polling.wait_until(lambda: check or awaited <= _up_osds(client), seconds, 1.0)
-    done = _switch(client, borrowed, is_shut_down=False, check=check)
+    awaited = {*osds} & {*request["osds"]}
+    polling.wait_until(lambda: check or awaited <= _up_osds(client), seconds, pause=1.0)
+    done = _set_flags(client, request, is_shut_down=False, check=check)
     if not check:
         stored_requests.remove(client, SHUTDOWN_KEY)
     return done
 
 
-def _switch(
-    client: CephClient, borrowed: Mapping[str, Any], *, is_shut_down: bool, check: bool
+def _set_flags(
+    client: CephClient, request: Mapping[str, Any], *, is_shut_down: bool, check: bool
 ) -> list[str]:
-    verb, joinable = ("osd set", "false") if is_shut_down else ("osd unset", "true")
-    orders = [(verb, {"key": flag}) for flag in borrowed["flags"]]
-    orders += [
+    """Set or unset the OSD flags, and `joinable` of the filesystems, that the request lists."""
+    verb = "osd set" if is_shut_down else "osd unset"
+    joinable = "false" if is_shut_down else "true"
+    pending = [(verb, {"key": flag}) for flag in request["flags"]]
+    pending += [
         ("fs set", {"fs_name": name, "var": "joinable", "val": joinable})
         for name in _mds_maps(client)
-        if name in borrowed["filesystems"]
+        if name in request["filesystems"]
     ]
-    for command, arguments in () if check else orders:
-        client.command(command, **arguments)
-    return [f"ceph {command} {' '.join(arguments.values())}" for command, arguments in orders]
+    if not check:
+        for command, arguments in pending:
+            client.command(command, **arguments)
+    return [f"ceph {command} {' '.join(arguments.values())}" for command, arguments in pending]
 
 
 def _mds_maps(client: CephClient) -> dict[str, Any]:
@@ -126,24 +130,24 @@ def _up_osds(client: CephClient) -> set[int]:
     return {osd["osd"] for osd in client.command("osd dump")["osds"] if osd["up"]}
 
 
-def _why_no_answer(given: Mapping[str, Any]) -> str:
+def _why_no_answer(params: Mapping[str, Any]) -> str:
     try:
-        with cluster.connect(given):
+        with cluster.connect(params):
             return ""
     except CephError as error:
         return error.message
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    given = module.params
-    if given["state"] == "answering":
-        if why := polling.wait_while(lambda: _why_no_answer(given), given["wait"], 1.0):
+    params = module.params
+    if params["state"] == "answering":
+        if why := polling.wait_while(lambda: _why_no_answer(params), params["wait"], pause=1.0):
             raise CephError(errno.ETIMEDOUT, f"the mons have no quorum: {why}")
         return commands.result([])
-    with cluster.connect(given) as client:
-        if given["state"] == "begun":
-            return commands.result(begin(client, given["note"], check=module.check_mode))
-        return commands.result(end(client, given["osds"], given["wait"], check=module.check_mode))
+    with cluster.connect(params) as client:
+        if params["state"] == "begun":
+            return commands.result(begin(client, params["note"], check=module.check_mode))
+        return commands.result(end(client, params["osds"], params["wait"], check=module.check_mode))
 
 
 def main() -> None:

@@ -68,7 +68,7 @@ if TYPE_CHECKING:
 
     from ..module_utils.ceph.ceph_client import CephClient
 
-_CONNECTIVITY = 3
+_CONNECTIVITY_STRATEGY = 3
 _ELECTION_SECONDS = 60.0
 """The time to allow for a mon election.
 
@@ -76,28 +76,28 @@ Each change of the monmap starts an election, and the next command waits until i
 """
 
 
-def turn_on(client: CephClient, monmap: Mapping[str, Any], given: Mapping[str, Any]) -> None:
-    level = str(given["locations"][given["tiebreaker"]]).partition("=")[0]
-    if given["rule"] not in client.command("osd crush rule ls"):
+def turn_on(client: CephClient, monmap: Mapping[str, Any], params: Mapping[str, Any]) -> None:
+    bucket_type = str(params["locations"][params["tiebreaker"]]).partition("=")[0]
+    if params["rule"] not in client.command("osd crush rule ls"):
         steps = (
-            f"take {given['root']}",
-            f"choose firstn 0 type {level}",
-            f"chooseleaf firstn 2 type {given['sub_failure_domain']}",
+            f"take {params['root']}",
+            f"choose firstn 0 type {bucket_type}",
+            f"chooseleaf firstn 2 type {params['sub_failure_domain']}",
             "emit",
         )
-        crush_text.add_rule(client, given["rule"], steps)
-    _ensure_a_pool(client, given["rule"])
+        crush_text.add_rule(client, params["rule"], steps)
+    _ensure_a_pool(client, params["rule"])
     for mon in monmap["mons"]:
-        location = given["locations"][mon["name"]]
+        location = params["locations"][mon["name"]]
         if location_of(mon) != location:
             client.command("mon set_location", name=mon["name"], args=[location])
-    if monmap["election_strategy"] != _CONNECTIVITY:
+    if monmap["election_strategy"] != _CONNECTIVITY_STRATEGY:
         client.command("mon set election_strategy", strategy="connectivity")
     client.command(
         "mon enable_stretch_mode",
-        tiebreaker_mon=given["tiebreaker"],
-        new_crush_rule=given["rule"],
-        dividing_bucket=level,
+        tiebreaker_mon=params["tiebreaker"],
+        new_crush_rule=params["rule"],
+        dividing_bucket=bucket_type,
     )
 
 
@@ -122,18 +122,20 @@ def _ensure_a_pool(client: CephClient, rule: str) -> None:
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    given = module.params
-    with cluster.connect({**given, "timeout": max(given["timeout"], _ELECTION_SECONDS)}) as client:
+    params = module.params
+    with cluster.connect(
+        {**params, "timeout": max(params["timeout"], _ELECTION_SECONDS)}
+    ) as client:
         monmap = client.command("mon dump")
         if monmap["stretch_mode"]:
             return {"changed": False, "tiebreaker": monmap["tiebreaker_mon"]}
-        names = {given["tiebreaker"], *(mon["name"] for mon in monmap["mons"])}
-        if missing := sorted(names - set(given["locations"])):
+        names = {params["tiebreaker"], *(mon["name"] for mon in monmap["mons"])}
+        if missing := sorted(names - set(params["locations"])):
             raise HostError(f"`locations` has no entry for mon.{', mon.'.join(missing)}")
         if not module.check_mode:
-            turn_on(client, monmap, given)
+            turn_on(client, monmap, params)
     diff = {"before": {"stretch_mode": False}, "after": {"stretch_mode": True}}
-    return {"changed": True, "tiebreaker": given["tiebreaker"], "diff": diff}
+    return {"changed": True, "tiebreaker": params["tiebreaker"], "diff": diff}
 
 
 def main() -> None:

@@ -183,23 +183,18 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
                 for command in subvolume_groups.commands(group, None)
             ]
         )
-    done: list[str] = []
+    command_log: list[str] = []
     with cluster.connect(module.params) as client:
         filesystem_ids = {
             filesystem["mdsmap"]["fs_name"]: filesystem["id"]
             for filesystem in client.command("fs dump")["filesystems"]
         }
-        failures = [
-            failure
-            for group in wanted
-            for failure in _ensure_group(client, group, filesystem_ids, done, check=check)
-        ]
-        failures += [
-            failure
-            for group in module.params["removed"]
-            for failure in _remove_group(client, group, filesystem_ids, done, check=check)
-        ]
-    return commands.result_or_fail(module, done, failures)
+        failures: list[Failure] = []
+        for group in wanted:
+            failures += _ensure_group(client, group, filesystem_ids, command_log, check=check)
+        for group in module.params["removed"]:
+            failures += _remove_group(client, group, filesystem_ids, command_log, check=check)
+    return commands.result_or_fail(module, command_log, failures)
 
 
 def _ensure_group(

@@ -194,7 +194,7 @@ if TYPE_CHECKING:
 
 _RESULT_LIST_KEYS = ("actions", "daemons", "serving", "waiting", "diff")
 _TYPES_GROUPED_BY_RESOURCE = ("mds", "nfs", "rgw")
-_STEP = {
+_STEP_OPTIONS = {
     "argv": {"type": "list", "elements": "str", "required": True},
     "creates": {"type": "path", "required": True},
     "staging": {"type": "path", "default": ""},
@@ -211,8 +211,8 @@ _DAEMON: dict[str, dict[str, Any]] = {
     "program": {"type": "str", "default": ""},
     "data_dir": {"type": "path", "required": True},
     "owner": {"type": "str", "default": "ceph"},
-    "init": {"type": "list", "elements": "dict", "default": [], "options": _STEP},
-    "before_start": {"type": "list", "elements": "dict", "default": [], "options": _STEP},
+    "init": {"type": "list", "elements": "dict", "default": [], "options": _STEP_OPTIONS},
+    "before_start": {"type": "list", "elements": "dict", "default": [], "options": _STEP_OPTIONS},
     "environment": {"type": "dict", "default": {}},
     "settings": {"type": "dict", "default": {}},
     "resources": {"type": "dict", "default": {}, "options": daemon_description.LIMITS},
@@ -238,9 +238,9 @@ def _with_location(entry: dict[str, Any], params: dict[str, Any]) -> Mapping[str
     layout.CALLER.fsid = fsid
     if entry["state"] == "absent":
         return _with_location_for_removal(cast("DaemonRemoval", entry))
-    moves = f"{kind}.{name}" in params["renewed"]
+    may_convert = f"{kind}.{name}" in params["renewed"]
     return daemon_description.translate_to_host_paths(
-        entry, container_setup.target_place(kind, name, fsid, may_convert=moves)
+        entry, container_setup.target_place(kind, name, fsid, may_convert=may_convert)
     )
 
 
@@ -282,7 +282,7 @@ class _DaemonGroup:
         self._module, self._entries = module, entries
         self._absent: list[daemon_description.Daemon] = []
         self._wanted: list[daemon_description.Daemon] = []
-        # Until `start` replaces it, this function returns an empty result.
+        # `start` replaces this function. Until then it is `dict`, which returns an empty result.
         self._finish: Callable[[], dict[str, Any]] = dict
         self.results: list[dict[str, Any]] = []
         self.failures: list[Failure] = []
@@ -339,12 +339,9 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         for group in groups:
             group.run_step(step)
     parts = [part for group in groups for part in group.results]
-    result: dict[str, Any] = {
-        "changed": any(part.get("changed", False) for part in parts),
-        **{
-            key: [item for part in parts for item in part.get(key, ())] for key in _RESULT_LIST_KEYS
-        },
-    }
+    result: dict[str, Any] = {"changed": any(part.get("changed", False) for part in parts)}
+    for key in _RESULT_LIST_KEYS:
+        result[key] = [item for part in parts for item in part.get(key, ())]
     if failures := [failure for group in groups for failure in group.failures]:
         module.fail_json(**report_messages(failures), **result)
     return result
@@ -356,7 +353,7 @@ def _remove_daemons(
     removal.check(daemons, module.params["fsid"])
     state = removal.observe(daemons)
     changes = removal.difference(state, daemons)
-    shown = removal.diff(state, changes)
+    diff = removal.diff(state, changes)
     if not module.check_mode:
         serving_setup.kill_gateways_without_ports(
             [daemon for daemon in daemons if daemon.unit in changes.stop]
@@ -370,22 +367,30 @@ def _remove_daemons(
             {"name": daemon.name, "unit": daemon.unit, "active": daemon.unit in still_running}
             for daemon in daemons
         ],
-        "diff": shown,
+        "diff": diff,
     }
+
+
+def _with_stored_state(
+    daemons: list[daemon_description.Daemon], descriptions: Mapping[str, Any]
+) -> list[daemon_description.Daemon]:
+    """Complete the daemons from their state files, and add the settings behind each config hash.
+
+    These settings are stored with the hash, so that a later plan can show what has changed.
+    """
+    completed: list[daemon_description.Daemon] = []
+    for daemon in map(daemon_setup.fill_from_state_file, daemons):
+        stored = records.read(daemon.type, daemon.id)
+        settings = stored.settings_to_store(daemon.config_hash, descriptions)
+        completed.append(replace(daemon, hashed_settings=settings))
+    return completed
 
 
 def _start_daemons(
     module: AnsibleModule, wanted_daemons: list[daemon_description.Daemon]
 ) -> Callable[[], dict[str, Any]]:
     """Set the daemons up. Return a function that waits for them and returns the result."""
-    # `descriptions` has the settings behind each config hash. They are stored with the hash, as
-    # `described`, so that a later plan can show what has changed.
-    descriptions = module.params["descriptions"]
-    all_daemons = []
-    for daemon in map(daemon_setup.fill_from_state_file, wanted_daemons):
-        stored = records.read(daemon.type, daemon.id)
-        described = stored.settings_to_store(daemon.config_hash, descriptions)
-        all_daemons.append(replace(daemon, hashed_settings=described))
+    all_daemons = _with_stored_state(wanted_daemons, module.params["descriptions"])
     waiting = daemon_setup.daemons_with_postponed_restart(all_daemons)  # they may not restart now
     daemons = [daemon for daemon in all_daemons if daemon not in waiting]
     program.require(sorted({daemon.program for daemon in daemons}))
@@ -401,11 +406,12 @@ def _start_daemons(
     outdated |= {daemon.unit for daemon in daemons if daemon.name in module.params["renewed"]}
     changes.restart += sorted(outdated - {*changes.start, *changes.restart})
     serving_setup.check_certificates(changes.daemons_to_start(daemons))
-    shown = daemon_setup.diff(state, changes)
-    began = time.time()
+    diff = daemon_setup.diff(state, changes)
+    start_time = time.time()
     if not module.check_mode:
-        for place in (daemon.place for daemon in daemons if daemon.unit in outdated):
-            container_setup.switch_to_host_image(place)
+        for daemon in daemons:
+            if daemon.unit in outdated:
+                container_setup.switch_to_host_image(daemon.place)
         daemon_setup.begin(changes, daemons)
     restarted = set() if module.check_mode else set(changes.restart)
     started = restarted | (set() if module.check_mode else set(changes.start))
@@ -422,16 +428,19 @@ def _start_daemons(
             for daemon in daemons
         ],
         "waiting": [daemon.name for daemon in waiting],
-        "diff": shown,
+        "diff": diff,
     }
 
     def finish() -> dict[str, Any]:
         if module.check_mode:
             return result
-        daemon_setup.finish(changes, daemons, module.params["wait"], began)
+        daemon_setup.finish(changes, daemons, module.params["wait"], start_time)
         daemon_upgrade.wait_for_installed_version(upgraded, module.params["wait"])
         seconds = module.params["serve_wait"]
-        return {**result, "serving": serving_setup.wait(daemons, seconds, began) if seconds else []}
+        return {
+            **result,
+            "serving": serving_setup.wait(daemons, seconds, start_time) if seconds else [],
+        }
 
     return finish
 

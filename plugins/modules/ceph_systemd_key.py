@@ -117,7 +117,8 @@ def _restart(daemon: str) -> None:
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    written, restarts = [], module.params["restarts"]
+    written: list[str] = []
+    restarts = module.params["restarts"]
     for user, key in module.params["new_keys"].items():
         for file in managed_file.outdated_files(files_to_write(user, key)):
             written.append(file.path)

@@ -63,17 +63,17 @@ from ..module_utils.host import held_units
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    given = module.params
-    units = given["units"] if given["state"] == "held" else held_units.of_types(given["types"])
-    is_due = bool(units or held_units.read())
-    if is_due and not module.check_mode:
-        if given["state"] == "held":
-            held_units.hold(given["note"], units)
-        elif given["state"] == "stopped":
-            held_units.stop(given["types"])
+    params = module.params
+    units = params["units"] if params["state"] == "held" else held_units.of_types(params["types"])
+    has_work = bool(units or held_units.read())
+    if has_work and not module.check_mode:
+        if params["state"] == "held":
+            held_units.hold(params["note"], units)
+        elif params["state"] == "stopped":
+            held_units.stop(params["types"])
         else:
-            held_units.start(given["types"])
-    return {"changed": is_due, "units": sorted(units)}
+            held_units.start(params["types"])
+    return {"changed": has_work, "units": sorted(units)}
 
 
 def main() -> None:

@@ -71,8 +71,9 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         daemon_upgrade.restart(units, seconds)
     if not (module.check_mode or module.params["only_ended"]):
         daemon_upgrade.wait_for_installed_version(daemons, seconds)
-        for mon in (daemon for daemon in daemons if units and daemon.startswith("mon.")):
-            readiness.restart_stuck_election_once(mon.removeprefix("mon."))
+        for daemon in daemons:
+            if units and daemon.startswith("mon."):
+                readiness.restart_stuck_election_once(daemon.removeprefix("mon."))
     actions = [f"restart {unit}" for unit in units]
     diff = {"before": "", "after": "".join(f"{action}\n" for action in actions)}
     return {"changed": bool(units), "actions": actions, "diff": diff}

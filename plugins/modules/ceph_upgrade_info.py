@@ -75,19 +75,21 @@ _PAUSE = 0.2
 _SECONDS_BETWEEN_REPORTS = 0.5
 
 
-def _wait(given: Mapping[str, Any], check: Callable[[CephClient], str], seconds: float) -> str:
+def _wait(params: Mapping[str, Any], check: Callable[[CephClient], str], seconds: float) -> str:
     """Repeat `check` until it returns "" or the timeout expires. Return the last problem.
 
     Reconnect after an error, because mon elections and mgr failovers are normal during an
     upgrade.
     """
-    until = time.monotonic() + seconds
+    deadline = time.monotonic() + seconds
     while True:
         try:
-            with cluster.connect(given) as client:
-                return polling.wait_while(lambda: check(client), until - time.monotonic(), _PAUSE)
+            with cluster.connect(params) as client:
+                return polling.wait_while(
+                    lambda: check(client), deadline - time.monotonic(), _PAUSE
+                )
         except CephError as error:
-            if time.monotonic() >= until:
+            if time.monotonic() >= deadline:
                 return error.message
         time.sleep(_PAUSE)
 
@@ -108,18 +110,19 @@ class _NextOsds:
 
 
 def _wait_for_daemons(module: AnsibleModule) -> dict[str, Any]:
-    given, start = module.params, time.monotonic()
-    daemons, version, next_osds = given["daemons"], given["version"], given["next_osds"]
+    params = module.params
+    start = time.monotonic()
+    daemons, version, next_osds = params["daemons"], params["version"], params["next_osds"]
     problem = _wait(
-        given,
+        params,
         lambda client: upgrade_checks.why_not_rejoined(client, daemons, version),
-        given["wait"],
+        params["wait"],
     )
     waited = time.monotonic() - start
     if problem:
         module.fail_json(msg=f"not ready after {waited:.0f} s: {problem}")
     if next_osds:
-        _wait(given, _NextOsds(daemons, next_osds).why_waiting, given["settle"])
+        _wait(params, _NextOsds(daemons, next_osds).why_waiting, params["settle"])
     return {"changed": False, "waited": round(waited, 2)}
 
 

@@ -43,8 +43,8 @@ def action(name: str) -> type[InProcess]:
 
 def _is_in_process_enabled() -> bool:
     """Return whether modules should run inside Ansible's worker process."""
-    wanted = bool(os.environ.get(IN_PROCESS)) and not os.environ.get(SWITCH)
-    return wanted and str(release.__version__).startswith(TESTED)
+    is_requested = bool(os.environ.get(IN_PROCESS)) and not os.environ.get(SWITCH)
+    return is_requested and str(release.__version__).startswith(TESTED)
 
 
 class InProcess(Normal):  # type: ignore[misc]  # Ansible has no types

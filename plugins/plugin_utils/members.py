@@ -47,7 +47,7 @@ def placed_mons(
             f"these gave none: {', '.join(unreachable)}"
         )
     # Before the first quorum, the monmap only reserves names: the inventory may still change.
-    mons = {mon["name"]: mon for mon in monmap_mons if had_quorum}
+    mons = {mon["name"]: mon for mon in monmap_mons} if had_quorum else {}
     free_names = _free_names({mon["name"] for mon in monmap_mons} | _all_ids(reports, "mons"))
     for host, report in candidates.items():
         names_in_monmap = [mon["name"] for mon in monmap_mons if mon["host"] == host]
@@ -83,12 +83,13 @@ def placed_mgrs(answers: Iterable[Report], group: Sequence[str]) -> dict[str, li
             "the names of the mgrs are unknown, because no host reaches a quorum of mons. Start "
             "the mons with the playbook mon, and run again"
         )
-    free = _free_names(_all_ids(reports, "mgrs").union(*user_lists))
-    return {
-        host: [{"id": name} for name in _ids(reports[host], "mgrs") or [next(free)]]
-        for host in group
-        if host in reports
-    }
+    free_names = _free_names(_all_ids(reports, "mgrs").union(*user_lists))
+    mgrs_by_host: dict[str, list[dict[str, str]]] = {}
+    for host in group:
+        if host in reports:
+            names = _ids(reports[host], "mgrs") or [next(free_names)]
+            mgrs_by_host[host] = [{"id": name} for name in names]
+    return mgrs_by_host
 
 
 def _reports(answers: Iterable[Report]) -> dict[str, Report]:
@@ -107,8 +108,8 @@ def _all_ids(reports: Mapping[str, Report], kind: str) -> set[str]:
     return {name for report in reports.values() for name in _ids(report, kind)}
 
 
-def _free_names(taken: Collection[str]) -> Iterator[str]:
-    return (name for name in map(letter, count()) if name not in taken)
+def _free_names(used_names: Collection[str]) -> Iterator[str]:
+    return (name for name in map(letter, count()) if name not in used_names)
 
 
 def _newest_monmap(reports: Mapping[str, Report], fsid: str) -> Report:

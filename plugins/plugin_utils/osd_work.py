@@ -51,12 +51,12 @@ def osd_work(  # noqa: PLR0913 - the options of a filter
     need_restart_for_key = {osd["id"] for osd in rekeyed if osd.get("restart")}
     take_key_at_runtime = {osd["id"] for osd in rekeyed if not osd.get("restart")}
     restarted = [daemon["name"] for daemon in kept if daemon.get("restarted")]
-    to_redeploy = [int(number) for number in renewed if f"osd.{number}" not in restarted]
+    to_redeploy = [int(osd_id) for osd_id in renewed if f"osd.{osd_id}" not in restarted]
     return {
         "stopped": [osd for osd in osds if not osd["new"] and not osd["running"]],
         "unknown": [osd for osd in osds if osd["uuid"] in purged],
         "rekeyed": [osd for osd in osds if osd["id"] in need_restart_for_key | take_key_at_runtime],
-        "told": [f"osd.{number}" for number in sorted(running & take_key_at_runtime)],
+        "told": [f"osd.{osd_id}" for osd_id in sorted(running & take_key_at_runtime)],
         "weighted": [osd for osd in run if osd["initial_weight"] or osd["primary_affinity"]],
         "run": run,
         "forced": [
@@ -64,7 +64,7 @@ def osd_work(  # noqa: PLR0913 - the options of a filter
             for osd in run
             if osd["id"] in to_redeploy or (osd["running"] and osd["id"] in need_restart_for_key)
         ],
-        "restarted": [*restarted, *(f"osd.{number}" for number in to_redeploy)],
+        "restarted": [*restarted, *(f"osd.{osd_id}" for osd_id in to_redeploy)],
     }
 
 
@@ -95,7 +95,8 @@ def osd_outcome(  # noqa: PLR0913 - the options of a filter
     problems = [f"not up: {', '.join(missing)}. {why}"] if missing else []
     problems += [f"{device['path']}: {device['reason']}" for device in refused]
     if work["unknown"]:
-        paths, uuids = (", ".join(osd[key] for osd in work["unknown"]) for key in ("path", "uuid"))
+        paths = ", ".join(osd["path"] for osd in work["unknown"])
+        uuids = ", ".join(osd["uuid"] for osd in work["unknown"])
         problems.append(
             f"{paths}: the cluster does not have this OSD (any more). Clear the disk, or list "
             f"the uuid in osd_ignored_uuids: {uuids}"

@@ -11,11 +11,11 @@ from . import in_process
 
 class _SecretOptions:
     def _execute_module(self, *args: Any, **options: Any) -> dict[str, Any]:  # noqa: ANN401
-        variables, arguments = options["task_vars"], dict(self._task.args)  # type: ignore[attr-defined]
+        variables = options["task_vars"]
+        arguments = dict(self._task.args)  # type: ignore[attr-defined]
         if path := variables.get("ceph_secret_options"):
-            arguments |= json.loads(Path(path).read_bytes()).get(
-                variables["inventory_hostname"], {}
-            )
+            secrets_by_host = json.loads(Path(path).read_bytes())
+            arguments |= secrets_by_host.get(variables["inventory_hostname"], {})
         return dict(super()._execute_module(*args, **options, module_args=arguments))  # type: ignore[misc]
 
 

@@ -63,12 +63,14 @@ class FactGathering(Normal):  # type: ignore[misc]  # Ansible has no types
             return {"unreachable": True, "msg": text, "failures": [failure]}
 
     def _seconds(self) -> int:
-        given = self._task.args
+        arguments = self._task.args
         try:
-            seconds = int(given.get("timeout", SECONDS))
+            seconds = int(arguments.get("timeout", SECONDS))
         except (TypeError, ValueError):  # the module itself reports the invalid value
             return SECONDS
-        return seconds + QUERY_SECONDS if seconds > 0 and given.get("package_query") else seconds
+        return (
+            seconds + QUERY_SECONDS if seconds > 0 and arguments.get("package_query") else seconds
+        )
 
 
 def _give_up(_number: int, _frame: object) -> NoReturn:
@@ -79,7 +81,9 @@ def _give_up(_number: int, _frame: object) -> NoReturn:
     parents = {}
     for path in Path("/proc").glob("[0-9]*/stat"):
         with suppress(OSError, IndexError):
-            parents[int(path.parent.name)] = int(path.read_bytes().rpartition(b")")[2].split()[1])
+            # The file has `PID (NAME) STATE PARENT_PID ...`.
+            fields_after_name = path.read_bytes().rpartition(b")")[2].split()
+            parents[int(path.parent.name)] = int(fields_after_name[1])
     generation = {os.getpid()}
     while generation := {pid for pid, parent in parents.items() if parent in generation}:
         for pid in generation:  # ssh may run below a wrapper, or below sshpass
