@@ -13,8 +13,9 @@ def describe(error: Exception) -> str:
         f" in {'/'.join(frame.f_code.co_filename.split('/')[-2:])}:{line}"
         for frame, line in traceback.walk_tb(error.__traceback__)
     ]
+    innermost = locations[-1] if locations else ""
     return (
-        f"the orchestrator has failed on it ({type(error).__name__}{''.join(locations[-1:])}); "
+        f"the orchestrator has failed on it ({type(error).__name__}{innermost}); "
         "remedy: undo its last edit, and report this as a bug"
     )
 

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Self
 
-_SHOWN = 6
+_MAX_LISTED = 6
 _LABELS = {"environment.GIVEN_SECRETS": "new certificate or credentials"}
 """Display names. The original names must not change: they are in JSON output and config hashes."""
 
@@ -27,8 +27,9 @@ class Delta:
 
 
 def text(deltas: Sequence[Delta]) -> str:
-    more = f"; and {len(deltas) - _SHOWN} more" if len(deltas) > _SHOWN else ""
-    return "; ".join(map(str, deltas[:_SHOWN])) + more
+    omitted = len(deltas) - _MAX_LISTED
+    more = f"; and {omitted} more" if omitted > 0 else ""
+    return "; ".join(map(str, deltas[:_MAX_LISTED])) + more
 
 
 class Description(str):  # noqa: SLOT000 - it has an attribute

@@ -3,8 +3,8 @@
 An object is known by a label, such as `CephBlockPool/images`. Its description has a digest of each
 field, so that it can be compared without the files, and holds no value.
 
-The mons store the description that was applied last. A workstation stores the one that it saw there
-when its own files matched. So it can tell its own edits from those of others, as a merge does.
+The mons store the description that was applied last. A workstation keeps a copy of it whenever its
+files match it. With that copy as the base, it can tell its own edits from those of others.
 """
 
 import hashlib
@@ -76,16 +76,19 @@ class Applied:
         return asdict(self)
 
 
-def undone_fields(own: Fields, seen: Applied | None, current: Applied | None) -> list[str]:
-    """Return the fields that another writer has changed since `seen`, and that `own` would undo.
+def undone_fields(local: Fields, base: Applied | None, current: Applied | None) -> list[str]:
+    """Return the fields that another writer has changed since `base`, and that `local` would undo.
 
-    A writer that has seen nothing, such as a CI job, is taken at its word. So is one that knows a
-    later version than the mons, which may have been restored from a backup.
+    As in a three-way merge, `base` is the version that this writer last saw in the mons. Nothing is
+    reported if there is none, as in a CI job. Nor is it if the mons have an older version, because
+    they may have been restored from a backup.
     """
-    if not (seen and current) or seen.fsid != current.fsid or current.serial <= seen.serial:
+    if not base or not current:
+        return []
+    if base.fsid != current.fsid or current.serial <= base.serial:
         return []
     return sorted(
         path
-        for path in {*seen.fields, *current.fields}
-        if current.fields.get(path) not in {seen.fields.get(path), own.get(path)}
+        for path in {*base.fields, *current.fields}
+        if current.fields.get(path) not in {base.fields.get(path), local.get(path)}
     )

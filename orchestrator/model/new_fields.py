@@ -15,7 +15,8 @@ from orchestrator.model.stored_requests import StoredRequests
 
 ANNOTATION = "ceph-orchestrator/act-on"
 WIPE = "cleanupPolicy.wipeDevicesFromOtherClusters"
-MIGRATION, STORE = "storage.migration", "storage.store"
+MIGRATION = "storage.migration"
+STORE = "storage.store"
 FIELDS = (WIPE, MIGRATION, STORE)
 
 
@@ -40,7 +41,8 @@ def unconfirmed(cluster: CephCluster, facts: Facts, *, is_new_cluster: bool) -> 
 def record(cluster: CephCluster, facts: Facts, *, is_new_cluster: bool) -> dict[str, object]:
     """Return the entry for the mons' store by its key, or {} if the stored one is complete."""
     stored = set(facts.requests.confirmed_fields or ())
-    confirmed = stored | (set(FIELDS) - unconfirmed(cluster, facts, is_new_cluster=is_new_cluster))
+    waiting = unconfirmed(cluster, facts, is_new_cluster=is_new_cluster)
+    confirmed = stored | (set(FIELDS) - waiting)  # a field that is unset now may act later
     key = StoredRequests.confirmed_fields.key
     return {} if confirmed == stored else {key: {"fields": sorted(confirmed)}}
 
@@ -61,5 +63,5 @@ def mistakes(annotations: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
 
 
 def _in_annotation(annotations: Mapping[str, str]) -> set[str]:
-    words = annotations.get(ANNOTATION, "").replace(",", " ").split()
-    return {word.removeprefix("spec.") for word in words}
+    names = annotations.get(ANNOTATION, "").replace(",", " ").split()
+    return {name.removeprefix("spec.") for name in names}

@@ -11,11 +11,11 @@ from typing import Any
 from orchestrator.model.formats.raw import Raw
 from orchestrator.shared.well_known import HOSTNAME_LABEL
 
-LOOPS = "ROOK_CEPH_ALLOW_LOOP_DEVICES"
-SECONDS = "ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS"
+ALLOW_LOOP_DEVICES = "ROOK_CEPH_ALLOW_LOOP_DEVICES"
+COMMAND_TIMEOUT = "ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS"
 HOST_NETWORK = "ROOK_ENFORCE_HOST_NETWORK"
 REVISIONS = "ROOK_REVISION_HISTORY_LIMIT"
-LABEL = "ROOK_CUSTOM_HOSTNAME_LABEL"
+CUSTOM_HOSTNAME_LABEL = "ROOK_CUSTOM_HOSTNAME_LABEL"
 PRIVILEGED = "ROOK_HOSTPATH_REQUIRES_PRIVILEGED"
 NO_CLAIMS = "ROOK_DISABLE_OBJECT_BUCKET_CLAIM"
 CLAIM_CONFIG = "ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS"
@@ -23,8 +23,16 @@ PROVISIONER_PREFIX = "ROOK_OBC_PROVISIONER_NAME_PREFIX"
 PROVISIONER_BY_NAMESPACE = "ROOK_OBC_WATCH_OPERATOR_NAMESPACE"
 
 IN_CONFIG_MAP = (
-    *(LOOPS, SECONDS, HOST_NETWORK, REVISIONS, LABEL, PRIVILEGED),
-    *(NO_CLAIMS, CLAIM_CONFIG, PROVISIONER_PREFIX, PROVISIONER_BY_NAMESPACE),
+    ALLOW_LOOP_DEVICES,
+    COMMAND_TIMEOUT,
+    HOST_NETWORK,
+    REVISIONS,
+    CUSTOM_HOSTNAME_LABEL,
+    PRIVILEGED,
+    NO_CLAIMS,
+    CLAIM_CONFIG,
+    PROVISIONER_PREFIX,
+    PROVISIONER_BY_NAMESPACE,
     "CEPH_ORCHESTRATOR_BACKUP_FOLDER",
     "CEPH_ORCHESTRATOR_BACKUP_RECIPIENTS",
     "CEPH_ORCHESTRATOR_CREATE_DRIVERS",
@@ -36,10 +44,10 @@ IN_CONFIG_MAP = (
 )
 """All keys that are read from the ConfigMap. The operator's Deployment must list each key."""
 
-USUAL_CLAIM_CONFIG = ("maxObjects", "maxSize")
-COMMAND_SECONDS = 15
+DEFAULT_CLAIM_CONFIG = ("maxObjects", "maxSize")
+DEFAULT_COMMAND_SECONDS = 15
 
-OWN_NETWORKS = (
+HOST_NETWORK_FIELDS = (
     ("network", "hostNetwork"),
     ("mgr", "hostNetwork"),
     ("monitoring", "exporter", "hostNetwork"),
@@ -63,13 +71,13 @@ class OperatorSettings:
     """
 
     allow_loop_devices: bool = False
-    command_seconds: int = COMMAND_SECONDS
+    command_seconds: int = DEFAULT_COMMAND_SECONDS
     on_host_network: bool = False
     revisions: int | None = None
     hostname_label: str = HOSTNAME_LABEL
     privileged: bool = False
     serves_claims: bool = True
-    claim_config: tuple[str, ...] | None = USUAL_CLAIM_CONFIG
+    claim_config: tuple[str, ...] | None = DEFAULT_CLAIM_CONFIG
     provisioner_prefix: str = ""
     provisioner_by_namespace: bool | None = None
 
@@ -82,7 +90,7 @@ class OperatorSettings:
             return dict(raw)
         spec = raw.get("spec") or {}
         cleaned_spec = spec
-        for path in OWN_NETWORKS:
+        for path in HOST_NETWORK_FIELDS:
             cleaned_spec = _without_path(cleaned_spec, path)
         network = {**(cleaned_spec.get("network") or {}), "provider": "host"}
         return {**raw, "spec": {**cleaned_spec, "network": network}}
@@ -101,29 +109,31 @@ class OperatorSettings:
 
 def read(environment: Mapping[str, str]) -> OperatorSettings:
     """Read the settings from environment variables. Use defaults for missing or invalid ones."""
+    command_seconds = _read_integer(environment, COMMAND_TIMEOUT, minimum=1)
+    by_namespace = None
+    if environment.get(PROVISIONER_BY_NAMESPACE):
+        by_namespace = _is_true(environment, PROVISIONER_BY_NAMESPACE)
     return OperatorSettings(
-        allow_loop_devices=_is_true(environment, LOOPS),
-        command_seconds=_read_integer(environment, SECONDS, least=1) or COMMAND_SECONDS,
+        allow_loop_devices=_is_true(environment, ALLOW_LOOP_DEVICES),
+        command_seconds=command_seconds or DEFAULT_COMMAND_SECONDS,
         on_host_network=_is_true(environment, HOST_NETWORK),
-        revisions=_read_integer(environment, REVISIONS, least=0),
-        hostname_label=environment.get(LABEL, "") or HOSTNAME_LABEL,
+        revisions=_read_integer(environment, REVISIONS, minimum=0),
+        hostname_label=environment.get(CUSTOM_HOSTNAME_LABEL, "") or HOSTNAME_LABEL,
         privileged=_is_true(environment, PRIVILEGED),
         serves_claims=not _is_true(environment, NO_CLAIMS),
-        claim_config=_read_list(environment, CLAIM_CONFIG, USUAL_CLAIM_CONFIG),
+        claim_config=_read_list(environment, CLAIM_CONFIG, DEFAULT_CLAIM_CONFIG),
         provisioner_prefix=environment.get(PROVISIONER_PREFIX, ""),
-        provisioner_by_namespace=_is_true(environment, PROVISIONER_BY_NAMESPACE)
-        if environment.get(PROVISIONER_BY_NAMESPACE)
-        else None,
+        provisioner_by_namespace=by_namespace,
     )
 
 
 def invalid_value_warnings(environment: Mapping[str, str]) -> Iterator[str]:
     """Yield a warning for each operator setting that has an invalid value."""
-    for name, least in ((SECONDS, 1), (REVISIONS, 0)):
+    for name, minimum in ((COMMAND_TIMEOUT, 1), (REVISIONS, 0)):
         text = environment.get(name, "")
-        if text and _read_integer(environment, name, least=least) is None:
-            yield f"{name} is {text!r}, and must be a whole number of at least {least}: not used"
-    for name in (LOOPS, HOST_NETWORK, PRIVILEGED, NO_CLAIMS, PROVISIONER_BY_NAMESPACE):
+        if text and _read_integer(environment, name, minimum=minimum) is None:
+            yield f"{name} is {text!r}, and must be a whole number of at least {minimum}: not used"
+    for name in (ALLOW_LOOP_DEVICES, HOST_NETWORK, PRIVILEGED, NO_CLAIMS, PROVISIONER_BY_NAMESPACE):
         text = environment.get(name, "")
         if text and text.lower() not in {"true", "false"}:
             yield f"{name} is {text!r}, and must be true or false: taken for false"
@@ -150,7 +160,9 @@ def _read_list(
     return tuple(environment[name].replace(",", " ").split()) if name in environment else default
 
 
-def _read_integer(environment: Mapping[str, str], name: str, *, least: int) -> int | None:
+def _read_integer(environment: Mapping[str, str], name: str, *, minimum: int) -> int | None:
     text = environment.get(name, "")
-    number = int(text) if text.isascii() and text.isdigit() else -1
-    return number if number >= least else None
+    if not (text.isascii() and text.isdigit()):
+        return None
+    number = int(text)
+    return number if number >= minimum else None

@@ -50,9 +50,9 @@ class Action(StrEnum):
     DESTROY = "destroy"
 
 
-_IMPLIED = "?"  # the default of `Change.stops` and `Change.ends`: derive them from the action
-_RESTARTING = frozenset({Action.REPAIR, Action.UPDATE, Action.UPGRADE, Action.RESTART})
-_HOLDERS_OF_DATA = frozenset(
+_FROM_ACTION = "?"  # the default of `Change.stops` and `Change.ends`: derive the value
+_RESTARTING_ACTIONS = frozenset({Action.REPAIR, Action.UPDATE, Action.UPGRADE, Action.RESTART})
+_NOUNS_WITH_USER_DATA = frozenset(
     {Noun.BUCKET, Noun.BUCKET_CLAIM, Noun.FILESYSTEM, Noun.GROUP, Noun.NAMESPACE}
     | {Noun.OBJECT_STORE, Noun.POOL, Noun.ZONE}
 )
@@ -91,24 +91,25 @@ class Change:
     risk: str = ""
     needs_consent: bool = False
     loss: Loss | None = None
-    stops: str = field(default=_IMPLIED, compare=False)
-    ends: str = field(default=_IMPLIED, compare=False)
+    stops: str = field(default=_FROM_ACTION, compare=False)
+    ends: str = field(default=_FROM_ACTION, compare=False)
     moves: tuple[Edit, ...] = field(default=(), compare=False)
     ports: tuple[HeldPort, ...] = field(default=(), compare=False)
 
     def __post_init__(self) -> None:
         # In a change that was read back from a stored run, the subject is a plain string.
         noun = getattr(self.subject, "noun", None)
-        name = str(self.subject) if isinstance(noun, DaemonType) or noun is Noun.DEPLOYMENT else ""
-        if self.stops == _IMPLIED:
-            object.__setattr__(self, "stops", name if self.action in _RESTARTING else "")
-        if self.ends == _IMPLIED:
+        can_stop = isinstance(noun, DaemonType) or noun is Noun.DEPLOYMENT
+        name = str(self.subject) if can_stop else ""
+        if self.stops == _FROM_ACTION:
+            object.__setattr__(self, "stops", name if self.action in _RESTARTING_ACTIONS else "")
+        if self.ends == _FROM_ACTION:
             object.__setattr__(self, "ends", name if self.action is Action.REMOVE else "")
 
     @property
     def destroys(self) -> bool:
         """Whether it wipes something, or removes something that can hold the data of users."""
-        is_removal = self.action is Action.REMOVE and self.subject.noun in _HOLDERS_OF_DATA
+        is_removal = self.action is Action.REMOVE and self.subject.noun in _NOUNS_WITH_USER_DATA
         return is_removal or self.action in {Action.DESTROY, Action.REBUILD}
 
     @property
@@ -145,7 +146,7 @@ class Reason:
 
 
 WANTED_WAITS = frozenset({"ApprovalNeeded", "OutsideRestartHours", "RolloutLimited", "ShutDown"})
-"""They may last for days, so no run waits for their end. But they are no failure either."""
+"""The codes of waits that the admin wants. They are no failure, but no run waits for their end."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

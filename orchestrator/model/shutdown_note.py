@@ -11,7 +11,7 @@ from orchestrator.model.plan import Reason
 from orchestrator.shared.well_known import SHUT_DOWN
 
 HOLD = "so nothing starts until `orchestrator start`"
-"""By these words, a status is known as that of a cluster that is shut down."""
+"""The end of the message. Other code searches a status for it, to detect a shutdown."""
 
 
 def read(annotations: Mapping[str, str], facts: Facts) -> str:
@@ -23,9 +23,12 @@ def read(annotations: Mapping[str, str], facts: Facts) -> str:
         return annotations[SHUT_DOWN] or "by somebody"
     if facts.requests.are_known:
         return facts.requests.shutdown.note if facts.requests.shutdown else ""
-    of_mons = [host.shutdown for host, _ in facts.daemons(DaemonType.MON)]
-    notes = of_mons or [host.shutdown for host in facts.hosts.values() if host.daemons]
-    return max(notes) if notes and 2 * sum(map(bool, notes)) >= len(notes) else ""
+    notes_on_mon_hosts = [host.shutdown for host, _ in facts.daemons(DaemonType.MON)]
+    notes = notes_on_mon_hosts or [host.shutdown for host in facts.hosts.values() if host.daemons]
+    votes_for_shutdown = [note for note in notes if note]
+    if votes_for_shutdown and 2 * len(votes_for_shutdown) >= len(notes):
+        return max(votes_for_shutdown)
+    return ""
 
 
 def reason(who_and_when: str) -> Reason:

@@ -62,10 +62,12 @@ class Subject(str):  # noqa: SLOT000 - it has attributes
     def __new__(
         cls, noun: Noun | DaemonType, name: str | int, of: "Subject | None" = None, link: str = "of"
     ) -> Self:
-        form = f"{noun}.{{}}" if isinstance(noun, DaemonType) else noun
-        text = form.format(name) if "{}" in form else name
+        template = noun + ".{}" if isinstance(noun, DaemonType) else noun
+        text = template.format(name) if "{}" in template else name
         subject = super().__new__(cls, f"{text} {link} {of}" if of else text)
-        subject.noun, subject.name, subject.of = noun, str(name), of
+        subject.noun = noun
+        subject.name = str(name)
+        subject.of = of
         subject.link = link
         return subject
 

@@ -26,7 +26,8 @@ PLAN_ID = re.compile("p[0-9a-f]{8}")  # with a letter first, so that YAML never 
 WAITING_PLAN = re.compile(f"the plan ({PLAN_ID.pattern}) waits for approval")
 """Finds the id in a status of Kubernetes, which has only a message for it."""
 
-APPROVAL, CONFLICT = "ApprovalNeeded", "NewerFilesApplied"
+APPROVAL = "ApprovalNeeded"
+CONFLICT = "NewerFilesApplied"
 ROTATION = descriptions.digest("rotation")
 """The signature of all steps of a key rotation, which a plan shows only as far as it can go."""
 
@@ -45,9 +46,9 @@ class Limit:
 
     @property
     def reason(self) -> Reason:
-        typo = f" ({join_limited(self.unknown)} is no host and no CRUSH bucket)" * bool(
-            self.unknown
-        )
+        typo = ""
+        if self.unknown:
+            typo = f" ({join_limited(self.unknown)} is no host and no CRUSH bucket)"
         text = f"edits are limited to {join_limited(self.names)}{typo}; to go on, widen or remove "
         return Reason(code="RolloutLimited", message=f"{text}the annotation {LIMIT}")
 
@@ -113,7 +114,7 @@ def requires_approval(annotations: Mapping[str, str]) -> bool:
 
 
 def approved_plans(annotations: Mapping[str, str]) -> list[str]:
-    return _words(annotations, APPROVED_PLAN)
+    return _list_annotation(annotations, APPROVED_PLAN)
 
 
 def read_hours(annotations: Mapping[str, str]) -> hours.Hours | None:
@@ -122,35 +123,38 @@ def read_hours(annotations: Mapping[str, str]) -> hours.Hours | None:
 
 def read_limit(annotations: Mapping[str, str], facts: Facts) -> Limit | None:
     """Return the limit, with the hosts that its names stand for."""
-    if not (names := _words(annotations, LIMIT)) or facts.cluster is None:
+    names = _list_annotation(annotations, LIMIT)
+    if not names or facts.cluster is None:
         return None
-    places = dict(_places(facts))
-    masks = {
-        f"{level}:{bucket}"
-        for host, place in places.items()
-        for level, bucket in place.items()
-        if bucket in names or (level == "host" and host in names)
-    }
-    known = {*facts.hosts, *(bucket for place in places.values() for bucket in place.values())}
+    locations = dict(_crush_locations(facts))
+    known: set[str] = set(facts.hosts)
+    masks = set()
+    for host, location in locations.items():
+        known.update(location.values())
+        for level, bucket in location.items():
+            if bucket in names or (level == "host" and host in names):
+                masks.add(f"{level}:{bucket}")
+    hosts = [host for host in facts.hosts if {host, *locations[host].values()} & set(names)]
     return Limit(
         names=tuple(names),
-        hosts=frozenset(host for host in facts.hosts if {host, *places[host].values()} & {*names}),
+        hosts=frozenset(hosts),
         masks=tuple(sorted(masks)),
         unknown=tuple(name for name in names if name not in known),
     )
 
 
-def _places(facts: Facts) -> Iterator[tuple[HostName, dict[str, str]]]:
+def _crush_locations(facts: Facts) -> Iterator[tuple[HostName, dict[str, str]]]:
     """Yield each host with its CRUSH buckets by type. A host without OSDs has none."""
     crush_hosts = facts.cluster.crush_hosts if facts.cluster else {}
-    buckets = {str(osd.id): osd.host for osd in (facts.cluster.osds if facts.cluster else ())}
+    bucket_by_osd = {str(osd.id): osd.host for osd in (facts.cluster.osds if facts.cluster else ())}
     for host in facts.hosts.values():
-        of_osds = (buckets.get(osd.id) for osd in host.daemons_of(DaemonType.OSD))
-        bucket = next(filter(None, of_osds), host.name if host.name in crush_hosts else "")
+        osd_buckets = (bucket_by_osd.get(osd.id) for osd in host.daemons_of(DaemonType.OSD))
+        namesake_bucket = host.name if host.name in crush_hosts else ""
+        bucket = next((name for name in osd_buckets if name), namesake_bucket)
         yield host.name, ({**crush_hosts.get(bucket, {}), "host": bucket} if bucket else {})
 
 
-def _words(annotations: Mapping[str, str], name: str) -> list[str]:
+def _list_annotation(annotations: Mapping[str, str], name: str) -> list[str]:
     return annotations.get(name, "").replace(",", " ").split()
 
 
@@ -160,7 +164,7 @@ def mistakes(annotations: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
         yield REQUIRE_APPROVAL, "must be true or false", 'write "true", with the quotes'
     if not all(map(PLAN_ID.fullmatch, approved_plans(annotations))):
         yield APPROVED_PLAN, "must be the id of a plan", "copy it from the status, as p1a2b3c4d"
-    if LIMIT in annotations and not _words(annotations, LIMIT):
+    if LIMIT in annotations and not _list_annotation(annotations, LIMIT):
         yield LIMIT, "names nothing", "write hosts or CRUSH buckets, or remove the annotation"
     try:
         read_hours(annotations)

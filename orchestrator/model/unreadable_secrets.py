@@ -22,7 +22,9 @@ def _by_name(facts: Facts) -> Mapping[str, UnreadableSecret]:
 
 def find(name: str, facts: Facts) -> UnreadableSecret | None:
     """Return why a Secret is unreadable, or None. The entry `ALL` applies to every Secret."""
-    return (_by_name(facts).get(name) or _by_name(facts).get(ALL)) if name else None
+    if not name:
+        return None
+    return _by_name(facts).get(name) or _by_name(facts).get(ALL)
 
 
 def refusal(name: str, user: str, facts: Facts) -> Reason | None:
@@ -53,7 +55,8 @@ def notices(blocked: Iterable[Reason], facts: Facts) -> Iterator[Reason]:
 
     A problem of all Secrets is left out as soon as a blocker reports any unreadable Secret.
     """
-    named = {cause.subject for cause in blocked if is_about_secret(cause)}
+    reported = {cause.subject for cause in blocked if is_about_secret(cause)}
     for name, unreadable in _by_name(facts).items():
-        if Subject(Noun.SECRET, name) not in named and not (name == ALL and named):
-            yield reason(name, "", unreadable)
+        is_reported = Subject(Noun.SECRET, name) in reported or (name == ALL and bool(reported))
+        if not is_reported:
+            yield reason(name, user="", unreadable=unreadable)

@@ -70,12 +70,11 @@ class View(Facts):
 
     def with_adopted_daemons(self, objects: Objects) -> "View":
         """Return the view that knows which resource in `objects` has adopted which daemon."""
-        adopted_by = {
-            f"{daemon_type}.{daemon_id}": resource.key.name
-            for daemon_type, kind in _KINDS_WITH_ADOPTED_DAEMONS.items()
-            for resource in objects.of(kind)
-            for daemon_id in adoption.daemon_ids(resource.annotations)
-        }
+        adopted_by = {}
+        for daemon_type, kind in _KINDS_WITH_ADOPTED_DAEMONS.items():
+            for resource in objects.of(kind):
+                for daemon_id in adoption.daemon_ids(resource.annotations):
+                    adopted_by[f"{daemon_type}.{daemon_id}"] = resource.key.name
         return replace(self, adopted_by=adopted_by) if adopted_by else self
 
     def without_external_mons(self, ids: frozenset[str]) -> "View":
@@ -83,11 +82,11 @@ class View(Facts):
         if not ids:
             return self
         names = {f"mon.{mon_id}" for mon_id in ids}
-        hosts = {
-            host.name: replace(host, daemons=tuple(d for d in host.daemons if d.name not in names))
-            for host, mon in self.daemons(DaemonType.MON)
-            if mon.id in ids
-        }
+        hosts = {}
+        for host, mon in self.daemons(DaemonType.MON):
+            if mon.id in ids:
+                other_daemons = tuple(daemon for daemon in host.daemons if daemon.name not in names)
+                hosts[host.name] = replace(host, daemons=other_daemons)
         return replace(self.with_predicted_hosts(hosts), external_mons=ids)
 
     def with_hosts(self, hosts: Mapping[HostName, Host]) -> "View":

@@ -37,12 +37,13 @@ def for_mon(spec: CephClusterSpec, node_labels: Mapping[str, str]) -> VolumeClai
 
     If the node's zone has its own template, that template is used.
     """
-    mon, zones = spec.mon, mon_zones.from_spec(spec)
-    listed = mon.stretch_cluster.zones if mon.stretch_cluster else mon.zones
-    matching = (zone for zone in listed if zones and zone.name == zones.zone_of(node_labels))
-    return (
-        next((zone.volume_claim_template for zone in matching), None) or mon.volume_claim_template
-    )
+    mon = spec.mon
+    zoning = mon_zones.from_spec(spec)
+    zones = mon.stretch_cluster.zones if mon.stretch_cluster else mon.zones
+    for zone in zones:
+        if zoning and zone.name == zoning.zone_of(node_labels):
+            return zone.volume_claim_template or mon.volume_claim_template
+    return mon.volume_claim_template
 
 
 def size(template: VolumeClaimTemplate) -> int:
@@ -51,7 +52,8 @@ def size(template: VolumeClaimTemplate) -> int:
 
 
 def describe(template: VolumeClaimTemplate) -> str:
-    amount, name = template.spec.resources.requests.get("storage"), template.spec.storage_class_name
+    amount = template.spec.resources.requests.get("storage")
+    name = template.spec.storage_class_name
     source = (
         "the default storage class" if name is None else f"the storage class {name or '(none)'}"
     )

@@ -86,7 +86,9 @@ def hosts_awaiting_disks(facts: Facts) -> set[HostName]:
     return {
         request.host
         for request in osd_requests(facts)
-        if request.goal is OsdGoal.REPLACE and not (request.done or is_drained(facts, request.host))
+        if request.goal is OsdGoal.REPLACE
+        and not request.done
+        and not is_drained(facts, request.host)
     }
 
 
@@ -110,6 +112,5 @@ def with_requests(facts: Facts, added: Iterable[Request], removed: Iterable[str]
     `Cluster.intents` holds the stored documents from which `facts.requests` is parsed.
     """
     documents = facts.requests.documents_after(added, removed)
-    return replace(
-        View.of(facts), cluster=facts.cluster and replace(facts.cluster, intents=documents)
-    )
+    cluster = replace(facts.cluster, intents=documents) if facts.cluster else None
+    return replace(View.of(facts), cluster=cluster)

@@ -17,8 +17,8 @@ from orchestrator.model.plan import Reason
 MOST = 500
 """The status lists at most this many devices in total, and `MOST_OF_A_HOST` for each host."""
 MOST_OF_A_HOST = 32
-VOLUMES = frozenset({"lvm", "crypt"})
-DATABASES = frozenset({"OsdDatabase", "MetadataDevice"})
+VOLUME_TYPES = frozenset({"lvm", "crypt"})
+DATABASE_CODES = frozenset({"OsdDatabase", "MetadataDevice"})
 """The values of `Decision.code` for a device that is used for the databases of OSDs."""
 
 
@@ -78,14 +78,14 @@ def drop_redundant_volumes(decisions: Sequence[Decision]) -> tuple[Decision, ...
 
 def _is_shown_by_parent(volume: Decision, parent: Decision | None) -> bool:
     """Return whether the parent device's entry already says everything about this volume."""
-    if parent is None or volume.disk.type not in VOLUMES:
+    if parent is None or volume.disk.type not in VOLUME_TYPES:
         return False
     # `selected_by` is the field of the manifest that asks for the device, if any.
     if volume.selected_by and not parent.selected_by:  # the manifest names the volume itself
         return False
     if volume.osds:
         return set(volume.osds) <= set(parent.osds)
-    return volume.code == "OsdDatabase" and parent.code in DATABASES
+    return volume.code == "OsdDatabase" and parent.code in DATABASE_CODES
 
 
 def device_entry(decision: Decision) -> dict[str, Any]:

@@ -15,15 +15,25 @@ IN_CLOUDS = (AZURE, IBM)
 OPTIONS: Mapping[str, tuple[str, ...]] = {
     SECRETS: (),
     VAULT: (
-        *("VAULT_ADDR", "VAULT_BACKEND_PATH", "VAULT_NAMESPACE"),
-        *("VAULT_AUTH_METHOD", "VAULT_AUTH_KUBERNETES_ROLE", "VAULT_AUTH_MOUNT_PATH"),
-        *("VAULT_CACERT", "VAULT_CLIENT_CERT", "VAULT_CLIENT_KEY"),
-        *("VAULT_SKIP_VERIFY", "VAULT_TLS_SERVER_NAME"),
+        "VAULT_ADDR",
+        "VAULT_BACKEND_PATH",
+        "VAULT_NAMESPACE",
+        "VAULT_AUTH_METHOD",
+        "VAULT_AUTH_KUBERNETES_ROLE",
+        "VAULT_AUTH_MOUNT_PATH",
+        "VAULT_CACERT",
+        "VAULT_CLIENT_CERT",
+        "VAULT_CLIENT_KEY",
+        "VAULT_SKIP_VERIFY",
+        "VAULT_TLS_SERVER_NAME",
     ),
     KMIP: ("KMIP_ENDPOINT", "TLS_SERVER_NAME"),
     AZURE: (
-        *("AZURE_VAULT_URL", "AZURE_TENANT_ID", "AZURE_CLIENT_ID"),
-        *("AZURE_CERT_SECRET_NAME", "AZURE_ENVIRONMENT"),
+        "AZURE_VAULT_URL",
+        "AZURE_TENANT_ID",
+        "AZURE_CLIENT_ID",
+        "AZURE_CERT_SECRET_NAME",
+        "AZURE_ENVIRONMENT",
     ),
     IBM: ("IBM_KP_SERVICE_INSTANCE_ID", "IBM_KP_BASE_URL", "IBM_KP_TOKEN_URL"),
 }
@@ -32,7 +42,7 @@ OPTIONS: Mapping[str, tuple[str, ...]] = {
 None of these options has a secret value.
 """
 
-_NAMES = {
+_DISPLAY_NAMES = {
     SECRETS: "a Secret",
     VAULT: "Vault",
     KMIP: "a KMIP server",
@@ -47,8 +57,8 @@ def is_needed(spec: CephClusterSpec) -> bool:
 
 def details(spec: CephClusterSpec) -> dict[str, str]:
     """Return the entries of `connectionDetails` that have a value."""
-    given = spec.security.kms.connection_details
-    return {name: value.strip() for name, value in given.items() if value.strip()}
+    entries = spec.security.kms.connection_details
+    return {name: value.strip() for name, value in entries.items() if value.strip()}
 
 
 def provider(spec: CephClusterSpec) -> str:
@@ -58,9 +68,9 @@ def provider(spec: CephClusterSpec) -> str:
 def from_spec(spec: CephClusterSpec) -> dict[str, Any]:
     """Return the settings that a pod needs to reach the key store for new encryption keys."""
     name = provider(spec)
-    known = {key: value for key, value in details(spec).items() if key in OPTIONS.get(name, ())}
-    secret = spec.security.kms.token_secret_name if known else ""
-    return {"provider": name, "details": known, "secret": secret}
+    options = {key: value for key, value in details(spec).items() if key in OPTIONS.get(name, ())}
+    secret = spec.security.kms.token_secret_name if options else ""
+    return {"provider": name, "details": options, "secret": secret}
 
 
 def for_osd(spec: CephClusterSpec, current: Mapping[str, Any]) -> dict[str, Any]:
@@ -74,4 +84,4 @@ def for_osd(spec: CephClusterSpec, current: Mapping[str, Any]) -> dict[str, Any]
 
 
 def describe(store: Mapping[str, Any]) -> str:
-    return _NAMES.get(store["provider"], str(store["provider"]))
+    return _DISPLAY_NAMES.get(store["provider"], str(store["provider"]))

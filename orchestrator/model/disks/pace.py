@@ -19,12 +19,13 @@ from orchestrator.shared.wording import format_bytes, join_limited, pluralize
 
 SHARE, HOURS = "ceph-orchestrator/move-share", "ceph-orchestrator/move-hours"
 STATUS_FIELD = "recoveryBytesPerSecond"
-_USUAL_SHARE = "5%"  # as Ceph's target_max_misplaced_ratio
+_DEFAULT_SHARE = "5%"  # as Ceph's target_max_misplaced_ratio
 _PERCENT = re.compile(r"(100|[0-9]{1,2}(?:\.[0-9]{1,3})?) ?%")
 _DAILY = re.compile(r"[0-9:]{5}-[0-9:]{5}( \S+)?")  # the form that the module on the host reads
 _WEIGHT_OF_LATEST_RATE = 0.2
 _MIN_MEANINGFUL_RATE = 1 << 16
 """Lower rates are ignored: new pools and restarts recover just a few tiny objects."""
+_MAX_PLAUSIBLE_RATE = 1 << 60
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,17 +53,18 @@ def wanted_pace(annotations: Mapping[str, str]) -> Pace | None:
     if not annotations.keys() & {SHARE, HOURS}:
         return None
     span = annotations.get(HOURS, "").removesuffix(" UTC")
-    return Pace(_share(annotations.get(SHARE, _USUAL_SHARE)), span)
+    return Pace(_parse_share(annotations.get(SHARE, _DEFAULT_SHARE)), span)
 
 
-def _share(text: str) -> float:
+def _parse_share(text: str) -> float:
+    """Convert a text such as `5%` to 0.05. Return 0 if it is invalid."""
     return float(match[1]) / 100 if (match := _PERCENT.fullmatch(text)) else 0.0
 
 
 def mistakes(annotations: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
     """Yield the name of each wrong annotation, what is wrong, and the remedy."""
     for name, value in annotations.items():
-        if name == SHARE and not _share(value):
+        if name == SHARE and not _parse_share(value):
             yield (
                 name,
                 "must be a share above 0 and at most 100, with the sign %",
@@ -73,13 +75,9 @@ def mistakes(annotations: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
                 hours.parse(value)
             except hours.HoursError as error:
                 yield name, str(error), error.remedy
-            else:
-                if not _DAILY.fullmatch(value):
-                    yield (
-                        name,
-                        "must be two times of day",
-                        'write it as "22:00-06:00", without days',
-                    )
+                continue
+            if not _DAILY.fullmatch(value):
+                yield name, "must be two times of day", 'write it as "22:00-06:00", without days'
         elif name != SHARE:
             for suggestion in difflib.get_close_matches(name, (SHARE, HOURS), n=1, cutoff=0.9):
                 yield name, "is not known", f"write {suggestion}"
@@ -111,9 +109,12 @@ def average_recovery_rate(cluster: Cluster | None, status: Mapping[str, Any]) ->
     rates = [
         rate
         for rate in (before, now)
-        if isinstance(rate, int) and _MIN_MEANINGFUL_RATE < rate < 1 << 60
+        if isinstance(rate, int) and _MIN_MEANINGFUL_RATE < rate < _MAX_PLAUSIBLE_RATE
     ]
-    return round(rates[0] + (rates[-1] - rates[0]) * _WEIGHT_OF_LATEST_RATE) if rates else 0
+    if not rates:
+        return 0
+    oldest, latest = rates[0], rates[-1]  # the same rate, if only one is valid
+    return round(oldest + (latest - oldest) * _WEIGHT_OF_LATEST_RATE)
 
 
 def blocking_flags(cluster: Cluster) -> tuple[str, ...]:

@@ -23,7 +23,7 @@ def read_refused_since(status: Mapping[str, Any]) -> datetime | None:
 def with_refused_since(status: Mapping[str, Any], since: datetime | None) -> dict[str, Any]:
     """Return the status with `storage.restartsRefusedSince` set. None removes the field."""
     before = mapping_at(status, "storage")
-    others = {name: value for name, value in before.items() if name != FIELD}
-    entry = {FIELD: timestamp(since)} if since else {}
-    after = {**others, **entry}
+    after = {name: value for name, value in before.items() if name != FIELD}
+    if since:
+        after[FIELD] = timestamp(since)
     return dict(status) if after == before else {**status, "storage": after}

@@ -57,7 +57,8 @@ class Take:
 
     def places(self, osds: Sequence[Leaf]) -> int:
         """Return how many replicas can be placed on these OSDs."""
-        return _places(list(filter(None, map(self._location, osds))), self.levels)
+        locations = [self._location(osd) for osd in osds]
+        return _count_replicas([location for location in locations if location], self.levels)
 
     def _location(self, osd: Leaf) -> Mapping[str, str] | None:
         """Return the OSD's location below this root, or None if the block cannot choose the OSD."""
@@ -70,7 +71,7 @@ class Take:
 def takes(rule: CrushRule, size: int) -> Iterator[Take]:
     """Split a rule into its `take` blocks, for a pool of this `size`. A hybrid rule has two."""
     unplaced_copies = size
-    for root, device_class, choose_steps in _parts(rule):
+    for root, device_class, choose_steps in _take_blocks(rule):
         # In CRUSH, a count of 0 or less is relative to the pool's size.
         levels = tuple((count if count > 0 else size + count, kind) for count, kind in choose_steps)
         copies = min(unplaced_copies, prod(count for count, _ in levels)) if levels else 0
@@ -79,7 +80,7 @@ def takes(rule: CrushRule, size: int) -> Iterator[Take]:
             yield Take(root=root, device_class=device_class, levels=levels, copies=copies)
 
 
-def _parts(rule: CrushRule) -> Iterator[tuple[str, str, Levels]]:
+def _take_blocks(rule: CrushRule) -> Iterator[tuple[str, str, Levels]]:
     """Yield the root, the device class and the `choose` steps of each `take` block.
 
     The steps are text, such as `take default class ssd`, `chooseleaf firstn 0 type host` and
@@ -91,19 +92,21 @@ def _parts(rule: CrushRule) -> Iterator[tuple[str, str, Levels]]:
     levels: Levels = ()
     for step in rule.steps:
         match step.split():
-            case ["take", name, *class_words]:
-                root, device_class, levels = name, "".join(class_words[1:]), ()
+            case ["take", name, *class_clause]:
+                root = name
+                device_class = "".join(class_clause[1:])  # what follows the word `class`
+                levels = ()
             case [*_, count, "type", kind]:
                 levels += ((int(count), kind),)
             case ["emit"]:
                 yield root, device_class, levels
 
 
-def _places(osds: Sequence[Mapping[str, str]], levels: Levels) -> int:
+def _count_replicas(osds: Sequence[Mapping[str, str]], levels: Levels) -> int:
     """Return how many replicas fit on OSDs with these locations, using the best buckets."""
     if not levels:
         return 1
     count, kind = levels[0]
     buckets = grouped((osd for osd in osds if kind in osd), lambda osd: osd[kind])
-    replicas_per_bucket = (_places(bucket, levels[1:]) for bucket in buckets.values())
+    replicas_per_bucket = (_count_replicas(bucket, levels[1:]) for bucket in buckets.values())
     return sum(sorted(replicas_per_bucket, reverse=True)[:count])

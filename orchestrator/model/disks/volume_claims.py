@@ -120,8 +120,10 @@ def osd_uuids(claims: Iterable[VolumeClaim] | None) -> frozenset[str]:
     contains the `uid` of each OSD claim, and the uuid that each OSD would get from a rebuild.
     """
     osd_pvcs = [pvc for pvc in claims or () if pvc.device_set]
-    made = [pvc.osd.uuid for pvc in osd_pvcs if pvc.osd]
-    return frozenset((*made, *map(next_uuid, made), *(pvc.uid for pvc in osd_pvcs)))
+    current_uuids = [pvc.osd.uuid for pvc in osd_pvcs if pvc.osd]
+    rebuilt_uuids = [next_uuid(current) for current in current_uuids]
+    claim_uids = [pvc.uid for pvc in osd_pvcs]
+    return frozenset((*current_uuids, *rebuilt_uuids, *claim_uids))
 
 
 def next_uuid(osd_uuid: str) -> str:

@@ -8,8 +8,8 @@ from datetime import UTC, datetime, time, timedelta, tzinfo
 
 _CLOCK = "([01][0-9]|2[0-3]):([0-5][0-9])"
 _FORM = re.compile(rf"([A-Za-z][A-Za-z, -]*)?{_CLOCK}-(?:{_CLOCK}|24:00)(?: (\S+))?")
-_DAYS = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday")
-_WEEK = len(_DAYS)
+_DAY_NAMES = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday")
+_DAYS_PER_WEEK = len(_DAY_NAMES)
 _MINUTES_PER_DAY = 24 * 60
 
 
@@ -34,7 +34,8 @@ class Hours:
     @property
     def part_of_day(self) -> float:
         minutes = (self.end.hour - self.start.hour) * 60 + self.end.minute - self.start.minute
-        return minutes % _MINUTES_PER_DAY / _MINUTES_PER_DAY or 1.0
+        minutes %= _MINUTES_PER_DAY  # the span may cross midnight
+        return minutes / _MINUTES_PER_DAY if minutes else 1.0
 
     def next_start(self, now: datetime) -> datetime | None:
         """Return when the next span begins, in its own time zone, or None if one is open now."""
@@ -43,9 +44,10 @@ class Hours:
 
     def _spans(self, now: datetime) -> Iterator[tuple[datetime, datetime]]:
         today = now.astimezone(self.zone).date()
-        for day in (today + timedelta(days=offset) for offset in range(-1, _WEEK + 1)):
+        for offset in range(-1, _DAYS_PER_WEEK + 1):  # yesterday's span may still be open
+            day = today + timedelta(days=offset)
             if day.weekday() in self.days:
-                last_day = day + timedelta(days=self.end <= self.start)
+                last_day = day if self.start < self.end else day + timedelta(days=1)
                 yield (
                     datetime.combine(day, self.start, self.zone),
                     datetime.combine(last_day, self.end, self.zone),
@@ -60,14 +62,14 @@ def parse(text: str) -> Hours:
     numbers = [int(number or 0) for number in clocks]
     return Hours(
         text=text.strip(),
-        days=frozenset(_days(days) if days else range(_WEEK)),
+        days=frozenset(_parse_days(days) if days else range(_DAYS_PER_WEEK)),
         start=time(numbers[0], numbers[1]),
         end=time(numbers[2], numbers[3]),
-        zone=_zone(zone or "UTC"),
+        zone=_parse_zone(zone or "UTC"),
     )
 
 
-def _zone(name: str) -> tzinfo:
+def _parse_zone(name: str) -> tzinfo:
     try:
         return UTC if name == "UTC" else zoneinfo.ZoneInfo(name)
     except (zoneinfo.ZoneInfoNotFoundError, ValueError, OSError):
@@ -75,15 +77,17 @@ def _zone(name: str) -> tzinfo:
         raise HoursError("has an unknown time zone", remedy) from None
 
 
-def _days(text: str) -> Iterator[int]:
+def _parse_days(text: str) -> Iterator[int]:
     for part in re.split("[, ]+", text.strip(", ")):
         first, _, last = part.partition("-")
-        begin, end = _day(first), _day(last or first)
-        yield from ((begin + offset) % _WEEK for offset in range((end - begin) % _WEEK + 1))
+        begin, end = _parse_day(first), _parse_day(last or first)
+        length = (end - begin) % _DAYS_PER_WEEK + 1  # a range such as Fri-Mon wraps around
+        for offset in range(length):
+            yield (begin + offset) % _DAYS_PER_WEEK
 
 
-def _day(word: str) -> int:
-    for number, name in enumerate(_DAYS):
+def _parse_day(word: str) -> int:
+    for number, name in enumerate(_DAY_NAMES):
         if word.lower() in {name, name[:3]}:
             return number
     raise HoursError(f"has {word!r}, which is no day", 'write days as "Sat,Sun" or "Mon-Fri"')

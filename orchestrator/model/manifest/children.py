@@ -123,10 +123,11 @@ def read(objects: Iterable[Object], cluster: CephCluster) -> Reading:
     for resource in objects:
         child, errors, warnings = _parse_resource(resource, cluster)
         if child.key in children:
-            first = places[child.key].seen_from(resource.place.source)
-            errors = (*errors, _duplicate_name_error(child.key, first))
+            first_location = places[child.key].seen_from(resource.place.source)
+            errors = (*errors, _duplicate_name_error(child.key, first_location))
         if not errors:
-            children[child.key], places[child.key] = child, resource.place
+            children[child.key] = child
+            places[child.key] = resource.place
         all_errors.extend(resource.place.problems(errors))
         all_warnings.extend(_all_warnings(resource, child, warnings))
     return Reading(
@@ -142,8 +143,8 @@ def parse_one(
     Invalid values are left out of the returned resource.
     """
     child, errors, warnings = _parse_resource(resource, cluster)
-    refused = tuple(resource.place.problems(errors))
-    return child, refused, tuple(_all_warnings(resource, child, warnings))
+    error_problems = tuple(resource.place.problems(errors))
+    return child, error_problems, tuple(_all_warnings(resource, child, warnings))
 
 
 def _all_warnings(
@@ -258,8 +259,8 @@ def _cross_field_errors(
         yield from rule.in_spec(kind.check_against_cluster(spec.model, cluster.spec))
 
 
-def _duplicate_name_error(key: names.ObjectKey, first: str) -> Finding:
-    remedy = f"keep one, or rename one; the first is at {first}"
+def _duplicate_name_error(key: names.ObjectKey, first_location: str) -> Finding:
+    remedy = f"keep one, or rename one; the first is at {first_location}"
     return Finding(("metadata", "name"), f"names a second {key.kind}", remedy, key.name)
 
 

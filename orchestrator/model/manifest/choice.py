@@ -60,7 +60,7 @@ def _no_cluster_error(documents: Sequence[Document], *, source: str, name: str) 
         return Problem(
             source=source,
             message=f"holds no CephCluster named {name}",
-            remedy=f"choose one of: {_listed(clusters, source)}",
+            remedy=f"choose one of: {_names_with_locations(clusters, source)}",
         )
     return missing.no_cluster_error(documents)
 
@@ -70,12 +70,12 @@ def _several_clusters_error(clusters: Sequence[Document]) -> Problem:
     have_distinct_names = len({cluster.key for cluster in clusters}) == len(clusters)
     verb = "holds" if all(cluster.source == second.source for cluster in clusters) else "is one of"
     return second.problem(
-        f"{verb} {len(clusters)} CephClusters: {_listed(clusters, second.source)}",
+        f"{verb} {len(clusters)} CephClusters: {_names_with_locations(clusters, second.source)}",
         "choose one with --name" if have_distinct_names else "keep one of them",
     )
 
 
-def _listed(clusters: Sequence[Document], source: str) -> str:
+def _names_with_locations(clusters: Sequence[Document], source: str) -> str:
     return ", ".join(f"{cluster.key} ({cluster.place.seen_from(source)})" for cluster in clusters)
 
 

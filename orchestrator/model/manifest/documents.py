@@ -15,7 +15,8 @@ from orchestrator.shared import ciphertext
 EXPECTED = f"apiVersion: {API_VERSION} and kind: {KIND}"
 GROUP = API_VERSION.partition("/")[0]
 
-_NO_OBJECT = (
+_ANY_NAMESPACE = ""
+_NOT_AN_OBJECT = (
     "is not a Kubernetes object: it must be a mapping of fields",
     "begin each object with apiVersion and kind, and put a line --- between objects",
 )
@@ -89,11 +90,10 @@ class Index:
 
     def __init__(self, documents: Iterable[Document]) -> None:
         self.used: list[Document] = []
-        self._documents = {
-            (document.kind, namespace, document.key.name): document
-            for document in documents
-            for namespace in ("", document.key.namespace)
-        }
+        self._documents: dict[tuple[str, str, str], Document] = {}
+        for document in documents:
+            for namespace in (_ANY_NAMESPACE, document.key.namespace):
+                self._documents[document.kind, namespace, document.key.name] = document
 
     def get(self, kind: str, namespace: str, name: str) -> Mapping[str, object] | None:
         """Return the document with this kind, namespace and name, or None.
@@ -111,10 +111,10 @@ def read(files: Mapping[str, str]) -> tuple[list[Document], list[Problem]]:
     """Return the objects and the errors in these files. `files` maps each name to its text."""
     results: list[Document | Problem] = []
     for source, text in files.items():
-        if encrypted := ciphertext.problem_of_file(text):
+        if encryption_message := ciphertext.problem_of_file(text):
             remedy = ciphertext.REMEDY
             results.append(
-                Problem(source=source, line=1, column=1, message=encrypted, remedy=remedy)
+                Problem(source=source, line=1, column=1, message=encryption_message, remedy=remedy)
             )
             continue
         reading = tree.read(text, source)
@@ -136,8 +136,8 @@ def _objects(node: nodes.Node, raw: object, source: str) -> Iterator[Document | 
         is_nameless = bool(document.kind) and not document.key.name
         is_list = is_nameless or document.kind.endswith("List")
         # If even `kind` is encrypted, the object might be one that we need, so report it.
-        if encrypted := ciphertext.problem(document.kind):
-            yield document.problem(encrypted, ciphertext.REMEDY, ("kind",))
+        if encryption_message := ciphertext.problem(document.kind):
+            yield document.problem(encryption_message, ciphertext.REMEDY, ("kind",))
         elif is_list and isinstance(items, nodes.Items):
             for item, value in zip(items.items, raw["items"], strict=True):
                 yield from _objects(item, _with_kind_of_list(value, document), source)
@@ -158,6 +158,6 @@ def _with_kind_of_list(item: object, list_document: Document) -> object:
 def _not_an_object_error(node: nodes.Node, raw: object, source: str) -> Problem:
     """Report a document that is no mapping. Name an invisible or typographic character, if any."""
     character_problem = traces.find_pasted_character(raw) if isinstance(raw, str) else None
-    message, remedy = character_problem or _NO_OBJECT
+    message, remedy = character_problem or _NOT_AN_OBJECT
     line, column = node.line, node.column
     return Problem(source=source, line=line, column=column, message=message, remedy=remedy)

@@ -9,7 +9,7 @@ from orchestrator.model.manifest import metadata, validation
 from orchestrator.model.manifest.mistakes import fields, misplaced
 from orchestrator.model.manifest.mistakes.problems import ABSENT, Finding
 
-_TOP = ("apiVersion", "kind", "metadata", "spec", "status")
+_TOP_LEVEL_FIELDS = ("apiVersion", "kind", "metadata", "spec", "status")
 
 
 def check_required_fields(
@@ -29,16 +29,16 @@ def find_unknown_fields(
 ) -> Iterable[Finding]:
     """Report each unknown top-level field of a resource."""
     for key, value in raw.items():
-        if key not in _TOP:
-            near = fields.suggest_name(key, _TOP, raw)
+        if key not in _TOP_LEVEL_FIELDS:
+            suggestion = fields.suggest_name(key, _TOP_LEVEL_FIELDS, raw)
             finding = misplaced.unknown_top_level_field(key, value, kind, spec)
-            yield replace(finding, remedy=near) if near else finding
+            yield replace(finding, remedy=suggestion) if suggestion else finding
 
 
 def check_metadata(meta: validation.Checked[metadata.Metadata]) -> Iterable[Finding]:
     """Yield the errors in a resource's name and other metadata, at most one for each field."""
     yield from meta.errors
-    broken = {finding.path for finding in meta.errors}
+    invalid_paths = {finding.path for finding in meta.errors}
     for finding in (*metadata.check_names(meta.model), *metadata.check_annotations(meta.model)):
-        if finding.path not in broken and ("metadata",) not in broken:
+        if finding.path not in invalid_paths and ("metadata",) not in invalid_paths:
             yield finding

@@ -19,10 +19,10 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.base import Section
 from orchestrator.model.view import View
 
-Planning = Callable[[Objects, View], ObjectPlan]
+PlanFunction = Callable[[Objects, View], ObjectPlan]
 """A function that plans the work for all resources of one kind, such as CephBlockPool."""
 
-Removing = Callable[[Child[Any], Facts], ObjectPlan]
+RemoveFunction = Callable[[Child[Any], Facts], ObjectPlan]
 """A function that plans what to remove from Ceph after a resource was deleted.
 
 A plan without changes means that nothing is left to remove.
@@ -34,7 +34,7 @@ Made = Callable[[Facts], Iterator[Child[Any]]]
 The function builds this list from the gathered facts.
 """
 
-Reported = Callable[[Child[Any], Facts], Mapping[str, Any]]
+StatusFunction = Callable[[Child[Any], Facts], Mapping[str, Any]]
 """A function that returns the status fields that only one resource kind has."""
 
 
@@ -150,20 +150,20 @@ class Kind:
     check_against_cluster: Callable[[Any, CephClusterSpec], Iterator[Finding]] = (
         lambda _spec, _cluster: iter(())
     )
-    plan: Planning = lambda _objects, _facts: ObjectPlan()
+    plan: PlanFunction = lambda _objects, _facts: ObjectPlan()
     access: Granting | None = None
     peer_access: Granting | None = None
     needed_secrets: Callable[[Child[Any]], tuple[str, ...]] = lambda _child: ()
     polled_fields: tuple[str, ...] = ()
     poll_seconds: Callable[[Child[Any]], float | None] = lambda _child: None
-    remove: Removing | None = None
+    remove: RemoveFunction | None = None
     created_objects: Made | None = None
     name_in_ceph: Callable[[Child[Any]], str] = lambda child: child.key.name
     needed_by: Mapping[str, str] = field(default_factory=dict)
     data_condition_prefix: str = ""
     replicas: str = ""
     is_external: Callable[[Any], bool] = lambda _spec: False
-    status_fields: Reported = lambda _child, _facts: {}
+    status_fields: StatusFunction = lambda _child, _facts: {}
     replication_states: Callable[[Child[Any], Facts], Iterable[Replication]] = (
         lambda _child, _facts: ()
     )

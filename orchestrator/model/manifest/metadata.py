@@ -16,8 +16,8 @@ from orchestrator.shared import kube_names
 DEFAULT_NAMESPACE = "default"
 
 _CEPH_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]*")
-_NAME_LENGTH = 253
-_NAMESPACE_LENGTH = 63
+_MAX_NAME_LENGTH = 253
+_MAX_NAMESPACE_LENGTH = 63
 
 
 class Metadata(Section):
@@ -42,7 +42,7 @@ def check_names(metadata: Metadata) -> tuple[Finding, ...]:
 
 def is_name_for_ceph_only(name: str) -> bool:
     """Return whether a name is invalid in Kubernetes, but safe in Ceph and on hosts."""
-    safe = len(name) <= _NAME_LENGTH and _CEPH_NAME.fullmatch(name)
+    safe = len(name) <= _MAX_NAME_LENGTH and _CEPH_NAME.fullmatch(name)
     return bool(safe) and not kube_names.VALID.fullmatch(name)
 
 
@@ -59,22 +59,18 @@ def check_annotations(metadata: Metadata) -> tuple[Finding, ...]:
     """Check our annotations: for the upgrade pause, add-ons, backfill pace and other fsids."""
     annotations = metadata.annotations
     findings = list(_check_pause(metadata))
-    readers = (addon_requests, confirmations, new_fields, pace, terms)
-    mistakes = (mistake for reader in readers for mistake in reader.mistakes(annotations))
-    for name, message, advice in mistakes:
-        findings.append(
-            Finding(("metadata", "annotations", name), message, advice, annotations[name])
-        )
+    for module in (addon_requests, confirmations, new_fields, pace, terms):
+        for name, message, remedy in module.mistakes(annotations):
+            path = ("metadata", "annotations", name)
+            findings.append(Finding(path, message, remedy, annotations[name]))
     # This annotation lists the fsids of other clusters on the hosts, to allow a new one there.
     path = ("metadata", "annotations", confirmations.DESPITE)
     remedy = "write its fsid; the message that refuses the new cluster shows it"
-    return (
-        *findings,
-        *(
-            Finding(path, "must be the fsid of another Ceph cluster", remedy, invalid_fsid)
-            for invalid_fsid in confirmations.invalid_fsids(annotations)
-        ),
-    )
+    message = "must be the fsid of another Ceph cluster"
+    findings += [
+        Finding(path, message, remedy, fsid) for fsid in confirmations.invalid_fsids(annotations)
+    ]
+    return tuple(findings)
 
 
 def _check_pause(metadata: Metadata) -> tuple[Finding, ...]:
@@ -90,14 +86,14 @@ def _check_name(name: str) -> tuple[Finding, ...]:
     path = ("metadata", "name")
     if not name:
         return (Finding(path, "is required", "add metadata.name", ABSENT),)
-    if len(name) > _NAME_LENGTH or not kube_names.VALID.fullmatch(name):
+    if len(name) > _MAX_NAME_LENGTH or not kube_names.VALID.fullmatch(name):
         message = "must be a DNS name of lower-case letters, digits, dashes and dots"
         return (Finding(path, message, "begin and end it with a letter or a digit", name),)
     return ()
 
 
 def _check_namespace(namespace: str) -> tuple[Finding, ...]:
-    valid = len(namespace) <= _NAMESPACE_LENGTH and re.fullmatch(kube_names.PART, namespace)
+    valid = len(namespace) <= _MAX_NAMESPACE_LENGTH and re.fullmatch(kube_names.PART, namespace)
     if namespace and not valid:
         message = "must be at most 63 lower-case letters, digits and dashes"
         remedy = "begin and end it with a letter or a digit"

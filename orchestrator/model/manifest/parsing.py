@@ -34,7 +34,7 @@ from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.model.platform import Platform
 from orchestrator.model.spec import API_VERSION, KIND, CephCluster, CephClusterSpec
 
-_UNRESTRICTED = OperatorSettings(claim_config=None)
+_UNRESTRICTED_SETTINGS = OperatorSettings(claim_config=None)
 """Operator settings that allow all options in bucket claims. Used for manifests in a file.
 
 A file has no operator settings of its own. Its author is the cluster's admin, so there is no
@@ -71,7 +71,7 @@ def parse_files(  # noqa: PLR0913 - all but two are optional
     name: str = "",
     platform: Platform = Platform.HOSTS,
     kinds: Collection[Kind] = (),
-    settings: OperatorSettings = _UNRESTRICTED,
+    settings: OperatorSettings = _UNRESTRICTED_SETTINGS,
 ) -> Manifest:
     """Parse YAML or JSON into a CephCluster and its child resources, such as pools.
 
@@ -99,13 +99,14 @@ def parse_files(  # noqa: PLR0913 - all but two are optional
 
     # Parse the resources, such as pools, that belong to the selected cluster. Through
     # `surroundings` they look up other documents, such as Secrets. `index.used` lists those.
-    index, namespace = documents.Index(effective), cluster_document.key.namespace
+    index = documents.Index(effective)
+    namespace = cluster_document.key.namespace
     surroundings = Surroundings(get=index.get, platform=platform, settings=settings)
-    resource_documents = [
-        (document, kind, children.cluster_namespace(document, kind, surroundings) or namespace)
-        for document in effective
-        if (kind := children.kind_of(document, kinds))
-    ]
+    resource_documents = []
+    for document in effective:
+        if kind := children.kind_of(document, kinds):
+            target_namespace = children.cluster_namespace(document, kind, surroundings) or namespace
+            resource_documents.append((document, kind, target_namespace))
     resources = children.read(
         (
             children.from_document(document, kind, surroundings)
@@ -117,40 +118,21 @@ def parse_files(  # noqa: PLR0913 - all but two are optional
     if resources.errors:  # `errors` has the errors, and `told` the warnings
         raise SpecError(resources.errors)
 
-    # Warn about the documents that have no effect.
-    override_config_maps = [
-        document
-        for document in effective
-        if override.is_override_config_map(document, cluster_document)
-    ]
-    resources_with_namespace = [
-        (document, cluster_namespace) for document, _, cluster_namespace in resource_documents
-    ]
-    used_ids = {
-        id(document)
-        for document in (
-            *override_config_maps,
-            *index.used,
-            *(resource for resource, _ in resources_with_namespace),
-        )
-    }
-    clusters = [document for document in effective if document.is_cluster]
-    namespace_warnings = children.wrong_namespace_warnings(
-        resources_with_namespace, clusters, cluster_document
-    )
-    unread_warnings = unread.warnings(
-        document for document in effective if id(document) not in used_ids
+    unused_warnings = _unused_document_warnings(
+        effective,
+        cluster_document,
+        resources=[(document, target) for document, _, target in resource_documents],
+        looked_up=index.used,
     )
     override_warnings = (
         ()
         if platform is Platform.KUBERNETES
-        else _override_warnings(override_config_maps, manifest.cluster.spec)
+        else _override_warnings(effective, cluster_document, manifest.cluster.spec)
     )
     warnings = sort_by_position(
         (
             *replacement_warnings,
-            *unread_warnings,
-            *namespace_warnings,
+            *unused_warnings,
             *override_warnings,
             *resources.told,
             *manifest.warnings,
@@ -159,11 +141,34 @@ def parse_files(  # noqa: PLR0913 - all but two are optional
     return replace(manifest, children=resources.children, warnings=warnings)
 
 
-def _override_warnings(
-    config_maps: Iterable[documents.Document], spec: CephClusterSpec
+def _unused_document_warnings(
+    all_documents: Collection[documents.Document],
+    cluster: documents.Document,
+    *,
+    resources: Collection[tuple[documents.Document, str]],
+    looked_up: Iterable[documents.Document],
 ) -> Iterable[Problem]:
-    for config_map in config_maps:
-        yield from override.ignored_option_warnings(config_map, spec)
+    """Warn about documents that nothing reads, and about resources that have no CephCluster.
+
+    `resources` pairs each child resource with the namespace in which it expects its cluster.
+    """
+    used_ids = {id(document) for document in looked_up}
+    used_ids |= {id(document) for document, _ in resources}
+    yield from unread.warnings(
+        document
+        for document in all_documents
+        if id(document) not in used_ids and not override.is_override_config_map(document, cluster)
+    )
+    clusters = [document for document in all_documents if document.is_cluster]
+    yield from children.wrong_namespace_warnings(resources, clusters, cluster)
+
+
+def _override_warnings(
+    all_documents: Iterable[documents.Document], cluster: documents.Document, spec: CephClusterSpec
+) -> Iterable[Problem]:
+    for document in all_documents:
+        if override.is_override_config_map(document, cluster):
+            yield from override.ignored_option_warnings(document, spec)
 
 
 def parse_object(raw: Mapping[str, object], *, source: str) -> Manifest:
@@ -172,7 +177,7 @@ def parse_object(raw: Mapping[str, object], *, source: str) -> Manifest:
     The rules are the same as for a YAML file, but messages have no line numbers.
     """
     reader = _Reader(place=Place(source=source), platform=Platform.KUBERNETES)
-    return reader.read(nodes.without_nulls(raw), ())
+    return reader.read(nodes.without_nulls(raw), earlier=())
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -258,7 +263,7 @@ def _warnings(
     for finding in unknown_fields:
         if not misplaced.seems_to_limit_osds(finding):
             yield replace(finding, message=f"{finding.message}: ignored", ignored=True)
-    yield from rule.apply(rules.WARNINGS, spec.model, ())
+    yield from rule.apply(rules.WARNINGS, spec.model, refused=())
 
 
 def _cluster(meta: metadata.Metadata, spec: CephClusterSpec) -> CephCluster:

@@ -19,14 +19,17 @@ from orchestrator.model.spec import KIND
 
 Model = TypeVar("Model", bound=BaseModel)
 
+_THIS_VALUE: Path = ()
+"""The empty path, which points to a value itself and not to a field inside it."""
+
 
 @dataclass(frozen=True, slots=True)
 class Checked(Generic[Model]):
     """The result of a validation.
 
     - `model`: the parsed model, with the invalid values left out
-    - `refused`: the errors
-    - `unknown`: the unknown fields
+    - `errors`: a finding for each invalid or missing value
+    - `unknown_fields`: a finding for each field that the model does not have
     """
 
     model: Model
@@ -39,7 +42,7 @@ def check(model: type[Model], raw: object, root: Path, kind: str = KIND) -> Chec
 
     The argument `root` is the path of these values in their document, such as `("spec",)`.
     """
-    refused: list[Finding] = []
+    all_errors: list[Finding] = []
     unknown: dict[Path, Finding] = {}
     while True:
         try:
@@ -53,10 +56,10 @@ def check(model: type[Model], raw: object, root: Path, kind: str = KIND) -> Chec
                 _unknown_field_finding(model, details, raw, root, kind) for details in extra_fields
             ]
             unknown |= {finding.path: finding for finding in findings}
-            refused.extend(
+            all_errors.extend(
                 _drop_repeated_errors(
                     (wording.from_pydantic_error(details, root) for details in value_errors),
-                    refused,
+                    all_errors,
                 )
             )
             if any(details["type"] == "missing" and len(details["loc"]) == 1 for details in errors):
@@ -65,7 +68,7 @@ def check(model: type[Model], raw: object, root: Path, kind: str = KIND) -> Chec
             else:
                 raw = _remove_invalid_values(raw, errors)
         else:
-            return Checked(valid, tuple(refused), tuple(unknown.values()))
+            return Checked(valid, tuple(all_errors), tuple(unknown.values()))
 
 
 def _with_optional_fields(model: type[Model]) -> type[Model]:
@@ -105,10 +108,10 @@ def _drop_repeated_errors(findings: Iterable[Finding], earlier: Iterable[Finding
 
 
 def _remove_invalid_values(raw: object, errors: Iterable[ErrorDetails]) -> object:
-    left = _without_paths(raw, [_path_to_remove(details) for details in errors])
-    if left == raw:
+    remaining = _without_paths(raw, [_path_to_remove(details) for details in errors])
+    if remaining == raw:
         raise AssertionError(f"nothing to take out for {errors}")
-    return left
+    return remaining
 
 
 def _unknown_field_finding(
@@ -144,22 +147,24 @@ def _path_to_remove(details: ErrorDetails) -> Path:
 
 def _without_paths(raw: object, paths: Sequence[Path]) -> object:
     """Return a copy of nested values without the keys at these paths."""
-    if () in paths:
+    if _THIS_VALUE in paths:
         return {}
     subpaths_by_key: dict[str | int, list[Path]] = defaultdict(list)
     for path in paths:
         subpaths_by_key[path[0]].append(path[1:])
     if paths and isinstance(raw, Mapping):
-        subpaths = {key: subpaths_by_key[_as_in_errors(key)] for key in raw}
+        subpaths = {key: subpaths_by_key[_pydantic_spelling(key)] for key in raw}
         return {
-            key: _without_paths(raw[key], subpaths[key]) for key in raw if () not in subpaths[key]
+            key: _without_paths(raw[key], subpaths[key])
+            for key in raw
+            if _THIS_VALUE not in subpaths[key]
         }
     if paths and isinstance(raw, tuple):
         return tuple(_without_paths(item, subpaths_by_key[index]) for index, item in enumerate(raw))
     return raw
 
 
-def _as_in_errors(key: str | int) -> str | int:
+def _pydantic_spelling(key: str | int) -> str | int:
     """Return a key as pydantic's errors spell it: they replace a lone surrogate."""
     is_text = isinstance(key, str)
     return str(key).encode("utf-8", "surrogatepass").decode("utf-8", "replace") if is_text else key

@@ -14,7 +14,9 @@ from orchestrator.shared.ips import bracket_ipv6
 MSGR2_PORT = 3300
 MSGR1_PORT = 6789
 
-_PARTS = re.compile(r"(?:(v[12]|any):)?(\[[^\[\]]+\]|(?<![^:,\[\]\s])[^:,\[\]\s]+):(\d+)(?:/\d+)?")
+_ADDRESS = re.compile(
+    r"(?:(v[12]|any):)?(\[[^\[\]]+\]|(?<![^:,\[\]\s])[^:,\[\]\s]+):(\d+)(?:/\d+)?"
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -35,13 +37,13 @@ def address_vector(address: str, ports: Ports) -> str:
     An example is `[v2:[fd00::1]:3300,v1:[fd00::1]:6789]`.
     """
     host = bracket_ipv6(address)
-    spoken = (("v2", ports.v2), ("v1", ports.v1))
-    return "[" + ",".join(f"{kind}:{host}:{port}" for kind, port in spoken if port) + "]"
+    protocols = (("v2", ports.v2), ("v1", ports.v1))
+    return "[" + ",".join(f"{kind}:{host}:{port}" for kind, port in protocols if port) + "]"
 
 
 def parse_address_vector(text: str) -> tuple[tuple[str, str, int], ...]:
     """Parse an address vector or a `mon_host` value into (messenger, IP, port) tuples."""
-    parts = _PARTS.findall(text)
+    parts = _ADDRESS.findall(text)
     return tuple((kind or "any", host.strip("[]"), int(port)) for kind, host, port in parts)
 
 
@@ -50,9 +52,10 @@ def parse_ip_and_ports(addrs: Sequence[str]) -> tuple[str, Ports]:
     parsed = [part for text in addrs for part in parse_address_vector(text)]
     if not parsed:
         return "", BOTH
-    ports = {kind: port for kind, _, port in reversed(parsed)}
-    legacy = ports.get("v1", ports.get("any", 0))
-    return parsed[0][1], Ports(v2=ports.get("v2", 0), v1=legacy)
+    ports = {kind: port for kind, _, port in reversed(parsed)}  # the first of a kind wins
+    _, ip, _ = parsed[0]
+    msgr1_port = ports.get("v1", ports.get("any", 0))
+    return ip, Ports(v2=ports.get("v2", 0), v1=msgr1_port)
 
 
 def is_address(text: str) -> bool:

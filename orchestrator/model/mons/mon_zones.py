@@ -50,19 +50,20 @@ class Zones:
 
 def from_spec(spec: CephClusterSpec) -> Zones | None:
     """Return the zones for the mons, or None if the manifest names no zones."""
-    mon, stretch = spec.mon, spec.mon.stretch_cluster
+    mon = spec.mon
+    stretch = mon.stretch_cluster
     if stretch and stretch.zones:
         arbiter = next(zone.name for zone in stretch.zones if zone.arbiter)
-        seats = {arbiter: 1} | {
+        mon_limits = {arbiter: 1} | {
             zone.name: mon.count // 2 for zone in stretch.zones if not zone.arbiter
         }
         label = stretch.failure_domain_label or DEFAULT_LABEL
-        return Zones(label=label, mon_limits=seats, arbiter=arbiter)
+        return Zones(label=label, mon_limits=mon_limits, arbiter=arbiter)
     if not mon.zones:
         return None
     mons_per_zone = math.ceil(mon.count / len(mon.zones))
-    seats = {zone.name: mons_per_zone for zone in mon.zones}
-    return Zones(label=mon.failure_domain_label or DEFAULT_LABEL, mon_limits=seats)
+    mon_limits = {zone.name: mons_per_zone for zone in mon.zones}
+    return Zones(label=mon.failure_domain_label or DEFAULT_LABEL, mon_limits=mon_limits)
 
 
 def stretch_zones(spec: CephClusterSpec) -> Zones | None:

@@ -10,7 +10,7 @@ from typing import Protocol
 
 import re2
 
-_SIGNS = re.compile(r"[\^$*?|\\()\[\]{}]")
+_METACHARACTERS = re.compile(r"[\^$*?|\\()\[\]{}]")
 
 
 class _Compiled(Protocol):
@@ -34,7 +34,7 @@ def search(pattern: str, text: str) -> bool:
 
 def looks_like_regex(text: str) -> bool:
     """Return whether `text` looks like a regular expression, such as `^sd[a-c]`."""
-    return _SIGNS.search(text) is not None
+    return _METACHARACTERS.search(text) is not None
 
 
 @lru_cache(maxsize=1024)

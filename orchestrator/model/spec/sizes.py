@@ -10,9 +10,14 @@ from decimal import Decimal
 from functools import lru_cache
 
 _UNITS: dict[str, int] = {
-    f"{letter}{mark}": base**power
-    for power, letter in enumerate("KMGT", start=1)
-    for mark, base in (("", 1000), ("i", 1024))
+    "K": 1000,
+    "Ki": 1024,
+    "M": 1000**2,
+    "Mi": 1024**2,
+    "G": 1000**3,
+    "Gi": 1024**3,
+    "T": 1000**4,
+    "Ti": 1024**4,
 }
 _SIZE = re.compile(r"(\d{1,15})(?:\.(\d{1,6}))?([KMGT]i?)B?")
 
@@ -55,14 +60,15 @@ def _rounding_range(text: str) -> SizeRange:
 
     For example, `480G` gives 479.5 to 480.5 GB, and `1.8T` gives 1.75 to 1.85 TB.
     """
-    value, match = _parse_bytes(text), _match_size(text)
-    half = Decimal(_UNITS[match[3]]) / (2 * 10 ** len(match[2] or ""))
+    value = _parse_bytes(text)
+    _, decimals, unit = _match_size(text).groups(default="")
+    half = Decimal(_UNITS[unit]) / (2 * 10 ** len(decimals))  # half a step of the last digit
     return SizeRange(value - half, value + half)
 
 
 def _parse_bytes(text: str) -> Decimal:
-    match = _match_size(text)
-    return Decimal(f"{match[1]}.{match[2] or 0}") * _UNITS[match[3]]
+    whole, decimals, unit = _match_size(text).groups(default="0")
+    return Decimal(f"{whole}.{decimals}") * _UNITS[unit]
 
 
 def _match_size(text: str) -> re.Match[str]:

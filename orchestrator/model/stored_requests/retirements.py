@@ -16,7 +16,8 @@ from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.subjects import Subject
 
-OSD_PREFIX, HOST_PREFIX = "osd/", "host/"
+OSD_PREFIX = "osd/"
+HOST_PREFIX = "host/"
 REBUILD_KEY = "rebuild/current"
 
 
@@ -88,12 +89,12 @@ class OsdRequest:
 
     @staticmethod
     def parse(document: Raw) -> "OsdRequest | None":
-        return _validated(_OSD, document)
+        return _validated(_OSD_ADAPTER, document)
 
     @property
     def document(self) -> dict[str, Any]:
         unused = set() if self.claim else {"claim", "device_set"}
-        return dict(_OSD.dump_python(self, mode="json", exclude=unused))
+        return dict(_OSD_ADAPTER.dump_python(self, mode="json", exclude=unused))
 
     @property
     def key(self) -> str:
@@ -145,11 +146,11 @@ class HostRequest:
 
     @staticmethod
     def parse(document: Raw) -> "HostRequest | None":
-        return _validated(_HOST, document)
+        return _validated(_HOST_ADAPTER, document)
 
     @property
     def document(self) -> dict[str, Any]:
-        return dict(_HOST.dump_python(self, mode="json"))
+        return dict(_HOST_ADAPTER.dump_python(self, mode="json"))
 
     @property
     def key(self) -> str:
@@ -173,11 +174,11 @@ class RebuildRequest:
     @staticmethod
     def parse(document: Raw) -> "RebuildRequest":
         """Return the request. One that cannot be read may be a pause, and so counts as one."""
-        return _validated(_REBUILD, document) or RebuildRequest(paused=True)
+        return _validated(_REBUILD_ADAPTER, document) or RebuildRequest(paused=True)
 
     @property
     def document(self) -> dict[str, Any]:
-        return dict(_REBUILD.dump_python(self, mode="json"))
+        return dict(_REBUILD_ADAPTER.dump_python(self, mode="json"))
 
     @property
     def key(self) -> str:
@@ -187,8 +188,9 @@ class RebuildRequest:
 Request = OsdRequest | HostRequest | RebuildRequest
 R = TypeVar("R", OsdRequest, HostRequest, RebuildRequest)
 
-_OSD, _HOST = TypeAdapter(OsdRequest), TypeAdapter(HostRequest)
-_REBUILD = TypeAdapter(RebuildRequest)
+_OSD_ADAPTER = TypeAdapter(OsdRequest)
+_HOST_ADAPTER = TypeAdapter(HostRequest)
+_REBUILD_ADAPTER = TypeAdapter(RebuildRequest)
 
 
 def _validated(adapter: TypeAdapter[R], document: Raw) -> R | None:

@@ -25,7 +25,8 @@ class Key(_Row, Generic[Value]):
     """A row for one document. Its value is None if the document is not stored."""
 
     def __init__(self, key: str, parse: Callable[[Raw], Value | None]) -> None:
-        self.key, self._parse = key, parse
+        self.key = key
+        self._parse = parse
 
     @overload
     def __get__(self, store: None, owner: type) -> Self: ...
@@ -47,7 +48,8 @@ class Prefix(_Row, Generic[Value]):
     """
 
     def __init__(self, prefix: str, parse: Callable[[Raw], Value | None]) -> None:
-        self.prefix, self._parse = prefix, parse
+        self.prefix = prefix
+        self._parse = parse
 
     def key(self, name: str) -> str:
         return f"{self.prefix}{name}"
@@ -59,11 +61,11 @@ class Prefix(_Row, Generic[Value]):
     def __get__(self, store: _Store | None, owner: type) -> Self | Mapping[str, Value]:
         if store is None:
             return self
-        values = {
-            key.removeprefix(self.prefix): value
-            for key, document in store._documents.items()  # noqa: SLF001 - as above
-            if key.startswith(self.prefix) and (value := self.parse(key, document)) is not None
-        }
+        values: dict[str, Value] = {}
+        for key, document in store._documents.items():  # noqa: SLF001 - as above
+            value = self.parse(key, document) if key.startswith(self.prefix) else None
+            if value is not None:
+                values[key.removeprefix(self.prefix)] = value
         vars(store)[self._attribute] = values
         return values
 

@@ -12,11 +12,11 @@ from orchestrator.model.manifest.mistakes import fields
 from orchestrator.model.manifest.mistakes.problems import Finding
 from orchestrator.model.spec import CephClusterSpec
 
-_TYPES = ("global", "mon", "mgr", "osd", "mds", "client")
+_SECTION_TYPES = ("global", "mon", "mgr", "osd", "mds", "client")
 _SECTION = re.compile(
     r"(?:global|(?:mon|mgr|osd|mds|client)(?:\.[^/\s*]+)?)(?:/[^/:\s]+:[^/:\s]+)*"
 )
-_LEVELS = (
+_MASK_TYPES = (
     "class",
     "host",
     "chassis",
@@ -66,20 +66,20 @@ def _corrected_mask(mask: str) -> str:
     word is corrected only if it is very similar to a known type.
     """
     kind, colon, value = mask.partition(":")
-    if kind in _LEVELS or not colon:
+    if kind in _MASK_TYPES or not colon:
         return mask
-    if value in _LEVELS:
+    if value in _MASK_TYPES:
         return f"{value}:{kind}"
-    return f"{fields.closest_match(kind, _LEVELS) or kind}:{value}"
+    return f"{fields.closest_match(kind, _MASK_TYPES) or kind}:{value}"
 
 
 def _suggest_section(section: str) -> str:
     repaired = _corrected_section(section)
     if repaired != section and _SECTION.fullmatch(repaired):
         return f"did you mean {repaired}?"
-    near = fields.closest_match(section, _TYPES)
-    forms = f"use {', '.join(_TYPES)}, an id as in osd.3, or a mask as in osd/class:ssd"
-    return f"did you mean {near}?" if near else forms
+    suggestion = fields.closest_match(section, _SECTION_TYPES)
+    forms = f"use {', '.join(_SECTION_TYPES)}, an id as in osd.3, or a mask as in osd/class:ssd"
+    return f"did you mean {suggestion}?" if suggestion else forms
 
 
 def _refuse_unstorable_options(
@@ -97,12 +97,15 @@ def warn_mclock_options(spec: CephClusterSpec) -> Iterator[Finding]:
     OSDs remove these options from the mon config database, as seen with Ceph 20. So every run
     would have to set them again.
     """
-    named = {
+    value_by_option = {
         with_underscores(name): value
         for values in spec.ceph_config.values()
         for name, value in values.items()
     }
-    if named.get(mclock.OVERRIDE) == "true" or named.get("osd_op_queue") == "wpq":
+    if (
+        value_by_option.get(mclock.OVERRIDE) == "true"
+        or value_by_option.get("osd_op_queue") == "wpq"
+    ):
         return
     for section, values in spec.ceph_config.items():
         for name in values:

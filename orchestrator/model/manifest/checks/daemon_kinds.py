@@ -10,7 +10,7 @@ from orchestrator.model.manifest.mistakes.problems import Finding
 from orchestrator.model.spec import CephClusterSpec
 
 # The keys that Rook defines in pkg/apis/ceph.rook.io/v1/keys.go and resources.go.
-_KINDS = (
+_DAEMON_KEYS = (
     "all",
     "arbiter",
     "cleanup",
@@ -28,7 +28,7 @@ _KINDS = (
     "prepareosd",
     "rgw",
 )
-_RESOURCES = (
+_RESOURCES_KEYS = (
     "cleanup",
     "cmd-reporter",
     "crashcollector",
@@ -51,16 +51,16 @@ def warn_unknown_types(spec: CephClusterSpec) -> Iterator[Finding]:
 
     In `resources`, a key may also be `osd-` with the name of a device class.
     """
-    named: tuple[tuple[str, Mapping[str, object]], ...] = (
+    maps_by_field: tuple[tuple[str, Mapping[str, object]], ...] = (
         ("annotations", spec.annotations),
         ("labels", spec.labels),
         ("placement", spec.placement),
         ("priorityClassNames", spec.priority_class_names),
     )
-    for field, values in named:
-        yield from _unknown_key_warnings(field, values, _KINDS)
+    for field, values in maps_by_field:
+        yield from _unknown_key_warnings(field, values, _DAEMON_KEYS)
     others = [key for key in spec.resources if not key.startswith(_DEVICE_CLASS_PREFIX)]
-    yield from _unknown_key_warnings("resources", others, _RESOURCES)
+    yield from _unknown_key_warnings("resources", others, _RESOURCES_KEYS)
 
 
 def _unknown_key_warnings(
@@ -68,6 +68,6 @@ def _unknown_key_warnings(
 ) -> Iterator[Finding]:
     for key in keys:
         if key not in valid_keys:
-            near = fields.suggest_name(key, valid_keys, keys)
-            remedy = near or f"use one of {', '.join(valid_keys)}"
+            suggestion = fields.suggest_name(key, valid_keys, keys)
+            remedy = suggestion or f"use one of {', '.join(valid_keys)}"
             yield Finding((field, key), "is no kind of daemon: ignored", remedy, ignored=True)

@@ -19,7 +19,7 @@ LONGEST_NAMES = 46
 Both become part of the name of a pod's volume, and Kubernetes limits the length of that name.
 """
 
-_SETTINGS = {
+_CONFIG_KEY_BY_ANNOTATION = {
     claim_templates.DEVICE_CLASS: "deviceClass",
     claim_templates.INITIAL_WEIGHT: "initialWeight",
     claim_templates.PRIMARY_AFFINITY: "primaryAffinity",
@@ -49,6 +49,7 @@ def _check_names(path: Path, device_set: StorageClassDeviceSet) -> Iterator[Find
     suffixes = [name.replace(" ", "-") for name in templates]
     problem = "gives no valid name for a PVC"
     for index, suffix in enumerate(suffixes):
+        # The suffix must be valid even after the shortest name of a set, such as "a".
         if len(suffix) >= LONGEST_NAMES - 1 or not re.fullmatch(kube_names.PART, f"a-{suffix}"):
             field = (*path, "volumeClaimTemplates", index, "metadata", "name")
             yield Finding(field, problem, "use a short name of a-z, 0-9 and -", templates[index])
@@ -68,8 +69,9 @@ def _check_names(path: Path, device_set: StorageClassDeviceSet) -> Iterator[Find
 def _check_roles(path: Path, device_set: StorageClassDeviceSet) -> Iterator[Finding]:
     names = [template.metadata.name or DATA for template in device_set.volume_claim_templates]
     is_single_data_template = len(names) == 1 and names[0] not in {METADATA, WAL}
-    are_roles_valid = DATA in names and len(names) == len({DATA, METADATA, WAL}.intersection(names))
-    if not is_single_data_template and not are_roles_valid:
+    are_distinct_roles = len(names) == len(set(names)) and set(names) <= {DATA, METADATA, WAL}
+    is_valid = is_single_data_template or (DATA in names and are_distinct_roles)
+    if not is_valid:
         message = "must have one template named data, and may have one each named metadata and wal"
         yield Finding(path, message, "set metadata.name of each template", ", ".join(names))
 
@@ -90,7 +92,7 @@ def _check_template(path: Path, template: VolumeClaimTemplate) -> Iterator[Findi
     if claim_templates.size(template) <= 0:
         place = (*path, "spec", "resources", "requests", "storage")
         yield Finding(place, "is required", "add the size, such as 100Gi")
-    for name, key in _SETTINGS.items():
+    for name, key in _CONFIG_KEY_BY_ANNOTATION.items():
         value = template.metadata.annotations.get(name, "")
         if message := osd_config.problem(key, value):
             place = (*path, "metadata", "annotations", name)

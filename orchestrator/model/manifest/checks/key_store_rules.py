@@ -8,12 +8,15 @@ from orchestrator.model.manifest.mistakes import fields
 from orchestrator.model.manifest.mistakes.problems import Finding, Path
 from orchestrator.model.spec import CephClusterSpec
 
-_KMS: Path = ("security", "kms")
-_DETAILS: Path = (*_KMS, "connectionDetails")
+_KMS_PATH: Path = ("security", "kms")
+_DETAILS_PATH: Path = (*_KMS_PATH, "connectionDetails")
 _HOST = r"(\[[0-9a-fA-F:.]+\]|[A-Za-z0-9_-]{1,63}(\.[A-Za-z0-9_-]{1,63})*\.?)"
 _PORT = r":([1-9]\d{0,3}|[1-5]\d{4}|6[0-4]\d{3}|65[0-4]\d\d|655[0-2]\d|6553[0-5])"
 _HTTPS = rf"https://{_HOST}({_PORT})?"
-_ID = (r"[\w.-]+", "the id that the provider shows, such as 3f2b8c1e-5a47-4d09-9e6b-7c1d2a4f8b30")
+_ID_FORMAT = (
+    r"[\w.-]+",
+    "the id that the provider shows, such as 3f2b8c1e-5a47-4d09-9e6b-7c1d2a4f8b30",
+)
 _FORMS = {
     "VAULT_ADDR": (rf"https?://{_HOST}({_PORT})?(/[\w./-]*)?", "https://vault.example.com:8200"),
     "VAULT_AUTH_METHOD": ("token|kubernetes", "token or kubernetes"),
@@ -22,14 +25,14 @@ _FORMS = {
     "VAULT_SKIP_VERIFY": ("(?i)true|false|0|1", '"true" or "false"'),
     "KMIP_ENDPOINT": (_HOST + _PORT, "kmip.example.com:5696"),
     "AZURE_VAULT_URL": (f"{_HTTPS}/?", "https://example.vault.azure.net"),
-    "AZURE_TENANT_ID": _ID,
-    "AZURE_CLIENT_ID": _ID,
+    "AZURE_TENANT_ID": _ID_FORMAT,
+    "AZURE_CLIENT_ID": _ID_FORMAT,
     "AZURE_CERT_SECRET_NAME": ("[a-z0-9.-]+", "the name of a Secret with the key CLIENT_CERT"),
     "AZURE_ENVIRONMENT": (
         "(?i)AzurePublicCloud|AzureUSGovernment|AzureChinaCloud",
         "AzurePublicCloud, AzureUSGovernment or AzureChinaCloud",
     ),
-    "IBM_KP_SERVICE_INSTANCE_ID": _ID,
+    "IBM_KP_SERVICE_INSTANCE_ID": _ID_FORMAT,
     "IBM_KP_BASE_URL": (f"{_HTTPS}/?", "https://eu-de.kms.cloud.ibm.com"),
     "IBM_KP_TOKEN_URL": (rf"{_HTTPS}(/[\w.-]+)+", "https://iam.cloud.ibm.com/oidc/token"),
 }
@@ -39,8 +42,10 @@ _REQUIRED = {
     key_stores.VAULT: ("VAULT_ADDR",),
     key_stores.KMIP: ("KMIP_ENDPOINT",),
     key_stores.AZURE: (
-        *("AZURE_VAULT_URL", "AZURE_TENANT_ID"),
-        *("AZURE_CLIENT_ID", "AZURE_CERT_SECRET_NAME"),
+        "AZURE_VAULT_URL",
+        "AZURE_TENANT_ID",
+        "AZURE_CLIENT_ID",
+        "AZURE_CERT_SECRET_NAME",
     ),
     key_stores.IBM: ("IBM_KP_SERVICE_INSTANCE_ID",),
 }
@@ -68,19 +73,19 @@ def check_key_store(spec: CephClusterSpec) -> Iterator[Finding]:
     """
     if not key_stores.is_needed(spec):
         return
-    name, details = key_stores.provider(spec), key_stores.details(spec)
-    if name not in key_stores.OPTIONS or (details and name == key_stores.SECRETS):
+    provider, details = key_stores.provider(spec), key_stores.details(spec)
+    if provider not in key_stores.OPTIONS or (details and provider == key_stores.SECRETS):
         remedy = f"write one of {', '.join(_REQUIRED)}"
-        yield Finding((*_DETAILS, key_stores.PROVIDER), "names no KMS", remedy)
+        yield Finding((*_DETAILS_PATH, key_stores.PROVIDER), "names no KMS", remedy)
     elif details:
-        yield from check_details(name, details, _DETAILS)
+        yield from check_details(provider, details, _DETAILS_PATH)
         uses_service_account = (
-            name == key_stores.VAULT and details.get("VAULT_AUTH_METHOD") == "kubernetes"
+            provider == key_stores.VAULT and details.get("VAULT_AUTH_METHOD") == "kubernetes"
         )
-        secret_keys = _TOKEN_SECRET_KEYS.get(name)
+        secret_keys = _TOKEN_SECRET_KEYS.get(provider)
         if secret_keys and not uses_service_account and not spec.security.kms.token_secret_name:
             yield Finding(
-                (*_KMS, "tokenSecretName"), "is required", f"name a Secret with {secret_keys}"
+                (*_KMS_PATH, "tokenSecretName"), "is required", f"name a Secret with {secret_keys}"
             )
 
 
@@ -98,21 +103,23 @@ def check_details(provider: str, details: Mapping[str, str], path: Path) -> Iter
 
 def _required(provider: str, details: Mapping[str, str]) -> Iterator[tuple[str, str]]:
     """Yield each option that this KMS needs, with the remedy for when it is missing."""
-    yield from ((name, f"write {_FORMS[name][1]}") for name in _REQUIRED[provider])
+    for name in _REQUIRED[provider]:
+        _, example = _FORMS[name]
+        yield name, f"write {example}"
     if details.get("VAULT_AUTH_METHOD") == "kubernetes":
         yield "VAULT_AUTH_KUBERNETES_ROLE", "name Vault's role for the account rook-ceph-osd"
     pair = ("VAULT_CLIENT_CERT", "VAULT_CLIENT_KEY")
     if any(option in details for option in pair):
-        yield from (
-            (option, "name the Secrets of both the certificate and its key") for option in pair
-        )
+        for option in pair:
+            yield option, "name the Secrets of both the certificate and its key"
 
 
 def check_schedule(spec: CephClusterSpec) -> Iterator[Finding]:
     rotation = spec.security.key_rotation
     is_used = key_stores.is_needed(spec) and rotation.enabled and rotation.schedule
     if is_used and not _SCHEDULE.fullmatch(rotation.schedule.strip()):
-        path, remedy = ("security", "keyRotation", "schedule"), 'write "0 3 * * 0" or "@weekly"'
+        path = ("security", "keyRotation", "schedule")
+        remedy = 'write "0 3 * * 0" or "@weekly"'
         yield Finding(path, "is no schedule in cron's format", remedy, rotation.schedule)
 
 
@@ -140,7 +147,7 @@ def warn_untested_store(spec: CephClusterSpec) -> Iterator[Finding]:
     if key_stores.is_needed(spec) and key_stores.provider(spec) in key_stores.IN_CLOUDS:
         store = key_stores.describe(key_stores.from_spec(spec))
         yield Finding(
-            (*_DETAILS, key_stores.PROVIDER),
+            (*_DETAILS_PATH, key_stores.PROVIDER),
             f"selects {store}, which has not been tested with the real service",
             "try it on a cluster without data first",
         )
@@ -148,7 +155,8 @@ def warn_untested_store(spec: CephClusterSpec) -> Iterator[Finding]:
 
 def _unknown_options(spec: CephClusterSpec) -> Iterator[Finding]:
     known = (*_ALWAYS_KNOWN_OPTIONS, *key_stores.OPTIONS.get(key_stores.provider(spec), ()))
-    for name in (name for name in key_stores.details(spec) if name not in known):
-        suggestion = fields.suggest_name(name, known, key_stores.details(spec))
-        remedy = suggestion or "remove it"
-        yield Finding((*_DETAILS, name), "has no effect", remedy)
+    details = key_stores.details(spec)
+    for name in details:
+        if name not in known:
+            remedy = fields.suggest_name(name, known, details) or "remove it"
+            yield Finding((*_DETAILS_PATH, name), "has no effect", remedy)

@@ -13,15 +13,15 @@ from orchestrator.model.manifest.mistakes.problems import Finding, Path
 
 LONGEST_TEXT = 16_384
 LONGEST_DOCUMENT = 262_144
-"""The limit for the texts of `_DOCUMENTS`. Kubernetes has the same one for annotations."""
-DEEPEST = 32
+"""The limit for the texts of `_DOCUMENT_FIELDS`. Kubernetes has the same one for annotations."""
+MAX_DEPTH = 32
 VALUES_OF_TENANT, VALUES_OF_CHILD, VALUES_OF_CLUSTER = 1_000, 50_000, 500_000
 """How many values one field of `spec` or `metadata` may have, on all its levels together."""
 BYTES_OF_TENANT = 2**19
 """How much memory the `spec` and `metadata` of a tenant's object may take together."""
 
 _BYTES_OF_VALUE, _BYTES_OF_WIDE_CHARACTER = 64, 4
-_DOCUMENTS = frozenset({"annotations", "bucketLifecycle", "bucketPolicy"})
+_DOCUMENT_FIELDS = frozenset({"annotations", "bucketLifecycle", "bucketPolicy"})
 
 
 def cut(raw: Mapping[str, object], most_values: int) -> tuple[Mapping[str, object], list[Finding]]:
@@ -29,7 +29,8 @@ def cut(raw: Mapping[str, object], most_values: int) -> tuple[Mapping[str, objec
 
     The other fields are returned, because they determine what deleting the object removes.
     """
-    trimmed, errors = dict(raw), []
+    trimmed = dict(raw)
+    errors = []
     for section in ("metadata", "spec"):
         fields = raw.get(section)
         if not isinstance(fields, Mapping):
@@ -62,7 +63,7 @@ def cut_resource(
         if isinstance(fields, dict):
             sections[section] = fields
     sizes = sorted(
-        (_bytes(name) + _bytes(value), section, name)
+        (_estimate_bytes(name) + _estimate_bytes(value), section, name)
         for section, fields in sections.items()
         for name, value in fields.items()
         if name != "managedFields"
@@ -70,7 +71,8 @@ def cut_resource(
     total = sum(size for size, _, _ in sizes)
     if total > BYTES_OF_TENANT:
         message = f"makes the object larger than {BYTES_OF_TENANT // 1024} KiB"
-        errors.append(Finding(sizes[-1][1:], message, "write less"))
+        _, section, name = sizes[-1]  # the largest field
+        errors.append(Finding((section, name), message, "write less"))
     while total > BYTES_OF_TENANT:
         size, section, name = sizes.pop()
         del sections[section][name]
@@ -78,28 +80,31 @@ def cut_resource(
     return trimmed, errors
 
 
-def _bytes(value: object) -> int:
+def _estimate_bytes(value: object) -> int:
     """Estimate the memory of a value. One wide character makes Python widen the whole text."""
     if isinstance(value, str):
         return _BYTES_OF_VALUE + len(value) * (1 if value.isascii() else _BYTES_OF_WIDE_CHARACTER)
     if isinstance(value, Mapping):
-        return _BYTES_OF_VALUE + sum(map(_bytes, value)) + sum(map(_bytes, value.values()))
-    return _BYTES_OF_VALUE + (sum(map(_bytes, value)) if isinstance(value, tuple | list) else 0)
+        return _BYTES_OF_VALUE + sum(map(_estimate_bytes, (*value, *value.values())))
+    if isinstance(value, tuple | list):
+        return _BYTES_OF_VALUE + sum(map(_estimate_bytes, value))
+    return _BYTES_OF_VALUE
 
 
 def _find_exceeded_limit(field: object, root: Path, most_values: int) -> Finding | None:
     """Return an error if a field is nested too deep, has too many values or too long a text."""
-    stack, count = [(root, field)], 0
+    stack = [(root, field)]
+    count = 0
     while stack:
         path, value = stack.pop()
-        if len(path) > DEEPEST:
-            return Finding(root, f"has more than {DEEPEST} levels", "remove the nested values")
+        if len(path) > MAX_DEPTH:
+            return Finding(root, f"has more than {MAX_DEPTH} levels", "remove the nested values")
         if len(str(path[-1])) > LONGEST_TEXT:
-            return _too_long(path[:-1], "a key of ", len(str(path[-1])), LONGEST_TEXT)
+            return _too_long(path[:-1], len(str(path[-1])), LONGEST_TEXT, what="a key of ")
         if isinstance(value, str):
-            limit = LONGEST_TEXT if _DOCUMENTS.isdisjoint(path) else LONGEST_DOCUMENT
+            limit = LONGEST_TEXT if _DOCUMENT_FIELDS.isdisjoint(path) else LONGEST_DOCUMENT
             if len(value) > limit:
-                return _too_long(path, "", len(value), limit)
+                return _too_long(path, len(value), limit)
         elif isinstance(value, Mapping | tuple | list):
             count += len(value)
             if count > most_values:
@@ -109,5 +114,5 @@ def _find_exceeded_limit(field: object, root: Path, most_values: int) -> Finding
     return None
 
 
-def _too_long(path: Path, what: str, length: int, limit: int) -> Finding:
+def _too_long(path: Path, length: int, limit: int, what: str = "") -> Finding:
     return Finding(path, f"has {what}{length:,} characters", f"write at most {limit:,}")

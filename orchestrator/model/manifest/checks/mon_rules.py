@@ -39,15 +39,15 @@ def check_ip_families(spec: CephClusterSpec) -> Iterator[Finding]:
     """Check that `addressRanges` covers each IP version that `ipFamily` or `dualStack` needs."""
     network = spec.network
     if network.dual_stack:
-        wanted = {4, 6}
+        wanted_versions = {4, 6}
     elif network.ip_family is None:
         return
     else:
-        wanted = {4} if network.ip_family == "IPv4" else {6}
+        wanted_versions = {4} if network.ip_family == "IPv4" else {6}
     for name in ("public", "cluster"):
         ranges: tuple[str, ...] = getattr(network.address_ranges, name)
         ip_versions = {ipaddress.ip_network(text, strict=False).version for text in ranges}
-        if ranges and (lacking := sorted(wanted - ip_versions)):
+        if ranges and (lacking := sorted(wanted_versions - ip_versions)):
             yield Finding(
                 ("network", "addressRanges", name),
                 f"has no range of IPv{lacking[0]}, which the manifest asks for",
@@ -57,8 +57,8 @@ def check_ip_families(spec: CephClusterSpec) -> Iterator[Finding]:
 
 def check_multiple_per_node(spec: CephClusterSpec) -> Iterator[Finding]:
     """Refuse `allowMultiplePerNode` on the host network, where the mons' ports would conflict."""
-    on_host = spec.network.provider == "host" or spec.network.host_network
-    if on_host and spec.mon.allow_multiple_per_node and spec.mon.count > 1:
+    uses_host_network = spec.network.provider == "host" or spec.network.host_network
+    if uses_host_network and spec.mon.allow_multiple_per_node and spec.mon.count > 1:
         yield Finding(
             ("mon", "allowMultiplePerNode"),
             f"cannot be used with the host network and {spec.mon.count} mons",

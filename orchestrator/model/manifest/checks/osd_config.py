@@ -61,7 +61,7 @@ def warn_wal_size_without_device(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def _unknown_key_message(path: Path, key: str, sibling_keys: Container[str]) -> tuple[str, str]:
-    if key in _SELECTORS:
+    if key in _SELECTOR_CHECKS:
         where = "storage.config and in the config of nodes"
         return f"selects devices in {where} only: ignored", "move it there"
     suggestion = fields.suggest_name(key, _checks_by_key(path), sibling_keys)
@@ -75,7 +75,7 @@ def _checks_by_key(path: Path) -> Mapping[str, Callable[[str], str]]:
     not allowed in the `config` of a single device.
     """
     allows_filters = path == ("storage", "config") or (path[1] == "nodes" and "devices" not in path)
-    return {**_CHECKS, **_SELECTORS} if allows_filters else _CHECKS
+    return {**_CHECKS, **_SELECTOR_CHECKS} if allows_filters else _CHECKS
 
 
 def _check_count(value: str) -> str:
@@ -144,7 +144,7 @@ _CHECKS: Mapping[str, Callable[[str], str]] = {
     "walSizeMB": _check_megabytes,
 }
 
-_FILTERS: Mapping[str, Callable[[str], str]] = {
+_CHECK_BY_FILTER: Mapping[str, Callable[[str], str]] = {
     "limit": _check_count,
     "model": _accept_any_value,
     "rotational": _check_zero_or_one,
@@ -154,9 +154,9 @@ _FILTERS: Mapping[str, Callable[[str], str]] = {
 
 # The keys that select devices. Each filter exists for data, metadata and WAL devices
 # (`FILTER_USES`), such as `size`, `metadataSize` and `walSize`.
-_SELECTORS: Mapping[str, Callable[[str], str]] = {
+_SELECTOR_CHECKS: Mapping[str, Callable[[str], str]] = {
     "wholeDisks": _check_boolean,
-    **{filter_key(use, name): _FILTERS[name] for use in FILTER_USES for name in FILTERS},
+    **{filter_key(use, name): _CHECK_BY_FILTER[name] for use in FILTER_USES for name in FILTERS},
 }
 
 _FILTER_EXAMPLES = {"limit": "12", "rotational": "1", "size": "1T:4T"}

@@ -14,7 +14,7 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.shared import conf_syntax
 from orchestrator.shared.well_known import CONFIG_OVERRIDE
 
-_TEXT: Path = ("data", "config")
+_CONFIG_PATH: Path = ("data", "config")
 
 
 def is_override_config_map(document: Document, cluster: Document) -> bool:
@@ -23,9 +23,11 @@ def is_override_config_map(document: Document, cluster: Document) -> bool:
     A per-node variant of this ConfigMap counts too.
     """
     name = document.key.name
-    named = name == CONFIG_OVERRIDE or name.startswith(f"{CONFIG_OVERRIDE}-")
+    has_override_name = name == CONFIG_OVERRIDE or name.startswith(f"{CONFIG_OVERRIDE}-")
     return (
-        named and document.kind == "ConfigMap" and document.key.namespace == cluster.key.namespace
+        has_override_name
+        and document.kind == "ConfigMap"
+        and document.key.namespace == cluster.key.namespace
     )
 
 
@@ -44,7 +46,7 @@ def ignored_option_warnings(document: Document, spec: CephClusterSpec) -> Iterat
         missing = [key for key, value in options.items() if configured.get(key) != value]
         if missing:
             yield document.problem(
-                at=_TEXT,
+                at=_CONFIG_PATH,
                 message=f"{name} has {', '.join(missing)}: not used on hosts",
                 remedy=f"write {'it' if len(missing) == 1 else 'them'} under "
                 f"{path_text(('spec', 'cephConfig', target))}",

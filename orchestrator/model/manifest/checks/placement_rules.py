@@ -81,16 +81,18 @@ def _check_requirement(
     path: Path, requirement: Requirement, operators: Sequence[str]
 ) -> Iterator[Finding]:
     yield from _check_one_of((*path, "operator"), requirement.operator, operators)
-    values, name = (*path, "values"), requirement.operator
-    if name in {"In", "NotIn"} and not requirement.values:
-        yield Finding(values, f"must hold a value for the operator {name}", "add values")
-    if name in {"Exists", "DoesNotExist"} and requirement.values:
-        yield Finding(values, f"must be empty for the operator {name}", "remove the values")
-    if name in {"Gt", "Lt"} and not (
-        len(requirement.values) == 1 and _INTEGER.fullmatch(requirement.values[0])
-    ):
-        message = f"must be one whole number for the operator {name}"
-        yield Finding(values, message, 'write it as a text, such as ["5"]')
+    values_path = (*path, "values")
+    operator = requirement.operator
+    if operator in {"In", "NotIn"} and not requirement.values:
+        yield Finding(values_path, f"must hold a value for the operator {operator}", "add values")
+    if operator in {"Exists", "DoesNotExist"} and requirement.values:
+        yield Finding(
+            values_path, f"must be empty for the operator {operator}", "remove the values"
+        )
+    is_single_integer = len(requirement.values) == 1 and _INTEGER.fullmatch(requirement.values[0])
+    if operator in {"Gt", "Lt"} and not is_single_integer:
+        message = f"must be one whole number for the operator {operator}"
+        yield Finding(values_path, message, 'write it as a text, such as ["5"]')
 
 
 def _check_pod_affinity(path: Path, affinity: PodAffinity) -> Iterator[Finding]:

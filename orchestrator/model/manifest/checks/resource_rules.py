@@ -27,7 +27,7 @@ def check_cluster_resources(spec: CephClusterSpec) -> Iterator[Finding]:
         yield from _check_minimum_memory(
             path, daemon_types.find_by_resources_key(resources_key), resources.limits
         )
-        yield from _check_limits_vs_requests(path, resources, Resources())
+        yield from _check_limits_vs_requests(path, resources, cluster_wide=Resources())
     cluster_wide_osd = spec.resources.get("osd", Resources())
     for index, node in enumerate(spec.storage.nodes):
         node_path: Path = ("storage", "nodes", index, "resources")
@@ -40,12 +40,12 @@ def check_daemon_resources(
 ) -> Iterator[Finding]:
     """Check the CPU and memory limits and requests of a daemon such as a filesystem's MDS."""
     yield from _check_minimum_memory(path, daemon.about, resources.limits)
-    yield from _check_limits_vs_requests(path, resources, Resources())
+    yield from _check_limits_vs_requests(path, resources, cluster_wide=Resources())
 
 
 def check_limits(path: Path, resources: Resources) -> Iterator[Finding]:
     """Check the limits and requests of a program that is not a daemon of Ceph."""
-    return _check_limits_vs_requests(path, resources, Resources())
+    return _check_limits_vs_requests(path, resources, cluster_wide=Resources())
 
 
 def _check_minimum_memory(

@@ -28,9 +28,9 @@ from orchestrator.model.platform import Platform
 from orchestrator.model.spec import CephClusterSpec, patterns
 
 _STRETCH_ZONES = 3
-_STRETCH_COUNTS = (3, 5)
+_STRETCH_MON_COUNTS = (3, 5)
 # Rook mounts these paths in its pods. A data directory at the same path would hide them.
-_RESERVED = frozenset({"/etc/ceph", "/rook", "/var/log/ceph"})
+_RESERVED_PATHS = frozenset({"/etc/ceph", "/rook", "/var/log/ceph"})
 
 
 def _check_stretch_cluster(spec: CephClusterSpec) -> Iterator[Finding]:
@@ -44,7 +44,7 @@ def _check_stretch_cluster(spec: CephClusterSpec) -> Iterator[Finding]:
             f"must have exactly {_STRETCH_ZONES} zones, not {len(stretch.zones)}",
             "name two zones for data and one for the arbiter",
         )
-    elif len({zone.name for zone in stretch.zones} - {""}) != _STRETCH_ZONES:
+    elif len({zone.name for zone in stretch.zones if zone.name}) != _STRETCH_ZONES:
         yield Finding(path, "must have three different names", "name each zone as its label does")
     elif sum(zone.arbiter for zone in stretch.zones) != 1:
         yield Finding(path, "must have exactly one arbiter", "set arbiter: true on one zone")
@@ -56,7 +56,7 @@ def _check_stretch_cluster(spec: CephClusterSpec) -> Iterator[Finding]:
             f"use one of {', '.join(mon_zones.TOPOLOGY_LABELS.values())}",
             label,
         )
-    if spec.mon.count not in _STRETCH_COUNTS:
+    if spec.mon.count not in _STRETCH_MON_COUNTS:
         yield Finding(
             ("mon", "count"),
             "must be 3 or 5 in a stretch cluster",
@@ -65,9 +65,9 @@ def _check_stretch_cluster(spec: CephClusterSpec) -> Iterator[Finding]:
         )
 
 
-def _reserved_data_dir(spec: CephClusterSpec) -> Iterator[Finding]:
+def _check_reserved_data_dir(spec: CephClusterSpec) -> Iterator[Finding]:
     path = spec.data_dir_host_path
-    if path and posixpath.normpath(path) in _RESERVED:
+    if path and posixpath.normpath(path) in _RESERVED_PATHS:
         yield Finding(
             ("dataDirHostPath",),
             "is a directory that Ceph's daemons use themselves",
@@ -76,7 +76,7 @@ def _reserved_data_dir(spec: CephClusterSpec) -> Iterator[Finding]:
         )
 
 
-def _missing_data_dir(spec: CephClusterSpec) -> Iterator[Finding]:
+def _check_missing_data_dir(spec: CephClusterSpec) -> Iterator[Finding]:
     storage = spec.storage
     if not spec.data_dir_host_path and storage.nodes and not storage.use_all_nodes:
         yield Finding(
@@ -162,7 +162,7 @@ def _warn_if_filter_is_path(spec: CephClusterSpec) -> Iterator[Finding]:
 # The rules for hosts and Kubernetes. The second argument of a `Rule` lists the spec fields that
 # it reads; the rule is skipped if one of them is invalid. `*` stands for any key or index, and `**`
 # for all nested fields.
-_EVERYWHERE = (
+_COMMON_RULES = (
     Rule(
         mon_rules.check_ip_families,
         ("network.ipFamily", "network.dualStack", "network.addressRanges.**"),
@@ -176,10 +176,11 @@ _EVERYWHERE = (
     Rule(_check_node_names, ("storage.nodes.*.name",)),
     Rule(
         _check_device_names,
-        tuple(
-            f"storage.{devices}.*.{field}"
-            for devices in ("devices", "nodes.*.devices")
-            for field in ("name", "fullpath")
+        (
+            "storage.devices.*.name",
+            "storage.devices.*.fullpath",
+            "storage.nodes.*.devices.*.name",
+            "storage.nodes.*.devices.*.fullpath",
         ),
     ),
     Rule(_check_module_names, ("mgr.modules.*.name",)),
@@ -193,7 +194,7 @@ _EVERYWHERE = (
     Rule(config_rules.check_options, ("cephConfig", "cephConfigFromSecret")),
 )
 # Rules for fields that only Kubernetes uses. On hosts, these fields only cause a warning.
-_IN_PODS = (
+_KUBERNETES_RULES = (
     Rule(
         mon_rules.check_network_provider,
         ("network.provider", "network.selectors.**", "network.hostNetwork"),
@@ -202,12 +203,12 @@ _IN_PODS = (
     Rule(device_set_rules.check_mon_templates, ("mon.**",)),
     Rule(key_store_rules.check_key_store, ("storage.storageClassDeviceSets.**", "security.kms.**")),
     Rule(key_store_rules.check_schedule, ("storage.storageClassDeviceSets.**", "security.**")),
-    Rule(_reserved_data_dir, ("dataDirHostPath",)),
-    Rule(_missing_data_dir, ("dataDirHostPath", "storage.useAllNodes")),
+    Rule(_check_reserved_data_dir, ("dataDirHostPath",)),
+    Rule(_check_missing_data_dir, ("dataDirHostPath", "storage.useAllNodes")),
 )
 REFUSALS: Mapping[Platform, tuple[Rule[CephClusterSpec], ...]] = {
-    Platform.HOSTS: _EVERYWHERE,
-    Platform.KUBERNETES: (*_EVERYWHERE, *_IN_PODS),
+    Platform.HOSTS: _COMMON_RULES,
+    Platform.KUBERNETES: (*_COMMON_RULES, *_KUBERNETES_RULES),
 }
 # These rules run only if the whole manifest is valid.
 WARNINGS = (

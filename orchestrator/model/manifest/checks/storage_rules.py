@@ -8,7 +8,7 @@ from orchestrator.model.manifest.mistakes.problems import Finding
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.storage import FULL_RATIOS, Storage
 
-_CHOICES = ("devices", "device_filter", "device_path_filter")
+_SELECTOR_FIELDS = ("devices", "device_filter", "device_path_filter")
 """The fields that select disks, highest priority first.
 
 As in Rook, if several of them are set, only the first has an effect. A node inherits each
@@ -25,10 +25,9 @@ def check_full_ratio_order(spec: CephClusterSpec) -> Iterator[Finding]:
     set_ratios = [(name, value) for name, value in ratios.items() if value is not None]
     for (lower, value), (higher, limit) in combinations(set_ratios, 2):
         if value > limit:
-            name, other = (str(Storage.model_fields[ratio].alias) for ratio in (lower, higher))
             yield Finding(
-                ("storage", name),
-                f"must not be above {other}, which is {limit:g}",
+                ("storage", _yaml_name(lower)),
+                f"must not be above {_yaml_name(higher)}, which is {limit:g}",
                 "raise nearFullRatio, backfillFullRatio, fullRatio in this order: 0.85, 0.9, 0.95",
                 value,
             )
@@ -43,14 +42,16 @@ def warn_overridden_selectors(spec: CephClusterSpec) -> Iterator[Finding]:
     for path, selection in selections(spec):
         set_fields = [
             choice
-            for choice in _CHOICES
+            for choice in _SELECTOR_FIELDS
             if getattr(selection, choice) or getattr(spec.storage, choice)
         ]
         for name in set_fields[1:]:
             if value := getattr(selection, name):
-                winner, field = (
-                    str(Storage.model_fields[choice].alias) for choice in (set_fields[0], name)
-                )
-                prefix = "" if getattr(selection, set_fields[0]) else "spec.storage."
-                message = f"is ignored: {prefix}{winner} wins"
-                yield Finding((*path, field), message, "keep one of them", value)
+                winner = set_fields[0]
+                prefix = "" if getattr(selection, winner) else "spec.storage."
+                message = f"is ignored: {prefix}{_yaml_name(winner)} wins"
+                yield Finding((*path, _yaml_name(name)), message, "keep one of them", value)
+
+
+def _yaml_name(field: str) -> str:
+    return str(Storage.model_fields[field].alias)

@@ -12,14 +12,14 @@ from orchestrator.model.manifest.mistakes.problems import Finding, Path
 from orchestrator.model.platform import Platform
 from orchestrator.model.spec import CephClusterSpec
 
-WITHOUT = ": it has no effect on hosts"
-_ALWAYS = frozenset({"external.enable"})
+NO_EFFECT_NOTE = ": it has no effect on hosts"
+_ALWAYS_CHECKED_FIELDS = frozenset({"external.enable"})
 """Fields that are unsupported on bare hosts, but whose invalid values are still errors.
 
 For example, a user who mistypes the value of `external.enable` wants an external cluster.
 If we ignored the mistake, we would create a new cluster instead.
 """
-_SETTINGS = "config"
+_OSD_CONFIG_KEY = "config"
 """The name of the manifest sections with OSD settings, such as `storage.config`.
 
 A mistake in such a section is never ignored. For example, an unknown key there may be a
@@ -31,11 +31,11 @@ def matters(finding: Finding, platform: Platform) -> bool:
     """Return whether a validation error is in a field that this platform may use."""
     if platform is Platform.KUBERNETES or finding.path[:1] != ("spec",):
         return True
-    return _has_effect(finding.path[1:], support.EFFECTS[platform] | _ALWAYS)
+    return _has_effect(finding.path[1:], support.EFFECTS[platform] | _ALWAYS_CHECKED_FIELDS)
 
 
 def add_no_effect_note(finding: Finding) -> Finding:
-    return replace(finding, message=f"{finding.message}{WITHOUT}")
+    return replace(finding, message=f"{finding.message}{NO_EFFECT_NOTE}")
 
 
 def _has_effect(path: Path, supported_fields: frozenset[str]) -> bool:
@@ -46,8 +46,8 @@ def _has_effect(path: Path, supported_fields: frozenset[str]) -> bool:
     """
     pattern = ""
     for depth, part in enumerate(path):
-        known = fields.names_at(CephClusterSpec, path[:depth])
-        if part == _SETTINGS or (known and part not in known):
+        valid_names = fields.names_at(CephClusterSpec, path[:depth])
+        if part == _OSD_CONFIG_KEY or (valid_names and part not in valid_names):
             return True
         pattern = _extend_pattern(pattern, part, supported_fields)
         if pattern in supported_fields:

@@ -52,7 +52,7 @@ def closest_match(name: str, candidates: Collection[str]) -> str:
     """
     by_lower = {candidate.lower(): candidate for candidate in candidates}
     plain = unicodedata.normalize("NFKC", name).lower().replace("_", "")
-    matches = difflib.get_close_matches(plain, by_lower, 1, _MIN_SIMILARITY)
+    matches = difflib.get_close_matches(plain, by_lower, n=1, cutoff=_MIN_SIMILARITY)
     return by_lower[matches[0]] if matches else ""
 
 
@@ -63,7 +63,9 @@ def suggest_name(name: str, known: Collection[str], present_names: Container[str
     has a prefix such as `max` that X lacks.
     """
     closest = closest_match(name, known)
-    if not closest or closest in present_names or _qualifier(name) not in {"", _qualifier(closest)}:
+    if not closest or closest in present_names:
+        return ""
+    if _qualifier(name) and _qualifier(name) != _qualifier(closest):
         return ""
     return f"did you mean {closest}?"
 

@@ -29,13 +29,13 @@ _OSD_PLACEMENT_KEYS = ("all", "osd", "prepareosd")
 """The keys of `spec.placement` that decide which hosts get OSDs."""
 _NODE_AFFINITY = "nodeAffinity"
 _PLACEMENT = "placement"
-_DROPPED = "remove it: Rook has dropped this field"
+_DROPPED_FIELD_ADVICE = "remove it: Rook has dropped this field"
 _KNOWN_MISTAKES: Mapping[Path, str] = {
-    ("gateway", "allNodes"): _DROPPED,
-    ("gateway", "type"): _DROPPED,
-    ("healthCheck", "bucket"): _DROPPED,
-    ("mon", "preferredCount"): _DROPPED,
-    ("monitoring", "rulesNamespace"): _DROPPED,
+    ("gateway", "allNodes"): _DROPPED_FIELD_ADVICE,
+    ("gateway", "type"): _DROPPED_FIELD_ADVICE,
+    ("healthCheck", "bucket"): _DROPPED_FIELD_ADVICE,
+    ("mon", "preferredCount"): _DROPPED_FIELD_ADVICE,
+    ("monitoring", "rulesNamespace"): _DROPPED_FIELD_ADVICE,
     ("rbdMirroring",): "write a CephRBDMirror in its place",
 }
 """Advice for fields that Rook has removed, by the last parts of their path."""
@@ -43,10 +43,12 @@ _POOL_PARAMETERS = {"minsize": "min_size", "pgnum": "pg_num", "pgnummin": "pg_nu
 """Settings of a pool that people expect to be fields, in lower case and without underscores."""
 
 
-def suggest_fix(model: type[BaseModel], loc: Path, value: object, beside: Container[str]) -> str:
+def suggest_fix(
+    model: type[BaseModel], loc: Path, value: object, sibling_names: Container[str]
+) -> str:
     """Suggest a fix for an unknown field.
 
-    `loc` is the field's path in `model`, and `beside` has the other fields of its mapping.
+    `loc` is the field's path in `model`, and `sibling_names` has the other fields of its mapping.
     """
     name, parent_path = str(loc[-1]), loc[:-1]
     return (
@@ -54,7 +56,7 @@ def suggest_fix(model: type[BaseModel], loc: Path, value: object, beside: Contai
         or _suggest_pool_parameter(model, loc, value)
         or _suggest_outer_section(model, loc, value)
         or _suggest_inner_section(model, parent_path, name, value)
-        or fields.suggest_name(name, fields.names_at(model, parent_path), beside)
+        or fields.suggest_name(name, fields.names_at(model, parent_path), sibling_names)
         or "remove it, or correct its name"
     )
 
@@ -78,7 +80,7 @@ def _suggest_outer_section(model: type[BaseModel], loc: Path, value: object) -> 
     The advice is given if the field is valid in an outer section. For example,
     `spec.mon.dataDirHostPath` belongs directly in `spec`.
     """
-    for depth in range(len(loc) - 2, -1, -1):
+    for depth in reversed(range(len(loc) - 1)):
         if fields.accepts(model, loc[:depth], str(loc[-1]), value):
             return wording.indentation_advice(str(loc[-1]), loc[:depth])
     return ""
@@ -110,18 +112,17 @@ def _sections_with_field(
     that an entry of this map has.
     """
     for section in fields.names_at(model, parent_path):
-        section_fields = fields.names_at(model, (*parent_path, section))
-        entry_fields = (
-            fields.names_at(model, (*parent_path, section, name)) if not section_fields else ()
-        )
-        fits = fields.accepts(model, (*parent_path, section), name, value)
-        if fits or (isinstance(value, Mapping) and set(value) & set(entry_fields)):
-            yield (*parent_path, section)
+        path = (*parent_path, section)
+        has_free_keys = not fields.names_at(model, path)
+        entry_fields = fields.names_at(model, (*path, name)) if has_free_keys else ()
+        is_valid_field = fields.accepts(model, path, name, value)
+        if is_valid_field or (isinstance(value, Mapping) and set(value) & set(entry_fields)):
+            yield path
 
 
 def unknown_top_level_field(key: str, value: object, kind: str, spec: type[BaseModel]) -> Finding:
     """Report an unknown top-level field of a resource, and suggest a fix."""
-    finding = Finding((key,), f"is not a field of {kind}", "", value)
+    finding = Finding((key,), f"is not a field of {kind}", value=value)
     if key in fields.names_at(spec, ()):
         return replace(finding, remedy=wording.indentation_advice(key, ()))
     return replace(finding, remedy=_suggest_inner_section(spec, (), key, value) or "remove it")

@@ -9,7 +9,7 @@ from orchestrator.model.spec import KIND
 
 KUSTOMIZE = "give the output of `kustomize build`"
 
-_SERVICES: Mapping[str, str] = {
+_EQUIVALENTS: Mapping[str, str] = {
     "ceph-exporter": f"spec.monitoring of the {KIND}",
     "cephfs-mirror": "a CephFilesystemMirror",
     "crash": f"spec.crashCollector of the {KIND}",
@@ -24,7 +24,7 @@ _SERVICES: Mapping[str, str] = {
     "rgw": "a CephObjectStore",
 }
 """The equivalent in our manifests for each cephadm `service_type`."""
-_VALUES = (
+_CHART_KEYS = (
     "cephClusterSpec",
     "cephBlockPools",
     "cephECBlockPools",
@@ -44,8 +44,12 @@ def cephadm_spec(document: Document) -> Problem | None:
     service = cephadm_service(document)
     if not service:
         return None
-    ours = _SERVICES.get(service)
-    remedy = f"write it as {ours}" if ours else "remove it: this service has no counterpart here"
+    equivalent = _EQUIVALENTS.get(service)
+    remedy = (
+        f"write it as {equivalent}"
+        if equivalent
+        else "remove it: this service has no counterpart here"
+    )
     message = "this is a service spec of cephadm, which only `adopt -f` reads"
     return document.field_problem("service_type", message, remedy)
 
@@ -66,13 +70,13 @@ def _values_paths(value: object, path: Path) -> Iterator[Path]:
     """Yield the path of each key of the chart, even if it is inside a string."""
     match value:
         case Mapping():
-            yield from ((*path, key) for key in _VALUES if key in value)
+            yield from ((*path, key) for key in _CHART_KEYS if key in value)
             for key, inner in value.items():
                 yield from _values_paths(inner, (*path, str(key)))
         case tuple():
             for index, inner in enumerate(value):
                 yield from _values_paths(inner, (*path, index))
-        case str() if any(f"{key}:" in value for key in _VALUES):
+        case str() if any(f"{key}:" in value for key in _CHART_KEYS):
             yield path
 
 

@@ -11,13 +11,13 @@ from dataclasses import dataclass
 
 Path = tuple[str | int, ...]
 
-_SHOWN = 60
+_MAX_SHOWN_LENGTH = 60
 _LONG_WORD = re.compile(r"(?<!\S)\S{300,}")
 _CONTROL = re.compile("[\x00-\x09\x0b-\x1f\x7f-\x9f\ud800-\udfff]")
 _PLAIN_KEY = re.compile(r"[A-Za-z0-9_-]{1,253}|\*")
 # Messages never show values below these paths. They may be secrets, and messages appear in logs and
 # in the status.
-_HIDDEN = (
+_SECRET_PATHS = (
     "spec.endpoint",
     "spec.security.kms",
 )
@@ -91,9 +91,10 @@ def from_finding(
     parsed value: YAML parses `0123` as 83.
     """
     path = path_text(finding.path)
-    hidden = path.startswith(_HIDDEN)
-    value, remedy = value_text(finding.value), finding.remedy
-    if remedy == IN_QUOTES and not hidden:
+    is_secret = path.startswith(_SECRET_PATHS)
+    value = value_text(finding.value)
+    remedy = finding.remedy
+    if remedy == IN_QUOTES and not is_secret:
         value = written or value
         remedy = f"{IN_QUOTES}: {value_text(value)}"
     return Problem(
@@ -101,15 +102,15 @@ def from_finding(
         line=line,
         column=column,
         path=path,
-        value="" if hidden else value,
+        value="" if is_secret else value,
         message=_shortened(finding.message),
         remedy=_shortened(remedy),
     )
 
 
-def _shortened(words: str) -> str:
+def _shortened(text: str) -> str:
     """Shorten very long words and escape control characters, as a message may quote user input."""
-    short = _LONG_WORD.sub(lambda word: f"{word[0][:_SHOWN]}…", words)
+    short = _LONG_WORD.sub(lambda word: f"{word[0][:_MAX_SHOWN_LENGTH]}…", text)
     return _CONTROL.sub(lambda control: f"\\u{ord(control[0]):04x}", short)
 
 
@@ -132,4 +133,4 @@ def value_text(value: object) -> str:
         return ""
     text = json.dumps(value, ensure_ascii=False, default=str)
     text = "".join(char if char.isprintable() else f"\\u{ord(char):04x}" for char in text)
-    return text if len(text) <= _SHOWN else text[:_SHOWN] + "…"
+    return text if len(text) <= _MAX_SHOWN_LENGTH else text[:_MAX_SHOWN_LENGTH] + "…"

@@ -4,17 +4,17 @@ Most only cause a warning, because Rook's example files also contain Services, r
 document is an error if it was meant for Ceph, and ignoring it would result in a different cluster.
 """
 
-from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
 
+from orchestrator.model.derived import grouped
 from orchestrator.model.manifest.documents import GROUP, Document
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.manifest.mistakes import fields, other_tools
 from orchestrator.model.manifest.mistakes.problems import Problem
 from orchestrator.model.spec import KIND
 
-_MOST_NAMED = 20
-_EDITS = (
+_MAX_LISTED = 20
+_EDITING_FIELDS = (
     "components",
     "namePrefix",
     "nameSuffix",
@@ -39,7 +39,8 @@ def errors(documents: Sequence[Document], kinds: Collection[Kind]) -> Iterator[P
     for document in documents:
         # A cephadm spec for OSDs is an error, because the user's choice of disks would be ignored.
         if other_tools.cephadm_service(document) == "osd":
-            yield from filter(None, [other_tools.cephadm_spec(document)])
+            if problem := other_tools.cephadm_spec(document):
+                yield problem
         elif other_tools.is_kustomization(document):
             yield from _lost_edits(document, namespaces)
         elif document.kind in kinds_by_name:
@@ -50,12 +51,12 @@ def errors(documents: Sequence[Document], kinds: Collection[Kind]) -> Iterator[P
 
 def _lost_edits(kustomization: Document, namespaces: Collection[str]) -> Iterator[Problem]:
     """Reject a kustomization that would change the objects, because we do not apply it."""
-    edits = [name for name in _EDITS if kustomization.raw.get(name)]
+    edits = [name for name in _EDITING_FIELDS if kustomization.raw.get(name)]
     if str(kustomization.raw.get("namespace", "")) not in {"", *namespaces}:
         edits.append("namespace")
     if edits:
         message = f"this kustomization changes objects ({', '.join(edits)}), and is not applied"
-        yield kustomization.problem(message, other_tools.KUSTOMIZE, (edits[0],))
+        yield kustomization.problem(message, other_tools.KUSTOMIZE, at=(edits[0],))
 
 
 def _misspelt_group(document: Document, kind: Kind) -> Iterator[Problem]:
@@ -67,8 +68,10 @@ def _misspelt_group(document: Document, kind: Kind) -> Iterator[Problem]:
     if group not in {"", kind.group} and (
         group == kind.version or fields.closest_match(group, (kind.group,))
     ):
-        right = kind.api_version
-        yield document.field_problem("apiVersion", f"must be {right}", f"write apiVersion: {right}")
+        expected = kind.api_version
+        yield document.field_problem(
+            "apiVersion", f"must be {expected}", f"write apiVersion: {expected}"
+        )
 
 
 def _unknown_kind(document: Document, kinds: Iterable[Kind]) -> Iterator[Problem]:
@@ -78,10 +81,10 @@ def _unknown_kind(document: Document, kinds: Iterable[Kind]) -> Iterator[Problem
         yield document.field_problem("kind", "is required", f"add it, such as kind: {names[0]}")
     elif names:
         # KIND and GROUP are those of the CephCluster, which is not among `kinds`.
-        near = fields.closest_match(
+        suggestion = fields.closest_match(
             document.kind, [*names, KIND] if document.group == GROUP else names
         )
-        remedy = f"did you mean {near}?" if near else "correct it, or remove the object"
+        remedy = f"did you mean {suggestion}?" if suggestion else "correct it, or remove the object"
         yield document.field_problem("kind", f"is not a kind of {document.group}", remedy)
 
 
@@ -89,15 +92,15 @@ def warnings(documents: Iterable[Document]) -> Iterator[Problem]:
     """Yield a warning for each document of another tool, and one for all the rest."""
     ignored = []
     for document in documents:
-        if problem := _of_other_tool(document):
+        if problem := _other_tool_warning(document):
             yield problem
         elif not document.is_cluster:
             ignored.append(document)
     if ignored:
-        yield ignored[0].problem(f"objects of other kinds are ignored: {_listed(ignored)}")
+        yield ignored[0].problem(f"objects of other kinds are ignored: {_list_text(ignored)}")
 
 
-def _of_other_tool(document: Document) -> Problem | None:
+def _other_tool_warning(document: Document) -> Problem | None:
     return (
         other_tools.cephadm_spec(document)
         or other_tools.kustomization(document)
@@ -105,19 +108,19 @@ def _of_other_tool(document: Document) -> Problem | None:
     )
 
 
-def _listed(documents: Sequence[Document]) -> str:
+def _list_text(documents: Sequence[Document]) -> str:
     """List the documents with their locations.
 
     If there are many, list only the first of each kind.
     """
-    groups: dict[str | int, list[Document]] = defaultdict(list)
-    has_many = len(documents) > _MOST_NAMED
-    for number, document in enumerate(documents):
-        groups[document.kind if has_many else number].append(document)
-    named = []
-    for first, *others in groups.values():
+    if len(documents) > _MAX_LISTED:
+        groups = list(grouped(documents, lambda document: document.kind).values())
+    else:
+        groups = [[document] for document in documents]
+    entries = []
+    for first, *others in groups:
         location = first.place.seen_from(documents[0].source)
         more = f", and {len(others)} more" if others else ""
-        named.append(f"{first.kind or 'an object without kind'} ({location}{more})")
-    unnamed = len(named[_MOST_NAMED:])
-    return ", ".join(named[:_MOST_NAMED]) + (f", and {unnamed} more kinds" if unnamed else "")
+        entries.append(f"{first.kind or 'an object without kind'} ({location}{more})")
+    unnamed = len(entries[_MAX_LISTED:])
+    return ", ".join(entries[:_MAX_LISTED]) + (f", and {unnamed} more kinds" if unnamed else "")

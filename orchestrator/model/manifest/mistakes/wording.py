@@ -7,9 +7,9 @@ from pydantic_core import ErrorDetails
 from orchestrator.model.manifest.mistakes import fields
 from orchestrator.model.manifest.mistakes.problems import ABSENT, IN_QUOTES, Finding, Path
 
-_KEY = "[key]"
+_INVALID_KEY_SUFFIX = "[key]"
 _STORAGE_CONFIG: Path = ("storage", "config")
-_NAMED = ("devices", "modules", "nodes")
+_LISTS_OF_NAMED_ENTRIES = ("devices", "modules", "nodes")
 
 _MESSAGES: Mapping[str, str] = {
     "missing": "is required",
@@ -47,7 +47,7 @@ def field_loc(details: ErrorDetails) -> Path:
     The suffix `[key]`, which pydantic adds for an invalid key, is removed.
     """
     loc = details["loc"]
-    return loc[:-1] if loc and loc[-1] == _KEY else loc
+    return loc[:-1] if loc and loc[-1] == _INVALID_KEY_SUFFIX else loc
 
 
 def indentation_advice(name: str, *parents: Path) -> str:
@@ -80,13 +80,13 @@ def _remedy(details: ErrorDetails, loc: Path) -> str:
             return f"write it as - name: {details['input']}"
         case "literal_error":
             return _enum_remedy(details["input"], str(context["expected"]))
-        case known:
-            return _REMEDIES.get(known, "correct the value").format(**context)
+        case error_type:
+            return _REMEDIES.get(error_type, "correct the value").format(**context)
 
 
 def _is_named_list_entry(loc: Path) -> bool:
     """Return whether the path points to an entry of the list `devices`, `modules` or `nodes`."""
-    return len(loc) > 1 and isinstance(loc[-1], int) and loc[-2] in _NAMED
+    return len(loc) > 1 and isinstance(loc[-1], int) and loc[-2] in _LISTS_OF_NAMED_ENTRIES
 
 
 def _error_context(details: ErrorDetails) -> dict[str, object]:
@@ -108,8 +108,8 @@ def _string_remedy(value: object, loc: Path) -> str:
 
 def _enum_remedy(value: object, expected: str) -> str:
     choices = expected.replace("'", "").replace(" or ", ", ").split(", ")
-    near = fields.closest_match(str(value), choices)
-    return f"did you mean {near}?" if near else "use one of them, or remove the field"
+    suggestion = fields.closest_match(str(value), choices)
+    return f"did you mean {suggestion}?" if suggestion else "use one of them, or remove the field"
 
 
 _REMEDIES: Mapping[str, str] = {

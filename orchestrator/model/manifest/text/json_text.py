@@ -7,15 +7,18 @@ surrogate pair. Line numbers are preserved, unless two objects share a line.
 import json
 import re
 
-_SPACE = re.compile(r"\s*")
-_ESCAPE = re.compile(r"\\\\|(\\ud[89ab][0-9a-f]{2}\\ud[c-f][0-9a-f]{2})", re.IGNORECASE)
+_WHITESPACE = re.compile(r"\s*")
+_BACKSLASH_OR_SURROGATES = re.compile(
+    r"\\\\|(\\ud[89ab][0-9a-f]{2}\\ud[c-f][0-9a-f]{2})", re.IGNORECASE
+)
 
 
 def as_yaml(text: str) -> str:
     """Convert a sequence of JSON objects to YAML documents. Return other text unchanged."""
-    decoder, end = json.JSONDecoder(), 0
+    decoder = json.JSONDecoder()
+    end = 0
     parts: list[str] = []
-    while (gap := _SPACE.match(text, end)) and text.startswith("{", gap.end()):
+    while (gap := _WHITESPACE.match(text, end)) and text.startswith("{", gap.end()):
         try:
             _, end = decoder.raw_decode(text, gap.end())
         except (ValueError, RecursionError):
@@ -23,9 +26,11 @@ def as_yaml(text: str) -> str:
             if not parts:
                 return text
         # Keep the line breaks between objects. Each `---` but the first needs at least one.
-        least_breaks = 1 if parts else 0
-        breaks = "\n" * max(gap.group().count("\n"), least_breaks)
-        parts.append(f"{breaks}--- {_ESCAPE.sub(_unescaped, text[gap.end() : end])}")
+        min_breaks = 1 if parts else 0
+        breaks = "\n" * max(gap.group().count("\n"), min_breaks)
+        parts.append(
+            f"{breaks}--- {_BACKSLASH_OR_SURROGATES.sub(_unescaped, text[gap.end() : end])}"
+        )
     return "".join((*parts, text[end:]))
 
 

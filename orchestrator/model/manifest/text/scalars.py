@@ -13,9 +13,9 @@ _NULLS = frozenset({"", "~", "null", "Null", "NULL"})
 _TRUE = frozenset({"true", "yes", "on"})
 _FALSE = frozenset({"false", "no", "off"})
 _INTEGER = re.compile(r"[-+]?(0|[1-9][0-9_]*)")
-_BASED = re.compile(r"[-+]?0(b[01_]+|o?[0-7_]+|x[0-9a-fA-F_]+)")
+_NON_DECIMAL = re.compile(r"[-+]?0(b[01_]+|o?[0-7_]+|x[0-9a-fA-F_]+)")
 _FLOAT = re.compile(r"[-+]?(\.[0-9]+|[0-9][0-9_]*(\.[0-9_]*)?)([eE][-+]?[0-9]+)?")
-_SPECIAL = re.compile(r"([-+]?\.(?:inf|Inf|INF)|\.(?:nan|NaN|NAN))")
+_INFINITY_OR_NAN = re.compile(r"([-+]?\.(?:inf|Inf|INF)|\.(?:nan|NaN|NAN))")
 # Longer numbers stay strings. No field needs them, and Python refuses very long numbers.
 _MAX_DIGITS = 64
 
@@ -42,9 +42,9 @@ def _parse_number(text: str) -> Value:
         return text
     if _INTEGER.fullmatch(text):
         return int(text.replace("_", ""))
-    if _BASED.fullmatch(text):
+    if _NON_DECIMAL.fullmatch(text):
         return _parse_non_decimal(text.replace("_", ""), text)
-    if _SPECIAL.fullmatch(text):
+    if _INFINITY_OR_NAN.fullmatch(text):
         return float(text.replace(".", ""))
     if _FLOAT.fullmatch(text):
         return float(text.replace("_", ""))
@@ -54,9 +54,9 @@ def _parse_number(text: str) -> Value:
 def _parse_non_decimal(digits: str, text: str) -> Value:
     sign = "-" if digits.startswith("-") else ""
     body = digits.lstrip("+-")
-    if body[1:2].isdigit():
+    if body[1:2].isdigit():  # in YAML, 0123 is octal
         body = f"0o{body[1:]}"
     try:
-        return int(sign + body, 0)
+        return int(sign + body, base=0)
     except ValueError:
         return text

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterable
-from itertools import accumulate
 
 import yaml
 
@@ -13,7 +12,7 @@ _UNPRINTABLE = yaml.reader.Reader.NON_PRINTABLE
 _TAB_INDENT = re.compile(r"[ ]*\t")
 MAX_DEPTH = 64
 TOO_DEEP = (f"is nested more than {MAX_DEPTH} levels deep", "nest it less")
-_TAB = ("is indented with a tab, which YAML does not allow", "indent with spaces")
+_TAB_MISTAKE = ("is indented with a tab, which YAML does not allow", "indent with spaces")
 
 
 def illegal_character_error(text: str, source: str) -> Problem | None:
@@ -31,19 +30,18 @@ def illegal_character_error(text: str, source: str) -> Problem | None:
     )
 
 
-def unrendered_template_error(text: str, source: str, unreadable: Iterable[int]) -> Problem | None:
-    """Return an error if one of the `unreadable` lines has a template, such as a Helm chart's.
+def unrendered_template_error(text: str, source: str, error_lines: Iterable[int]) -> Problem | None:
+    """Return an error if one of the `error_lines` has a template, such as a Helm chart's.
 
     The caller then reports only this error, because it causes all other errors. On other lines,
     `{{` is valid text, as in an alert rule of Prometheus.
     """
     lines = dict(enumerate(text.splitlines(), start=1))
     message, remedy = unfilled.IS_TEMPLATE
-    for line in sorted(set(unreadable)):
+    for line in sorted(set(error_lines)):
         if position := unfilled.find_template_position(lines.get(line, "")):
-            return Problem(
-                source=source, line=line, column=position[1], message=message, remedy=remedy
-            )
+            _, column = position
+            return Problem(source=source, line=line, column=column, message=message, remedy=remedy)
     return None
 
 
@@ -51,10 +49,12 @@ def explain_yaml_error(error: yaml.YAMLError, text: str, source: str) -> Problem
     """Return the parser's error as a `Problem`, or else the common mistake that caused it."""
     mark = getattr(error, "problem_mark", None) or getattr(error, "context_mark", None)
     line, column = (mark.line + 1, mark.column + 1) if mark else (0, 0)
-    cause = _find_common_mistake(text.splitlines(), line)
-    if cause and cause[0] != line:  # the parser's column belongs to another line
-        column = 0
-    line, message, remedy = cause or (line, *_parser_error_message(error))
+    if mistake := _find_common_mistake(text.splitlines(), line):
+        mistake_line, message, remedy = mistake
+        if mistake_line != line:
+            line, column = mistake_line, 0  # the parser's column belongs to another line
+    else:
+        message, remedy = _parser_error_message(error)
     return Problem(source=source, line=line, column=column, message=message, remedy=remedy)
 
 
@@ -63,7 +63,7 @@ def _find_common_mistake(lines: list[str], line: int) -> tuple[int, str, str] | 
     if not 0 < line <= len(lines):
         return None
     if _TAB_INDENT.match(lines[line - 1]):
-        return line, *_TAB
+        return line, *_TAB_MISTAKE
     if _depth_of_brackets(lines[line - 1]) > MAX_DEPTH:  # the parser has a limit of its own
         return line, *TOO_DEEP
     if placeholder := unfilled.find_placeholder(lines[line - 1]):
@@ -72,7 +72,14 @@ def _find_common_mistake(lines: list[str], line: int) -> tuple[int, str, str] | 
 
 
 def _depth_of_brackets(line: str) -> int:
-    return max(accumulate((sign in "[{") - (sign in "]}") for sign in line), default=0)
+    depth = deepest = 0
+    for character in line:
+        if character in "[{":
+            depth += 1
+        elif character in "]}":
+            depth -= 1
+        deepest = max(deepest, depth)
+    return deepest
 
 
 def _parser_error_message(error: yaml.YAMLError) -> tuple[str, str]:

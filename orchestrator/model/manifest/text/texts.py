@@ -11,7 +11,8 @@ from orchestrator.model.manifest.text import traces, unfilled, unfit
 from orchestrator.shared import ciphertext
 
 _SKIPPED_PATHS = (("metadata", "managedFields"), ("status",))
-_ANNOTATIONS, _OUR_PREFIX = ("metadata", "annotations"), "ceph-orchestrator/"
+_ANNOTATIONS = ("metadata", "annotations")
+_OUR_PREFIX = "ceph-orchestrator/"
 _UNRESTRICTED_FIELDS = (
     _ANNOTATIONS,
     ("spec", "additionalConfig", "bucketLifecycle"),
@@ -63,9 +64,9 @@ def merge_findings(
 
     If a field has a finding from a string check, drop the other errors of that field.
     """
-    places = {finding.path for finding in string_findings}
+    reported_paths = {finding.path for finding in string_findings}
     yield from string_findings
-    yield from (error for error in errors if error.path not in places)
+    yield from (error for error in errors if error.path not in reported_paths)
 
 
 def _check_nested_strings(
@@ -95,22 +96,21 @@ def _is_foreign_annotation(path: Path) -> bool:
 
 
 def _check_string(
-    text: str, path: Path, character_problem: unfilled.Words | None
+    text: str, path: Path, character_problem: tuple[str, str] | None
 ) -> Iterator[Finding]:
     """Yield a string's first problem: it is still encrypted, `character_problem`, or any other."""
-    if encrypted := ciphertext.problem(text):
-        yield Finding(path, encrypted, ciphertext.REMEDY)
+    if encryption_message := ciphertext.problem(text):
+        yield Finding(path, encryption_message, ciphertext.REMEDY)
         return
     problem = character_problem or _find_mistake(text, path)
     if problem:
         message, remedy = problem
-        shown_value = (
-            ABSENT if _is_below(path, _CEPH_OPTION_FIELDS) else text
-        )  # an option may be a password
+        may_be_password = _is_below(path, _CEPH_OPTION_FIELDS)
+        shown_value = ABSENT if may_be_password else text
         yield Finding(path, message, remedy, shown_value)
 
 
-def _find_mistake(text: str, path: Path) -> unfilled.Words | None:
+def _find_mistake(text: str, path: Path) -> tuple[str, str] | None:
     """Return (message, remedy) for an unreplaced variable or a pasting mistake, or None."""
     if _is_below(path, _UNRESTRICTED_FIELDS):
         return None
@@ -118,7 +118,7 @@ def _find_mistake(text: str, path: Path) -> unfilled.Words | None:
         return unfilled.find_option_placeholder(text)
     if path in _FREE_TEXT_FIELDS:
         return unfilled.find_placeholder(text)
-    return _problem_and_remedy(text)
+    return _find_placeholder_or_pasted(text)
 
 
 def _is_below(path: Path, sections: Collection[Path]) -> bool:
@@ -126,5 +126,5 @@ def _is_below(path: Path, sections: Collection[Path]) -> bool:
 
 
 @lru_cache(maxsize=256)  # objects of one kind repeat most of their words
-def _problem_and_remedy(text: str) -> tuple[str, str] | None:
+def _find_placeholder_or_pasted(text: str) -> tuple[str, str] | None:
     return unfilled.find_placeholder(text) or traces.find_pasted_character(text)

@@ -8,7 +8,6 @@ We do not use PyYAML's own constructors, because they lack these features:
 - limits for nesting depth and for aliases
 """
 
-from collections.abc import Iterator
 from dataclasses import dataclass
 
 import yaml
@@ -40,24 +39,24 @@ class _StopReading(Exception):  # noqa: N818 (the text is not read further; not 
 def read(text: str, source: str) -> Reading:
     """Parse all YAML documents in the text. Return the documents and the YAML errors."""
     if unprintable := syntax.illegal_character_error(text, source):
-        return Reading((), (unprintable,))
+        return Reading(documents=(), problems=(unprintable,))
     builder = _Builder(source)
     suspect_lines: list[int] = []
     try:
         for event in yaml.parse(json_text.as_yaml(text.removeprefix("\ufeff")), Loader=_LOADER):
-            builder.take(event)
+            builder.handle_event(event)
     except _StopReading as stop:
         builder.problems.append(stop.problem)
     except yaml.YAMLError as error:
         builder.problems.append(syntax.explain_yaml_error(error, text, source))
         # The parser looks ahead, so the cause may be anywhere after the last value that it gave.
-        suspect_lines.extend(range(builder.line + 1, builder.problems[-1].line))
+        suspect_lines.extend(range(builder.last_scalar_line + 1, builder.problems[-1].line))
     # If a line with an error has template syntax, report only that the template was not rendered.
     suspect_lines.extend(problem.line for problem in builder.problems)
     if suspect_lines and (
         template := syntax.unrendered_template_error(text, source, suspect_lines)
     ):
-        return Reading((), (template,))
+        return Reading(documents=(), problems=(template,))
     return Reading(tuple(builder.documents), tuple(builder.problems))
 
 
@@ -85,11 +84,11 @@ class _Builder:
         self.source = source
         self.documents: list[Node] = []
         self.problems: list[Problem] = []
-        self.line = 0
+        self.last_scalar_line = 0
         self._anchors: dict[str, Node] = {}
         self._stack: list[_Frame] = []
 
-    def take(self, event: yaml.Event) -> None:
+    def handle_event(self, event: yaml.Event) -> None:
         match event:
             case yaml.DocumentStartEvent():
                 self._anchors = {}
@@ -110,7 +109,7 @@ class _Builder:
 
     def _scalar(self, event: yaml.ScalarEvent) -> Scalar:
         line, column = _line_and_column(event)
-        self.line = line
+        self.last_scalar_line = line
         is_plain = event.implicit[0] and event.tag is None
         if is_plain or event.tag in _CORE_TAGS:
             value = scalars.resolve(event.value)
@@ -171,11 +170,11 @@ class _Builder:
             case Items():
                 frame.node.items.append(node)
             case Fields() if frame.key is None and not frame.skip:
-                self._take_key(frame, node)
+                self._add_key(frame, node)
             case Fields():
-                self._take_value(frame, frame.node, node)
+                self._add_value(frame, frame.node, node)
 
-    def _take_key(self, frame: _Frame, node: Node) -> None:
+    def _add_key(self, frame: _Frame, node: Node) -> None:
         if isinstance(node, Scalar):
             frame.key = node
             if len(self._stack) == 1 and _begins_next_object(node, frame.node):
@@ -198,14 +197,16 @@ class _Builder:
         self.documents.append(frame.node)
         frame.node = Fields(line=key.line, column=key.column)
 
-    def _take_value(self, frame: _Frame, fields: Fields, node: Node) -> None:
-        key, frame.key, frame.skip = frame.key, None, False
+    def _add_value(self, frame: _Frame, fields: Fields, node: Node) -> None:
+        key = frame.key
+        frame.key = None
+        frame.skip = False
         if key is None:
             return
         if key.plain and key.text == "<<":
             fields.merged.extend(node.items if isinstance(node, Items) else [node])
         elif key.text in fields.values:
-            first = fields.keys[key.text][0]
+            first, _ = fields.keys[key.text]
             message = f"has the key {key.text!r} a second time; the first is on line {first}"
             self.problems.append(self._problem((key.line, key.column), message, "keep one of them"))
         else:
@@ -214,7 +215,9 @@ class _Builder:
 
     def _apply_merge_keys(self, node: Node) -> None:
         """Apply the YAML merge key `<<` to a mapping. The mapping's own keys take precedence."""
-        for source in _merge_sources(node):
+        if not isinstance(node, Fields):
+            return
+        for source in node.merged:
             if not isinstance(source, Fields):
                 self.problems.append(
                     self._problem(
@@ -223,7 +226,7 @@ class _Builder:
                 )
                 continue
             for key, value in source.values.items():
-                if isinstance(node, Fields) and key not in node.values:
+                if key not in node.values:
                     node.values[key] = value
                     node.keys[key] = source.keys[key]
 
@@ -232,11 +235,6 @@ def _begins_next_object(key: Scalar, document: Node) -> bool:
     """Return whether `key` repeats `apiVersion` or `kind` in a document with kind and metadata."""
     written = document.values if isinstance(document, Fields) else {}
     return key.text in {"apiVersion", "kind"} and {key.text, "kind", "metadata"} <= written.keys()
-
-
-def _merge_sources(node: Node) -> Iterator[Node]:
-    if isinstance(node, Fields):
-        yield from node.merged
 
 
 def _line_and_column(event: yaml.Event) -> tuple[int, int]:

@@ -16,16 +16,13 @@ _UNQUOTED_TEMPLATE = re.compile(r"^[^#\"'\n]*?(\{\{[^\n]*)", re.MULTILINE)
 
 IS_TEMPLATE = ("is a template", "render it first, as `helm template` does")
 
-Words = tuple[str, str]
-"""An error message, and the advice on how to fix the error."""
 
-
-def find_placeholder(text: str) -> Words | None:
+def find_placeholder(text: str) -> tuple[str, str] | None:
     """Return (message, remedy) if the string has an unreplaced placeholder, or None."""
     return _placeholder_message(text, _VARIABLE)
 
 
-def find_option_placeholder(text: str) -> Words | None:
+def find_option_placeholder(text: str) -> tuple[str, str] | None:
     """Look for a placeholder such as `${NAME}` in the value of a Ceph option.
 
     Return an error message and its remedy. Return None if there is no placeholder.
@@ -33,8 +30,9 @@ def find_option_placeholder(text: str) -> Words | None:
     return _placeholder_message(text, _NON_CEPH_VARIABLE)
 
 
-def _placeholder_message(text: str, variable: re.Pattern[str]) -> Words | None:
-    if "}}" in text.partition("{{")[2]:
+def _placeholder_message(text: str, variable: re.Pattern[str]) -> tuple[str, str] | None:
+    _, _, after_opening_braces = text.partition("{{")
+    if "}}" in after_opening_braces:
         return IS_TEMPLATE
     names = ", ".join(dict.fromkeys(variable.findall(text)))
     if not names:

@@ -9,7 +9,6 @@ import re
 from functools import lru_cache
 
 from orchestrator.model.manifest.mistakes.problems import Path
-from orchestrator.model.manifest.text.unfilled import Words
 
 _CONTROL = re.compile("[\x00-\x1f\x7f-\x9f\ud800-\udfff]")
 _CONTROL_IN_MULTILINE = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\ud800-\udfff]")
@@ -37,43 +36,48 @@ _OBJECT_NAME_FIELDS = re.compile(
     r"|zone\.name|zoneGroup)$"
     r"|^spec\.(cephConfigFromSecret|gateway\.rgwConfigFromSecret|priorityClassNames)\."
 )
-_REFERENCES = (
+_NAME_LIMITS = (
     (_NAMESPACE_FIELDS, "a namespace", 63),
     (_OBJECT_NAME_FIELDS, "a name in Kubernetes", 253),
 )
 """The fields that refer to a Kubernetes name, each with the maximum length of that name."""
 
 
-def find_in_key(key: str) -> Words | None:
+def find_in_key(key: str) -> tuple[str, str] | None:
     """Return (message, remedy) if the key of a map has a control character, or None."""
-    return _control_character(_CONTROL.search(key))
+    return _control_character_problem(_CONTROL.search(key))
 
 
-def find_in_value(text: str, path: Path) -> Words | None:
+def find_in_value(text: str, path: Path) -> tuple[str, str] | None:
     """Return (message, remedy) if the field at `path` cannot hold the text, or None."""
-    is_multiline, reference = _purpose(".".join(part for part in path if isinstance(part, str)))
+    field = ".".join(part for part in path if isinstance(part, str))
+    is_multiline, name_limit = _field_rules(field)
     if is_multiline:
-        return _control_character(_CONTROL_IN_MULTILINE.search(text))
-    if not reference:
+        return _control_character_problem(_CONTROL_IN_MULTILINE.search(text))
+    if not name_limit:
         # YAML ends the text after `|` or `>` with a line break, so allow line breaks at the end.
-        return _control_character(_CONTROL.search(text.rstrip("\n")))
-    noun, longest = reference
-    if len(text) > longest:
-        return f"has {len(text):,} characters, but {noun} has at most {longest}", "correct the name"
-    return _control_character(_CONTROL.search(text))
+        return _control_character_problem(_CONTROL.search(text.rstrip("\n")))
+    noun, max_length = name_limit
+    if len(text) > max_length:
+        message = f"has {len(text):,} characters, but {noun} has at most {max_length}"
+        return message, "correct the name"
+    return _control_character_problem(_CONTROL.search(text))
 
 
 @lru_cache(maxsize=256)
-def _purpose(field: str) -> tuple[bool, tuple[str, int] | None]:
+def _field_rules(field: str) -> tuple[bool, tuple[str, int] | None]:
     """Return whether the field may have several lines, and the limit for a Kubernetes name in it.
 
     The limit is (noun for messages, maximum length), or None if the field holds no such name.
     """
-    references = ((noun, longest) for fields, noun, longest in _REFERENCES if fields.search(field))
-    return bool(_MULTILINE_FIELDS.search(field)), next(references, None)
+    is_multiline = bool(_MULTILINE_FIELDS.search(field))
+    for pattern, noun, max_length in _NAME_LIMITS:
+        if pattern.search(field):
+            return is_multiline, (noun, max_length)
+    return is_multiline, None
 
 
-def _control_character(match: re.Match[str] | None) -> Words | None:
+def _control_character_problem(match: re.Match[str] | None) -> tuple[str, str] | None:
     if match is None:
         return None
     character = match.group()
