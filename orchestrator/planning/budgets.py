@@ -38,7 +38,7 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Proposal:
         rules = drains.eviction_rules(spec, in_service.without_decommissioned(facts), service.notes)
         if rules is None:  # the facts do not suffice to decide, so ask again soon
             return Proposal(replan_seconds=drains.UNKNOWN_SECONDS)
-        wanted = _service(rules)
+        wanted = _wanted_budgets(rules)
         if rules.noout and _has_lost_noout(service, rules.draining, facts.cluster):
             # `drifted` lists changes made by others. It makes `change_of` apply the budgets again.
             service = replace(service, drifted=(f"noout of {rules.draining} was unset",))
@@ -71,12 +71,12 @@ def missing_guard(spec: CephClusterSpec, facts: Facts, host: HostName) -> str:
         return "its maintenance has ended"
     if request.bucket and "noout" not in cluster.osd_flags.get(request.bucket, ()):
         return f"the CRUSH bucket {request.bucket} lacks noout, so Ceph would move its data"
-    if not _are_in_force(spec, facts):
+    if not _are_budgets_current(spec, facts):
         return "the PodDisruptionBudgets do not protect the other nodes yet"
     return ""
 
 
-def _are_in_force(spec: CephClusterSpec, facts: Facts) -> bool:
+def _are_budgets_current(spec: CephClusterSpec, facts: Facts) -> bool:
     """Return whether the budgets match the state of the cluster. True if it is to have none."""
     service = next((service for _, service in _reported_budgets(facts)), None)
     if service is None or not spec.disruption_management.manage_pod_budgets:
@@ -107,7 +107,7 @@ def _reported_budgets(facts: Facts) -> Iterator[tuple[Host, Service]]:
     )
 
 
-def _service(rules: drains.EvictionRules) -> WantedService:
+def _wanted_budgets(rules: drains.EvictionRules) -> WantedService:
     """Return the desired state of the budgets.
 
     By the hash of the settings, a later run detects changes. It omits `released`, the failure
@@ -126,9 +126,10 @@ def _service(rules: drains.EvictionRules) -> WantedService:
 def drained_node_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
     """Yield a message for each node whose evicted daemons wait for `kubectl uncordon`."""
     for host in facts.hosts.values():
-        if waiting := [
+        waiting = [
             daemon.name for daemon in host.daemons if drained_nodes.awaits_uncordon(host, daemon)
-        ]:
+        ]
+        if waiting:
             verb = "wait" if len(waiting) > 1 else "waits"
             text = (
                 f"{host.name} is drained: {join_limited(waiting)} {verb} for "

@@ -9,12 +9,13 @@ admin host, and passes it the `Context`: the spec, the view, the fsid and the pl
 `autoscaler.with_pause` sets `noautoscale` before each step that upgrades a mon, mgr or OSD.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import DaemonType, Facts
-from orchestrator.model.plan import Reason
+from orchestrator.model.plan import Change, Reason
+from orchestrator.model.view import View
 from orchestrator.planning import budgets, gate, takeover, waiting_edits
 from orchestrator.planning.config import config, moved_options, osd_faults
 from orchestrator.planning.context import Context
@@ -54,7 +55,8 @@ FIRST_QUORUM = Reason(
 
 def propose_mons(inputs: Inputs) -> Proposal:
     """Propose the steps that create, repair and remove mons. They need no quorum."""
-    context, mon_locations = inputs.location.context, inputs.location.mons
+    context = inputs.location.context
+    mon_locations = inputs.location.mons
     if context is None or mon_locations is None:
         return NOTHING  # it is not known where the mons are, or will be
     spec, view, fsid = context.spec, context.view, context.fsid
@@ -68,11 +70,7 @@ def propose_mons(inputs: Inputs) -> Proposal:
         steps=autoscaler.with_pause(steps, view),
         postponed=mon_locations.postponed,
         blocked=(
-            *(
-                gate.delay_reason([change.subject], why)
-                for change in mon_locations.postponed
-                if (why := waiting_edits.blocker(view, change))
-            ),
+            *_delayed_edit_reasons(view, mon_locations.postponed),
             *budgets.drained_node_reasons(spec, view),
             *mon_pvcs.blocking_reasons(context, is_new_cluster=mon_locations.is_new_cluster),
             *deleted_pvcs.lost_osd_reasons(view),
@@ -92,15 +90,24 @@ def propose_mons(inputs: Inputs) -> Proposal:
     return proposal if inputs.layout.admin_host else _without_quorum(proposal, view)
 
 
+def _delayed_edit_reasons(view: View, postponed: Iterable[Change]) -> Iterator[Reason]:
+    for change in postponed:
+        if blocker := waiting_edits.blocker(view, change):
+            yield gate.delay_reason([change.subject], blocker)
+
+
 def _initial_settings(context: Context) -> mons.InitialSettings:
     """Return the options, health mutes and full ratios with which a new cluster begins."""
-    spec, unknown_options = context.spec, mon_release.unknown_options(context)
+    spec = context.spec
+    unknown_options = mon_release.unknown_options(context)
     return mons.InitialSettings(
         settings=(
             *config.for_new_cluster(spec, context.mons, context.mgrs, unknown_options),
             *osd_faults.workaround_settings(context),
         ),
-        muting=mutes.plan_mutes(spec, None, csi_users.warnings_to_mute(spec, context.view)),
+        muting=mutes.plan_mutes(
+            spec, cluster=None, expected=csi_users.warnings_to_mute(spec, context.view)
+        ),
         full_ratios=full_ratios.ratios_from_spec(spec),
     )
 
@@ -140,7 +147,8 @@ def propose_settings(_inputs: Inputs, context: Context) -> Proposal:
 @needs_admin_host
 def report_notices(inputs: Inputs, context: Context) -> Proposal:
     """Report the notices about the cluster as it is, which need no step."""
-    spec, view = context.spec, inputs.views.in_service
+    spec = context.spec
+    view = inputs.views.in_service
     return Proposal(
         notices=(
             *full_ratios.notices(view.cluster),
@@ -190,12 +198,13 @@ def report_daemons(inputs: Inputs, context: Context) -> Proposal:
 @needs_admin_host
 def propose_osds(_inputs: Inputs, context: Context) -> Proposal:
     """Propose the steps that create, start, restart and remove OSDs."""
-    osd_plan, devices = osds.plan_osds(context), context.disk_inventory.devices
+    osd_plan = osds.plan_osds(context)
+    devices = context.disk_inventory.devices
     present_mons = mon_members.members(context.view)
     osd_steps = early_starts.with_starts_first(osd_plan.steps, context, present_mons)
     return Proposal(
         steps=(
-            *osd_plan.pvc_steps,  # the steps for PVCs
+            *osd_plan.pvc_steps,
             *autoscaler.with_pause(osd_steps, context.view),
             *osd_moves.steps(context),
             *osd_removal.steps(context),

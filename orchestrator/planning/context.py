@@ -58,7 +58,8 @@ class Context:
 
         For example, the OSDs of class `ssd` are included only if `spec.resources` has `osd-ssd`.
         """
-        with_resources, osds = resources.osd_classes(self.spec), self.known_osds or {}
+        with_resources = resources.osd_classes(self.spec)
+        osds = self.known_osds or {}
         return {
             osd_id: osd.device_class
             for osd_id, osd in osds.items()

@@ -48,12 +48,12 @@ def _explain_daemon_type(rules: Rules, plan: Plan) -> Iterator[PlacementDecision
     chosen_hosts = [hosts[name] for name in new_daemons_by_host if name in hosts]
     score_texts = _score_texts(rules)
     for host in hosts.values():
-        standing, reason = _unreachable_finding(host) or _finding(
+        result, reason = _unreachable_finding(host) or _finding(
             rules, host, new_daemons_by_host, chosen_hosts
         )
-        if standing in {PlacementResult.CHOSEN, PlacementResult.FITS}:
+        if result in {PlacementResult.CHOSEN, PlacementResult.FITS}:
             reason += score_texts.get(host.name, "")
-        yield PlacementDecision(daemon=rules.kind, host=host.name, result=standing, reason=reason)
+        yield PlacementDecision(daemon=rules.kind, host=host.name, result=result, reason=reason)
 
 
 def _chosen_hosts(kind: DaemonType, plan: Plan) -> dict[HostName, list[str]]:
@@ -117,10 +117,8 @@ def _score_texts(rules: Rules) -> dict[HostName, str]:
 
 def _explain_osds(disk_inventory: DiskInventory) -> Iterator[PlacementDecision]:
     for host in disk_inventory.facts.hosts.values():
-        standing, reason = _unreachable_finding(host) or _disk_finding(disk_inventory, host)
-        yield PlacementDecision(
-            daemon=DaemonType.OSD, host=host.name, result=standing, reason=reason
-        )
+        result, reason = _unreachable_finding(host) or _disk_finding(disk_inventory, host)
+        yield PlacementDecision(daemon=DaemonType.OSD, host=host.name, result=result, reason=reason)
 
 
 def _disk_finding(disk_inventory: DiskInventory, host: Host) -> Finding:

@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import replace
 
 from orchestrator.model.facts import DaemonType, Host
-from orchestrator.model.names import Fsid, HostName
+from orchestrator.model.names import NO_FSID, HostName
 from orchestrator.model.phases import Phase
 from orchestrator.model.plan import AbsentStep, MgrStep, MonStep, Step
 from orchestrator.planning.context import Context
@@ -19,7 +19,8 @@ def predict_context(context: Context, steps: Iterable[Step]) -> Context:
     - If a step removes a daemon, the result omits that daemon. This matters because a host's
       remaining daemons decide which later step writes its ceph.conf.
     """
-    if not (predicted := [step for step in steps if step.phase in _PREDICTED_PHASES]):
+    predicted = [step for step in steps if step.phase in _PREDICTED_PHASES]
+    if not predicted:
         return context
     hosts = dict(context.view.hosts)
     for step in predicted:
@@ -41,5 +42,5 @@ def _without_daemons(host: Host, removed: Collection[tuple[HostName, DaemonType,
 
 def _with_new_ceph_conf(host: Host, context: Context) -> Host:
     mon_host = ",".join(mon.addrs for mon in context.mons)
-    fsid = context.fsid or Fsid("")
+    fsid = context.fsid or NO_FSID
     return replace(host, conf=replace(host.conf, present=True, fsid=fsid, mon_host=mon_host))

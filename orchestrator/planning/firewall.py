@@ -23,7 +23,7 @@ from orchestrator.planning.options import module_options
 from orchestrator.planning.outlook import Outlook
 from orchestrator.planning.proposals import Proposal
 
-_WITH_RANGE = (DaemonType.MGR, DaemonType.OSD, DaemonType.MDS)
+_TYPES_WITH_PORT_RANGE = (DaemonType.MGR, DaemonType.OSD, DaemonType.MDS)
 """The daemon types that choose their ports from Ceph's port range."""
 
 
@@ -32,16 +32,16 @@ def blocked_ports(host: Host, ports: Iterable[str]) -> tuple[str, ...]:
 
     A port range counts as blocked if any port in it is blocked.
     """
-    closed_ranges = [_range(port) for port in host.closed_ports]
+    closed_ranges = [_parse_port_range(port) for port in host.closed_ports]
     blocked = []
-    for port in sorted(set(ports), key=lambda port: (_range(port), port)):
-        first, last = _range(port)
+    for port in sorted(set(ports), key=lambda port: (_parse_port_range(port), port)):
+        first, last = _parse_port_range(port)
         if any(low <= last and first <= high for low, high in closed_ranges):
             blocked.append(port)
     return tuple(blocked)
 
 
-def _range(port: str) -> tuple[int, int]:
+def _parse_port_range(port: str) -> tuple[int, int]:
     first, _, last = port.removesuffix("/tcp").partition("-")
     return int(first), int(last or first)
 
@@ -78,11 +78,11 @@ def open_ports_change(host: Host, daemon: str, ports: Sequence[str]) -> Change |
     if not (ports and host.firewall_managed and host.reachable):
         return None
     reason = f"open {', '.join(ports)} for {daemon}"
-    subject = Subject(Noun.SERVICE, _names(host)[0])
+    subject = Subject(Noun.SERVICE, _firewall_names(host)[0])
     return Change(action=Action.UPDATE, subject=subject, host=host.name, reason=reason)
 
 
-def _names(host: Host) -> Sequence[str]:
+def _firewall_names(host: Host) -> Sequence[str]:
     """Return the names of the host's active firewalls. Assume firewalld if none is known."""
     return host.firewalls or ("firewalld",)
 
@@ -116,7 +116,9 @@ def propose(inputs: Inputs, context: Context) -> Proposal:
 
 
 def _notices(context: Context, outlook: Outlook) -> Iterator[Reason]:
-    for host in (host for host in context.view.hosts.values() if host.closed_ports):
+    for host in context.view.hosts.values():
+        if not host.closed_ports:
+            continue
         opened = set(_opened_ports(context, host, outlook)) if host.firewall_managed else set()
         if ports := blocked_ports(host, set(_needed_ports(context, host)) - opened):
             yield closed_ports_notice(host, ports, "Ceph's daemons listen")
@@ -128,17 +130,19 @@ def closed_ports_notice(host: Host, ports: Sequence[str], purpose: str) -> Reaso
     `purpose` says what the ports are for. For example, "Ceph's daemons listen" gives the
     message "firewalld keeps PORTS closed, where Ceph's daemons listen".
     """
-    add = " ".join(f"--add-port={port}" for port in ports)
+    add_port_flags = " ".join(f"--add-port={port}" for port in ports)
     rules = "; ".join(f"ufw allow {port.replace('-', ':')}" for port in ports)
     commands = {
-        "firewalld": f"`firewall-cmd {add}`, and the same with --permanent",
+        "firewalld": f"`firewall-cmd {add_port_flags}`, and the same with --permanent",
         "ufw": f"`{rules}`",
     }
-    allow = "set ceph_firewall: managed in the inventory, and the roles open what they need, or "
+    managed_advice = (
+        "set ceph_firewall: managed in the inventory, and the roles open what they need, or "
+    )
     text = (
-        f"{' or '.join(_names(host))} keeps {', '.join(ports)} closed, where {purpose}; "
-        f"{'' if host.firewall_managed else allow}"
-        f"run {', and '.join(commands[name] for name in _names(host))}"
+        f"{' or '.join(_firewall_names(host))} keeps {', '.join(ports)} closed, where {purpose}; "
+        f"{'' if host.firewall_managed else managed_advice}"
+        f"run {', and '.join(commands[name] for name in _firewall_names(host))}"
     )
     return Reason(code="PortsClosed", host=host.name, message=text)
 
@@ -147,7 +151,7 @@ def _needed_ports(context: Context, host: Host) -> Iterator[str]:
     """Yield the ports of the host's existing and planned daemons. Gateways are left out."""
     yield from _mon_ports(context, host)
     for daemon in host.daemons:
-        if daemon.type in _WITH_RANGE:
+        if daemon.type in _TYPES_WITH_PORT_RANGE:
             yield from daemon.type.about.ports
     for mgr, mgr_host in context.mgrs.items():
         if mgr_host == host.name:
@@ -169,7 +173,9 @@ def _opened_ports(context: Context, host: Host, outlook: Outlook) -> Iterator[st
 
     `outlook.setups` are the daemons that these steps set up.
     """
-    for setup in (setup for setup in outlook.setups if setup.host == host.name):
+    for setup in outlook.setups:
+        if setup.host != host.name:
+            continue
         if setup.type is DaemonType.MON:
             yield from _mon_ports(context, host)
         else:

@@ -244,11 +244,11 @@ class Gate:
         """
         rows = self._daemon_rows if self._planned_outages else ()
         # `set_name` names a group of daemons that can stand in for each other.
-        own_sets = {row.set_name for row in rows if row.name == name}
+        set_names = {row.set_name for row in rows if row.name == name}
         peers = [
             row.name
             for row in rows
-            if row.set_name in own_sets and row.serves and row.name not in stopping
+            if row.set_name in set_names and row.serves and row.name not in stopping
         ]
         if all(peer in self._planned_outages for peer in peers):
             yield from self._planned_outages_of(peers)
@@ -308,13 +308,13 @@ class Gate:
     @cached_property
     def _cordoned(self) -> list[tuple[Host, Daemon]]:
         """The mons and OSDs on cordoned nodes that do not tolerate the cordon."""
-        placed = (
-            (host, daemon)
-            for host in self.view.hosts.values()
-            if host.cordon
-            for daemon in host.daemons
-        )
-        return [(host, daemon) for host, daemon in placed if self._is_cordoned(host, daemon)]
+        cordoned: list[tuple[Host, Daemon]] = []
+        for host in self.view.hosts.values():
+            if host.cordon:
+                cordoned += [
+                    (host, daemon) for daemon in host.daemons if self._is_cordoned(host, daemon)
+                ]
+        return cordoned
 
     def _is_cordoned(self, host: Host, daemon: Daemon) -> bool:
         """Return whether a new pod of the daemon would stay Pending."""
@@ -368,7 +368,8 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
     # This view covers all hosts of the inventory.
     gate = Gate(spec=inputs.spec, view=inputs.views.all_hosts)
     plan, waiting = _without_waiting_edits(plan, gate.view)
-    added_mons, removed_mons = set[str](), set[str]()
+    added_mons: set[str] = set()
+    removed_mons: set[str] = set()
     admitted: list[Step] = []
     delayed: list[Step] = []
     daemons_by_blocker: dict[Reason, list[str]] = {}
@@ -397,18 +398,8 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
         else:
             admitted.append(step)
 
-    # Have the next fact gathering ask ok-to-stop for that batch: `restarts.waiting` lists the OSDs
-    # to ask about. A rolling restart takes precedence if it needs an answer itself, or if there are
-    # steps to run.
-    is_rolling_restart_active = (
-        plan.restarts and plan.restarts.waiting and (plan.needs_ok_to_stop or admitted)
-    )
-    if osds_to_check and not is_rolling_restart_active:
-        plan = replace(
-            plan,
-            restarts=Restarts(waiting=osds_to_check, at_once=len(osds_to_check)),
-            needs_ok_to_stop=not gate.ok_to_stop_answer(osds_to_check[0]),
-        )
+    if osds_to_check:
+        plan = _with_ok_to_stop_query(plan, osds_to_check, gate, has_steps=bool(admitted))
     # If a planner has already reported that the stored requests are unreadable, do not repeat it.
     reported_codes = {why.code for why in plan.blocked if why.code == "RequestUnreadable"}
     reasons = (
@@ -425,6 +416,23 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
     return waiting_edits.explain(plan, gate.view, waiting)
 
 
+def _with_ok_to_stop_query(
+    plan: Plan, osds: tuple[OsdId, ...], gate: Gate, *, has_steps: bool
+) -> Plan:
+    """Return the plan that makes the next fact gathering ask ok-to-stop for these OSDs.
+
+    A rolling restart takes precedence if it needs an answer itself, or if there are steps to run.
+    """
+    has_rolling_restart = plan.restarts is not None and bool(plan.restarts.waiting)
+    if has_rolling_restart and (plan.needs_ok_to_stop or has_steps):
+        return plan
+    return replace(
+        plan,
+        restarts=Restarts(waiting=osds, at_once=len(osds)),
+        needs_ok_to_stop=not gate.ok_to_stop_answer(osds[0]),
+    )
+
+
 def _without_waiting_edits(
     plan: Plan, view: View
 ) -> tuple[Plan, list[tuple[Step, Change, Reason]]]:
@@ -432,21 +440,24 @@ def _without_waiting_edits(
     if not view.terms:
         return plan, []
     steps: list[Step] = []
-    held_steps: list[Step] = []
+    delayed_steps: list[Step] = []
     postponed: list[Change] = []
     waiting: list[tuple[Step, Change, Reason]] = []
     for step in plan.steps:
-        rest, blockers = waiting_edits.split(step, view)
-        if any(_must_follow(step, earlier) for earlier in held_steps):
-            rest = None
+        allowed_part, blockers = waiting_edits.split(step, view)
+        if any(_must_follow(step, earlier) for earlier in delayed_steps):
+            allowed_part = None
         waiting += [(step, change, why) for change, why in blockers.items()]
-        postponed += [change for change in step.changes if not (rest and change in rest.changes)]
-        (steps if rest else held_steps).append(rest or step)
-    by_blocker = grouped(waiting, lambda held: held[2])
-    reasons = (
-        delay_reason([change.subject for _, change, _ in held], why)
-        for why, held in by_blocker.items()
-    )
+        if allowed_part:
+            steps.append(allowed_part)
+            postponed += [change for change in step.changes if change not in allowed_part.changes]
+        else:
+            delayed_steps.append(step)
+            postponed += step.changes
+    subjects_by_blocker: dict[Reason, list[str]] = {}
+    for _, change, why in waiting:
+        subjects_by_blocker.setdefault(why, []).append(change.subject)
+    reasons = (delay_reason(subjects, why) for why, subjects in subjects_by_blocker.items())
     plan = replace(
         plan,
         steps=tuple(steps),
@@ -491,13 +502,13 @@ def _unusable_certificates(facts: Facts) -> Mapping[str, StartObstacle]:
     Their running pods keep the old certificate. New pods would get ready, but serve no HTTPS.
     """
     by_secret = certificates.by_secret(facts)
-    return {
-        gateway.name: StartObstacle(
-            message=f"the Secret {gateway.served_secret} {certificate.problem}; replace it"
-        )
-        for _, gateway in facts.daemons(DaemonType.RGW)
-        if (certificate := by_secret.get(gateway.served_secret)) and certificate.problem
-    }
+    obstacles: dict[str, StartObstacle] = {}
+    for _, gateway in facts.daemons(DaemonType.RGW):
+        certificate = by_secret.get(gateway.served_secret)
+        if certificate and certificate.problem:
+            message = f"the Secret {gateway.served_secret} {certificate.problem}; replace it"
+            obstacles[gateway.name] = StartObstacle(message=message)
+    return obstacles
 
 
 def delay_reason(names: Sequence[str], blocker: Reason) -> Reason:
@@ -538,8 +549,8 @@ def _ok_to_stop_blockers(osds: Sequence[OsdId], gate: Gate) -> dict[str, Reason]
     answer = gate.ok_to_stop_answer(osds[0]) if osds else None
     if answer and answer.ok and {*osds} <= {answer.osd, *answer.osds}:
         return {}
-    unasked = f"Ceph has not said yet whether {'it' if len(osds) == 1 else 'they'} may stop"
-    why = answer.reason if answer and not answer.ok else unasked
+    no_answer_text = f"Ceph has not said yet whether {'it' if len(osds) == 1 else 'they'} may stop"
+    why = answer.reason if answer and not answer.ok else no_answer_text
     return {f"osd.{osd}": _transient_reason(code="RestartWaits", message=why) for osd in osds}
 
 
@@ -547,12 +558,9 @@ def _mons_changed_by(step: Step) -> Sequence[str]:
     """List the mons that a step adds to the monmap, or takes out of it."""
     if isinstance(step, AbsentStep):
         return step.removed_from_monmap
-    is_joining = isinstance(step, MonStep) and not step.new_cluster
-    return [
-        change.subject.name
-        for change in step.changes
-        if is_joining and change.action is Action.CREATE
-    ]
+    if not isinstance(step, MonStep) or step.new_cluster:
+        return []
+    return [change.subject.name for change in step.changes if change.action is Action.CREATE]
 
 
 def _must_follow(step: Step, earlier: Step) -> bool:

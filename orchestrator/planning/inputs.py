@@ -93,7 +93,7 @@ class Inputs:
         It has an admin host even without a quorum, if a repair of the mons is planned.
         """
         context = self.location.context
-        is_repair = context and self.outlook.has_steps and not self.layout.admin_host
+        is_repair = self.outlook.has_steps and not self.layout.admin_host
         return context.layout if context and is_repair else self.layout
 
     def after(self, proposal: Proposal) -> "Inputs":

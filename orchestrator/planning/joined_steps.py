@@ -37,12 +37,14 @@ def _merge_host_services(steps: Sequence[Step]) -> Sequence[Step]:
 
     Host services are the helpers beside Ceph's daemons, such as the crash collector.
     """
-    for index, (osds, services) in enumerate(pairwise(steps)):
-        creates_osds = isinstance(osds, OsdStep) and any(host.devices for host in osds.hosts)
-        if creates_osds and services.phase is Phase.HOST_SERVICES:
-            changes = (*osds.changes, *services.changes)
-            both = replace(osds, changes=changes, services=services.services)
-            return (*steps[:index], both, *steps[index + 2 :])
+    for index, (osd_step, next_step) in enumerate(pairwise(steps)):
+        creates_osds = isinstance(osd_step, OsdStep) and any(
+            host.devices for host in osd_step.hosts
+        )
+        if creates_osds and next_step.phase is Phase.HOST_SERVICES:
+            changes = (*osd_step.changes, *next_step.changes)
+            merged = replace(osd_step, changes=changes, services=next_step.services)
+            return (*steps[:index], merged, *steps[index + 2 :])
     return steps
 
 
@@ -52,11 +54,11 @@ def merge_creation_steps(steps: Sequence[Step], facts: Facts) -> tuple[Step, ...
     In Kubernetes, nothing is merged. There, the disks are examined while the mons are
     created. So the OSDs can be planned only after the step for the mons.
     """
-    mon_step_index = sum(step.phase < Phase.MONS for step in steps)
+    mon_step_index = len([step for step in steps if step.phase < Phase.MONS])
     parts = () if facts.platform.examines_disks_late else _joinable_steps(steps[mon_step_index:])
     if len(parts) < 2:  # noqa: PLR2004 - a single step cannot be joined
         return tuple(steps)
-    return (*steps[:mon_step_index], _creation(parts), *steps[mon_step_index + len(parts) :])
+    return (*steps[:mon_step_index], _creation_step(parts), *steps[mon_step_index + len(parts) :])
 
 
 def _joinable_steps(steps: Sequence[Step]) -> tuple[Part, ...]:
@@ -83,10 +85,10 @@ def _can_share_run(step: MgrStep | OsdStep, previous: Part) -> bool:
     because it waits for an active mgr. An OSD restart needs its own run, because it waits for `ceph
     osd ok-to-stop`.
     """
-    same_cluster = (step.fsid, step.mons, step.admin_host) == (
-        previous.fsid,
-        previous.mons,
-        previous.admin_host,
+    same_cluster = (
+        step.fsid == previous.fsid
+        and step.mons == previous.mons
+        and step.admin_host == previous.admin_host
     )
     if not same_cluster or ORDER.index(type(step)) <= ORDER.index(type(previous)):
         return False
@@ -96,7 +98,7 @@ def _can_share_run(step: MgrStep | OsdStep, previous: Part) -> bool:
     return not step.next_restarts.waiting and not any(host.restarts for host in step.hosts)
 
 
-def _creation(parts: tuple[Part, ...]) -> CreationStep:
+def _creation_step(parts: tuple[Part, ...]) -> CreationStep:
     return CreationStep(
         changes=tuple(
             merge_ceph_conf_changes([change for part in parts for change in part.changes])

@@ -60,11 +60,8 @@ def locate(cluster: CephCluster, views: Views, excluded: Sequence[Reason]) -> Lo
     if errors := tuple(_cluster_blockers(cluster.spec, facts, deleting=False)):
         return Location(findings=Proposal(blocked=errors, notices=notices), is_refused=True)
     duplicates = cluster_hosts.duplicate_machine_reasons(facts)
-    if (
-        duplicates
-        and facts.cluster is None
-        and not any(host.daemons for host in facts.hosts.values())
-    ):
+    has_daemons = any(host.daemons for host in facts.hosts.values())
+    if duplicates and facts.cluster is None and not has_daemons:
         return Location(findings=Proposal(blocked=duplicates), is_refused=True)
     excluded_hosts = {reason.host for reason in excluded}
     location = _locate_mons(cluster, views, excluded_hosts)
@@ -110,7 +107,8 @@ def _locate_mons(
     that may exist on the hosts, and `droppable_certificate_names` are DNS names that a new
     certificate may omit.
     """
-    spec, view = host_names.resolve_in_spec(cluster.spec, views.cluster_hosts), views.in_service
+    spec = host_names.resolve_in_spec(cluster.spec, views.cluster_hosts)
+    view = views.in_service
     tolerated_fsids = confirmations.tolerated_fsids(cluster.annotations)
     candidates = host_choice.eligible_hosts(view, DaemonType.MON)
     mon_hosts_to_query = [host for host in candidates if host.name not in excluded]
@@ -161,7 +159,7 @@ def _mon_blockers(
     if mons.reachable_hosts(facts, mon_locations.admin_candidates):
         return ()
     hosts = (facts.hosts.get(mon.host) for mon in mon_locations.admin_candidates if mon.host)
-    has_failed = any(host and host.refusal == "HostFailed" for host in hosts)
+    has_failed = any(host and host.unreachable_code == "HostFailed" for host in hosts)
     return (MON_HOSTS_FAILED if has_failed else NO_MON_HOST,)
 
 
@@ -201,10 +199,8 @@ def unreachable_host_reasons(facts: Facts) -> Iterator[Reason]:
     for host in facts.hosts.values():
         if not host.reachable:
             text = f"nothing is done on this host: {host.error or 'unreachable'}"
-            # `refusal` is the code for why the host gave no facts.
-            is_off = (
-                host.unreachable_code == "HostUnreachable"
-            )  # the other codes are mistakes to correct
+            # The other codes stand for mistakes that the user must correct.
+            is_off = host.unreachable_code == "HostUnreachable"
             yield Reason(
                 code=host.unreachable_code, host=host.name, message=text, spares_others=is_off
             )

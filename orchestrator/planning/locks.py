@@ -21,8 +21,9 @@ def block_if_locked(plan: Plan, facts: Facts) -> Plan:
     If the cluster already matches the manifest, the plan is returned unchanged.
     """
     reasons = foreign_lock_reasons(facts)
-    blocked_plan = replace(plan, steps=(), postponed=(), blocked=reasons)
-    return plan if plan.converged or not reasons else blocked_plan
+    if plan.converged or not reasons:
+        return plan
+    return replace(plan, steps=(), postponed=(), blocked=reasons)
 
 
 def foreign_lock_reasons(facts: Facts) -> tuple[Reason, ...]:
@@ -30,9 +31,9 @@ def foreign_lock_reasons(facts: Facts) -> tuple[Reason, ...]:
     longest_lock_by_owner: dict[str, Lock] = {}
     for lock in _locks(facts):
         if lock.id != facts.owner and lock.seconds_left > 0:
-            longest_lock_by_owner[lock.id] = max(
-                lock, longest_lock_by_owner.get(lock.id, lock), key=lambda lock: lock.seconds_left
-            )
+            longest = longest_lock_by_owner.get(lock.id)
+            if longest is None or lock.seconds_left >= longest.seconds_left:
+                longest_lock_by_owner[lock.id] = lock
     return tuple(locked_reason(lock) for lock in longest_lock_by_owner.values())
 
 
@@ -41,11 +42,10 @@ def is_own_lock_valid(facts: Facts, hosts: Iterable[HostName], seconds: float) -
 
     If so, the lock does not need to be renewed.
     """
+    locks = (facts.hosts[name].lock for name in hosts)
     return all(
-        (lock := facts.hosts[name].lock) is not None
-        and lock.id == facts.owner
-        and lock.seconds_left >= seconds
-        for name in hosts
+        lock is not None and lock.id == facts.owner and lock.seconds_left >= seconds
+        for lock in locks
     )
 
 

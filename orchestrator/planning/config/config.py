@@ -65,10 +65,9 @@ Key = tuple[str, str]
 Current = Mapping[Key, str]
 """The values that are in the config database now."""
 
-NOWHERE: mgr_ports.Places = MappingProxyType({})
-"""An empty mapping of mgr ids to their hosts."""
+NO_MGRS: mgr_ports.Places = MappingProxyType({})
 
-NEW_CLUSTER: Mapping[str, str] = {
+NEW_CLUSTER_DEFAULTS: Mapping[str, str] = {
     "mon_allow_pool_delete": "true",
     "mon_allow_pool_size_one": "true",
     "auth_allow_insecure_global_id_reclaim": "false",
@@ -81,10 +80,12 @@ The first two are Rook's defaults. The last one closes the security hole CVE-202
 
 def manifest_settings(context: Context) -> tuple[ConfigSetting, ...]:
     """Return all Ceph options that the manifest sets, except those that come from a Secret."""
-    return _sort_settings(limited_options.within_limit(_unlimited_settings(context), context.view))
+    return _sort_settings(
+        limited_options.within_limit(_settings_for_all_hosts(context), context.view)
+    )
 
 
-def _unlimited_settings(context: Context) -> tuple[ConfigSetting, ...]:
+def _settings_for_all_hosts(context: Context) -> tuple[ConfigSetting, ...]:
     unsupported_options = mon_release.unknown_options(context)
     return settings_from_spec(context.spec, context.mons, context.mgrs, unsupported_options)
 
@@ -92,7 +93,7 @@ def _unlimited_settings(context: Context) -> tuple[ConfigSetting, ...]:
 def settings_from_spec(
     spec: CephClusterSpec,
     mons: Sequence[PlacedMon] = (),
-    mgrs: mgr_ports.Places = NOWHERE,
+    mgrs: mgr_ports.Places = NO_MGRS,
     unsupported_options: Collection[str] = (),
 ) -> tuple[ConfigSetting, ...]:
     """Return the Ceph options that the manifest asks for, sorted by section and name.
@@ -105,7 +106,9 @@ def settings_from_spec(
     """
     derived = network_options.settings(spec, mons).items()
     values: dict[Key, str] = {
-        key: value for key, value in derived if key[1] not in unsupported_options
+        (section, name): value
+        for (section, name), value in derived
+        if name not in unsupported_options
     }
     values |= host_services.crash_retention_options(spec)
     values |= module_options.options_from_spec(spec) | mgr_ports.port_options(spec, mgrs)
@@ -116,19 +119,19 @@ def settings_from_spec(
     return _sort_settings(_setting(key, value) for key, value in values.items())
 
 
-def _mon_backup_folder(named: Collection[str]) -> dict[Key, str]:
+def _mon_backup_folder(option_names: Collection[str]) -> dict[Key, str]:
     """Return the option that puts the backups of Ceph 21's mons into their data directory.
 
     Ceph's default is in /var/backups. A mon may not write there, and a container would lose it.
     """
-    is_needed = "mon_backup_interval" in named and "mon_backup_path" not in named
+    is_needed = "mon_backup_interval" in option_names and "mon_backup_path" not in option_names
     return {("mon", "mon_backup_path"): "$mon_data/backups"} if is_needed else {}
 
 
 def for_new_cluster(
     spec: CephClusterSpec,
     mons: Sequence[PlacedMon] = (),
-    mgrs: mgr_ports.Places = NOWHERE,
+    mgrs: mgr_ports.Places = NO_MGRS,
     unsupported_options: Collection[str] = (),
 ) -> tuple[ConfigSetting, ...]:
     """Return the options of a new cluster: all options in the manifest, and some defaults of Rook.
@@ -141,17 +144,18 @@ def for_new_cluster(
         for setting in settings_from_spec(spec, mons, mgrs, unsupported_options)
         if not redact.is_secret(setting.name)
     ]
-    named = {_key(setting) for setting in from_manifest}
+    manifest_keys = {_key(setting) for setting in from_manifest}
     defaults = (
         ConfigSetting(section="global", name=name, value=value, owned=False)
-        for name, value in NEW_CLUSTER.items()
-        if ("global", name) not in named
+        for name, value in NEW_CLUSTER_DEFAULTS.items()
+        if ("global", name) not in manifest_keys
     )
     return _sort_settings((*defaults, *from_manifest))
 
 
 def _setting(key: Key, value: str) -> ConfigSetting:
-    return ConfigSetting(section=key[0], name=key[1], value=value)
+    section, name = key
+    return ConfigSetting(section=section, name=name, value=value)
 
 
 def _sort_settings(settings: Iterable[ConfigSetting]) -> tuple[ConfigSetting, ...]:
@@ -179,9 +183,8 @@ def steps(context: Context) -> Iterator[ConfigStep]:
     # "Released" options and ratios are those that we stop managing.
     dropped, released = _dropped_options(context, current, owned)
     restored = tuple(_settings_to_restore(dropped, owned))
-    removed = tuple(
-        option for option in dropped if _key(option) not in {_key(setting) for setting in restored}
-    )
+    restored_keys = {_key(setting) for setting in restored}
+    removed = tuple(option for option in dropped if _key(option) not in restored_keys)
     # For a new cluster, the step that creates the mons also mutes the health warnings.
     expected_warnings = csi_users.warnings_to_mute(context.spec, context.view)
     muting = (
@@ -197,11 +200,11 @@ def steps(context: Context) -> Iterator[ConfigStep]:
     autoscaler_resumption = tuple(autoscaler.release_changes(context.view))
     class_and_weight_updates = osd_updates.Updates(context=context)
     changes = (
-        *(_set(setting, current, conf_overrides) for setting in differing),
+        *(_set_change(setting, current, conf_overrides) for setting in differing),
         *(_restore_change(setting, current) for setting in restored),
-        *(_unset(option, current) for option in removed),
+        *(_unset_change(option, current) for option in removed),
         *(_release_change(option, current) for option in released),
-        *(_restart(name) for name in restarts),
+        *(_restart_change(name) for name in restarts),
         *muting.changes,
         *full_ratios.changes(ratios, cluster, dropped_ratios),
         *osd_release.changes(required_release, cluster),
@@ -243,7 +246,7 @@ def blocking_reasons(context: Context) -> Iterator[Reason]:
     # These report running daemons that take another value from ceph.conf (the source "file").
     yield from moved_options.unapplied_reasons(context, "file")
     yield from secrets.resolve_options(context).reasons(context.view)
-    yield from limited_options.reasons(_unlimited_settings(context), context.view)
+    yield from limited_options.reasons(_settings_for_all_hosts(context), context.view)
     yield from full_ratios.blocking_reasons(context.spec, context.view.cluster)
 
 
@@ -295,10 +298,12 @@ def _would_change_clients(context: Context, setting: ConfigSetting, current: Cur
 
     Return False if the option is already in `cephConfig` or in the config database.
     """
-    named = {option_key("global", name) for name in context.spec.ceph_config.get("global", {})}
+    manifest_keys = {
+        option_key("global", name) for name in context.spec.ceph_config.get("global", {})
+    }
     return (
         _key(setting) == ("global", network_options.MAP_OPTIONS)
-        and _key(setting) not in {*current, *named}
+        and _key(setting) not in {*current, *manifest_keys}
         and as_found.had_only_v2(context.view.cluster)
     )
 
@@ -312,12 +317,13 @@ def _required_settings(context: Context) -> tuple[ConfigSetting, ...]:
     If the cluster has neither OSDs nor mgrs, its creation may have been interrupted. In that
     case, add Rook's defaults too.
     """
-    cluster, from_manifest = context.view.cluster, manifest_settings(context)
-    named = {_key(setting) for setting in from_manifest}
+    cluster = context.view.cluster
+    from_manifest = manifest_settings(context)
+    manifest_keys = {_key(setting) for setting in from_manifest}
     from_secrets = (
         setting
         for setting in secrets.resolve_options(context).settings
-        if _key(setting) not in named
+        if _key(setting) not in manifest_keys
     )
     if cluster is None:
         return _sort_settings(
@@ -387,12 +393,12 @@ def _dropped_options(
     desired = {_key(setting) for setting in (*manifest_settings(context), *from_secrets.settings)}
     desired |= {key for key, _ in from_secrets.missing}
     dropped = {key: value for key, value in _recorded_values(owned) if key not in desired}
-    ours = {
+    unchanged = {
         key
         for key, value in dropped.items()
         if key in current and option_values.are_equivalent(current[key], value)
     }
-    return _options(ours), _options(set(dropped) - ours)
+    return _options(unchanged), _options(set(dropped) - unchanged)
 
 
 def _settings_to_restore(
@@ -437,13 +443,15 @@ def _modules_to_restart(context: Context, names: set[str]) -> tuple[str, ...]:
     return tuple(sorted(changed & running & module_options.enabled_web_modules(context.spec)))
 
 
-def _set(setting: ConfigSetting, current: Current, files: overruled.Lines) -> Change:
-    """Return the plan entry that sets an option. `files` has the overrides found in ceph.conf."""
+def _set_change(setting: ConfigSetting, current: Current, conf_lines: overruled.Lines) -> Change:
+    """Return the plan entry that sets an option. `conf_lines` are its overrides in ceph.conf."""
     before = current.get(_key(setting))
     was = "nothing" if before is None else option_values.display_value(setting.name, before)
     if setting.secret and before is not None:
         was = redact.UNSHOWN
-    reason = f"{display_value(setting)} instead of {was}{overruled.override_note(setting, files)}"
+    reason = (
+        f"{display_value(setting)} instead of {was}{overruled.override_note(setting, conf_lines)}"
+    )
     if setting.name == osd_faults.OPTION and not setting.owned:
         reason += f": {osd_faults.REASON}"
     differs = (Delta(setting.name, display_value(setting), "" if before is None else was),)
@@ -457,7 +465,7 @@ def _restore_change(setting: ConfigSetting, current: Current) -> Change:
     return Change(action=Action.SET, subject=_subject(setting), reason=reason, differs=differs)
 
 
-def _unset(option: ConfigOption, current: Current) -> Change:
+def _unset_change(option: ConfigOption, current: Current) -> Change:
     value = option_values.display_value(option.name, current[_key(option)])
     reason = f"it is {value}, and the manifest no longer sets it"
     return Change(action=Action.UNSET, subject=_subject(option), reason=reason)
@@ -479,7 +487,7 @@ def _release_change(option: ConfigOption, current: Current) -> Change:
     return Change(action=Action.RELEASE, subject=_subject(option), reason=reason)
 
 
-def _restart(module: str) -> Change:
+def _restart_change(module: str) -> Change:
     reason = "it reads the changed options when it starts"
     return Change(action=Action.RESTART, subject=Subject(Noun.MGR_MODULE, module), reason=reason)
 

@@ -1,6 +1,7 @@
-"""Sets the changed options of OSDs only within the admin's limit, by Ceph's masks.
+"""Applies changed OSD options only to the hosts in the annotation `limit-to` (`terms.limit`).
 
-When the limit ends, the option is set for all OSDs, and the masked ones go as any dropped option.
+Such an option is set with Ceph's masks, such as `osd/rack:a`. When the annotation is removed, the
+option is set for all OSDs, and the masked entries are unset like any option that is not wanted.
 """
 
 from collections.abc import Iterable, Iterator
@@ -12,17 +13,18 @@ from orchestrator.planning import gate
 from orchestrator.planning.options import option_values
 from orchestrator.shared import redact
 
-_SECTION = "osd"
+_OSD_SECTION = "osd"
 
 
 def within_limit(settings: Iterable[ConfigSetting], view: View) -> Iterator[ConfigSetting]:
     """Yield the settings. Outside the limit, a changed option keeps the value that it has."""
-    limit, present = view.terms.limit, _present_values(view)
+    limit = view.terms.limit
+    present = _present_values(view)
     for setting in settings:
         if not (limit and _is_changed(setting, view)):
             yield setting
             continue
-        yield from (replace(setting, section=f"{_SECTION}/{mask}") for mask in limit.masks)
+        yield from (replace(setting, section=f"{_OSD_SECTION}/{mask}") for mask in limit.masks)
         if setting.name in present:
             yield replace(setting, value=present[setting.name])
 
@@ -35,7 +37,7 @@ def reasons(settings: Iterable[ConfigSetting], view: View) -> Iterator[Reason]:
 
 
 def _is_changed(setting: ConfigSetting, view: View) -> bool:
-    if setting.section != _SECTION or redact.is_secret(setting.name):
+    if setting.section != _OSD_SECTION or redact.is_secret(setting.name):
         return False
     present = _present_values(view).get(setting.name)
     return present is None or not option_values.are_equivalent(present, setting.value)
@@ -43,4 +45,4 @@ def _is_changed(setting: ConfigSetting, view: View) -> bool:
 
 def _present_values(view: View) -> dict[str, str]:
     config = view.cluster.config if view.cluster and view.terms.limit else ()
-    return {option.name: option.value for option in config if option.who == _SECTION}
+    return {option.name: option.value for option in config if option.who == _OSD_SECTION}

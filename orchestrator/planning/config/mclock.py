@@ -12,7 +12,7 @@ from orchestrator.model.formats.raw import mapping_at
 from orchestrator.model.plan import ConfigSetting, Reason
 from orchestrator.planning.upgrades.releases import parse_version
 
-SINCE = 17
+FIRST_MAJOR_WITH_MCLOCK = 17
 
 
 def settings_removed_by_osds(
@@ -62,9 +62,9 @@ def notices(settings: Sequence[ConfigSetting]) -> Iterator[Reason]:
 
 def _all_osds_have_mclock(facts: Facts) -> bool:
     """Return whether all OSDs have mClock. In a new cluster, the installed versions decide."""
-    installed = {host.ceph_version for host in facts.hosts.values()} - {""}
+    installed = {host.ceph_version for host in facts.hosts.values() if host.ceph_version}
     running = mapping_at(facts.cluster.versions, "osd") if facts.cluster else installed
     versions = [parse_version(str(text)) for text in running]
     return bool(versions) and all(
-        version is not None and version[0] >= SINCE for version in versions
+        version is not None and version[0] >= FIRST_MAJOR_WITH_MCLOCK for version in versions
     )

@@ -30,7 +30,7 @@ ORIGINS = {
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Stale:
+class StaleOption:
     """An option whose value in a running daemon differs from its value in `cephConfig`.
 
     `moved` is True if the daemon's value is from a ceph.conf line that we moved to the database.
@@ -74,9 +74,8 @@ def unapplied_reasons(context: Context, *sources: str) -> Iterator[Reason]:
     for host in context.view.hosts.values():
         for stale in _stale_options(context, host):
             if not stale.moved and stale.running.source in sources:
-                daemons_by_option.setdefault((stale.name, stale.running, stale.wanted), []).append(
-                    stale.daemon
-                )
+                key = (stale.name, stale.running, stale.wanted)
+                daemons_by_option.setdefault(key, []).append(stale.daemon)
     for (name, running, wanted), daemons in daemons_by_option.items():
         text = (
             f"{join_limited(daemons)}: "
@@ -95,16 +94,16 @@ def still_active_notices(context: Context) -> Iterator[Reason]:
     This happens with options that we moved from ceph.conf to the config database. A running daemon
     keeps the old value from ceph.conf until it restarts.
     """
-    wanted = _wanted(context)
+    wanted = _manifest_values_by_name(context)
     for host in context.view.hosts.values():
         # `adoption.moved` has the options that we have moved from this host's file, by section.
         moved = {name for options in host.adoption.moved.values() for name in options}
-        still_active = {
-            name
-            for options in host.running_options.values()
-            for name in options.keys() & moved
-            if options[name].source == "file" and not file_options.values_by_section(host, name)
-        }
+        still_active = set()
+        for options in host.running_options.values():
+            for name in options.keys() & moved:
+                is_from_file = options[name].source == "file"
+                if is_from_file and not file_options.values_by_section(host, name):
+                    still_active.add(name)
         if names := ", ".join(sorted(still_active - wanted.keys())):
             text = (
                 f"{names}: not in the manifest, but daemons keep the old value until they restart"
@@ -112,20 +111,22 @@ def still_active_notices(context: Context) -> Iterator[Reason]:
             yield Reason(code="OverruledInDaemon", host=host.name, message=text)
 
 
-def _wanted(context: Context) -> dict[str, dict[str, str]]:
+def _manifest_values_by_name(context: Context) -> dict[str, dict[str, str]]:
     """Return the values in `cephConfig`, by name and section."""
     values: dict[str, dict[str, str]] = {}
-    for given_section, options in context.spec.ceph_config.items():
-        for given_name, value in options.items():
-            section, name = option_key(given_section, given_name)
+    for raw_section, options in context.spec.ceph_config.items():
+        for raw_name, value in options.items():
+            section, name = option_key(raw_section, raw_name)
             values.setdefault(name, {})[section] = value
     return values
 
 
 def _settings_to_move(context: Context) -> Iterator[ConfigSetting]:
     """Yield the settings of each movable option whose lines all agree with `cephConfig`."""
-    wanted = _wanted(context)
-    for option in file_options.options_in_files(context.view) if wanted else ():
+    wanted = _manifest_values_by_name(context)
+    if not wanted:
+        return
+    for option in file_options.options_in_files(context.view):
         manifest_values = wanted.get(option.name, {})
         # `option.values` has its lines, by section.
         if not option.move_blocker and all(
@@ -155,12 +156,12 @@ def _host_changes(context: Context, host: Host, moving: Sequence[ConfigSetting])
     return AdoptedHost(host=host.name, options=options, running=running)
 
 
-def _stale_options(context: Context, host: Host) -> Iterator[Stale]:
+def _stale_options(context: Context, host: Host) -> Iterator[StaleOption]:
     """Yield each option whose value in a daemon on `host` differs from `cephConfig`.
 
     Skip an option if ceph.conf still overrides it. overruled.py reports that case.
     """
-    if not host.running_options or not (wanted := _wanted(context)):
+    if not host.running_options or not (wanted := _manifest_values_by_name(context)):
         return
     moved = {name for options in host.adoption.moved.values() for name in options}
     for daemon in host.daemons:
@@ -168,12 +169,12 @@ def _stale_options(context: Context, host: Host) -> Iterator[Stale]:
         for name in sorted(running.keys() & wanted.keys()):
             value = _expected_value(context, daemon, name, wanted[name])
             value_in_file = file_options.value_for(
-                daemon, file_options.values_by_section(host, name), {}
+                daemon, in_file=file_options.values_by_section(host, name), in_database={}
             )
             if value is None or option_values.are_equivalent(running[name].value, value):
                 continue
             if value_in_file is None or option_values.are_equivalent(value_in_file, value):
-                yield Stale(
+                yield StaleOption(
                     daemon=daemon.name,
                     name=name,
                     running=running[name],
@@ -183,11 +184,11 @@ def _stale_options(context: Context, host: Host) -> Iterator[Stale]:
 
 
 def _expected_value(
-    context: Context, daemon: Daemon, name: str, given: Mapping[str, str]
+    context: Context, daemon: Daemon, name: str, manifest_values: Mapping[str, str]
 ) -> str | None:
     """Return the value that `cephConfig` gives the daemon for the option `name`.
 
-    `given` has the manifest's values by section. The result is None in these cases:
+    `manifest_values` has the manifest's values by section. The result is None in these cases:
     - No section applies to the daemon.
     - The option is set with a mask, such as `osd/class:ssd`.
     - The value has a metavariable, such as `$host`.
@@ -195,15 +196,14 @@ def _expected_value(
     """
     config = context.view.cluster.config if context.view.cluster else ()
     stored = {entry.who: entry.value for entry in config if entry.name == name}
-    future_values = {**stored, **given}
-    # `value_for` takes the values of ceph.conf and those of the database, each by section, and
-    # returns the one that applies to the daemon. Here, ceph.conf is left out.
-    value = file_options.value_for(daemon, {}, given)
+    future_values = {**stored, **manifest_values}
+    value = file_options.value_for(daemon, in_file={}, in_database=manifest_values)
     has_metavariable = "$" in (value or "")
     has_mask = any("/" in who for who in future_values)
     if has_metavariable or has_mask:
         return None
-    return value if value == file_options.value_for(daemon, {}, future_values) else None
+    effective_value = file_options.value_for(daemon, in_file={}, in_database=future_values)
+    return value if value == effective_value else None
 
 
 def _changes(adopted_host: AdoptedHost) -> Iterator[Change]:

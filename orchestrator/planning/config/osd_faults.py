@@ -54,8 +54,9 @@ def _is_set_by_others(context: Context) -> bool:
     """Return whether the option is in Ceph's config database or in the manifest's `cephConfig`."""
     cluster = context.view.cluster
     options_in_cluster = {entry.name for entry in cluster.config} if cluster else set()
-    manifest_sections = context.spec.ceph_config.items()
-    options_in_manifest = {
-        option_key(section, name)[1] for section, options in manifest_sections for name in options
-    }
+    options_in_manifest = set()
+    for section, options in context.spec.ceph_config.items():
+        for raw_name in options:
+            _, name = option_key(section, raw_name)
+            options_in_manifest.add(name)
     return OPTION in options_in_cluster | options_in_manifest

@@ -50,11 +50,11 @@ def find_overrides(context: Context, wanted: Sequence[ConfigSetting]) -> Lines:
 def _overrides_on_host(host: Host, wanted: Sequence[ConfigSetting]) -> Iterator[Line]:
     """Yield, for each daemon or client and each wanted option, the line that it would use."""
     sections = host.conf.sections
-    named = {name for options in sections.values() for name in options}
+    names_in_file = {name for options in sections.values() for name in options}
     relevant_settings = [
         setting
         for setting in wanted
-        if setting.name in named and not _is_for_other_host(setting, host)
+        if setting.name in names_in_file and not _is_for_other_host(setting, host)
     ]
     for reader_sections in _sections_per_reader(host, relevant_settings):
         for name in {setting.name for setting in relevant_settings}:
@@ -93,13 +93,13 @@ def _pair_with_setting(
         candidates,
         key=lambda setting: (
             sections_by_priority.index(_section_without_mask(setting)),
-            "/" not in setting.section,
+            "/" not in setting.section,  # within a section, a setting with a mask comes first
         ),
     )
-    same = (
+    with_same_value = (
         setting for setting in by_priority if option_values.are_equivalent(value, setting.value)
     )
-    return Line(section=section, value=value, setting=next(same, by_priority[0]))
+    return Line(section=section, value=value, setting=next(with_same_value, by_priority[0]))
 
 
 def _sections_per_reader(host: Host, wanted: Iterable[ConfigSetting]) -> Iterator[tuple[str, ...]]:

@@ -57,15 +57,15 @@ def resolve_options(context: Context) -> Secrets:
     value may exist, so it counts as missing even though it is optional.
     """
     settings, missing = [], []
-    for section, options in context.spec.ceph_config_from_secret.items():
+    for raw_section, options in context.spec.ceph_config_from_secret.items():
         for option, source in options.items():
-            key = option_key(section, option)
+            section, name = option_key(raw_section, option)
             secret = SecretKey(name=source.name, key=source.key)
             value_digest = digest(context, secret)
             if value_digest:
                 settings.append(
-                    ConfigSetting(section=key[0], name=key[1], value=value_digest, secret=secret)
+                    ConfigSetting(section=section, name=name, value=value_digest, secret=secret)
                 )
             elif not source.optional or unreadable_secrets.find(source.name, context.view):
-                missing.append((key, secret))
+                missing.append(((section, name), secret))
     return Secrets(settings=tuple(settings), missing=tuple(missing))

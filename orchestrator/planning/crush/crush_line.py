@@ -7,7 +7,7 @@ An admin may have set the location in the mons' config database, or with a locat
 do not add `crush_location`, because it would override the admin's choice.
 
 `buckets.buckets_with_osds(host)` has the CRUSH host buckets that contain the host's OSDs. It
-includes "" if an OSD is in no host bucket. `buckets.osds(host)` maps each of these OSDs to its
+includes `NO_HOST` if an OSD is in none. `buckets.osds(host)` maps each of these OSDs to its
 bucket, and `buckets.is_called(host, name)` says whether the bucket `name` is named after the host.
 
 A `line` is a value of `crush_location`, such as `root=default host=a`. `LOCATION` is the name of
@@ -23,7 +23,7 @@ from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.crush import topology
-from orchestrator.planning.crush.crush_names import DECIDING, LOCATION, UPDATE, Buckets
+from orchestrator.planning.crush.crush_names import DECIDING, LOCATION, NO_HOST, UPDATE, Buckets
 from orchestrator.planning.options import option_values
 
 
@@ -37,7 +37,8 @@ def desired_location(spec: CephClusterSpec, buckets: Buckets, host: Host) -> str
         return topology.location(spec, buckets, host)
     if _is_map_unknown(buckets.facts):
         return ""
-    line, osd_buckets = host.conf.crush_location or "", buckets.buckets_with_osds(host)
+    line = host.conf.crush_location or ""
+    osd_buckets = buckets.buckets_with_osds(host)
     is_line_for_this_host = bool(line) and buckets.is_called(host, _host_in_location(line))
     if not osd_buckets and is_line_for_this_host and not topology.location_from_labels(host):
         return line  # the host has no OSD yet, and no label contradicts the line
@@ -52,7 +53,7 @@ def desired_location(spec: CephClusterSpec, buckets: Buckets, host: Host) -> str
 
 def _are_scattered(osd_buckets: frozenset[str]) -> bool:
     """Return whether the OSDs are in several host buckets, or one is in none."""
-    return len(osd_buckets) > 1 or "" in osd_buckets
+    return len(osd_buckets) > 1 or NO_HOST in osd_buckets
 
 
 def _default_bucket(host: Host) -> str:
@@ -139,7 +140,7 @@ def notices(buckets: Buckets) -> Iterator[Reason]:
 
 
 def _osd_move_notices(buckets: Buckets, host: Host, target: str) -> Iterator[Reason]:
-    moving_osds_by_bucket = dict[str, list[OsdId]]()
+    moving_osds_by_bucket: dict[str, list[OsdId]] = {}
     for osd, bucket in buckets.osds(host).items():
         osd_options = host.conf.sections.get(f"osd.{osd}", {})
         if bucket != target and LOCATION not in osd_options:

@@ -17,7 +17,8 @@ from orchestrator.model.facts import DaemonType, Facts, Host, LvmOsd, OsdLabel, 
 from orchestrator.model.mons import endpoints
 from orchestrator.model.names import HostName, OsdId
 
-LOCATION, UPDATE = "crush_location", "osd_crush_update_on_start"
+LOCATION = "crush_location"
+UPDATE = "osd_crush_update_on_start"
 DECIDING = (LOCATION, "crush_location_hook", UPDATE)
 """The options that decide where an OSD is placed when it starts."""
 
@@ -67,7 +68,8 @@ class Buckets:
         has_short_name = has_full_name = False
         for host in self.facts.hosts.values():
             bucket = self.bucket_by_host.get(host.name)
-            short, full = _short_name(host), crush_name(str(host.name))
+            short = _short_name(host)
+            full = crush_name(str(host.name))
             if bucket and short != full:
                 has_short_name |= bucket == short
                 has_full_name |= bucket == full
@@ -78,7 +80,8 @@ class Buckets:
 
         Return None if the host is not in the CRUSH map.
         """
-        cluster, name = self.facts.cluster, self.bucket_by_host.get(host.name)
+        cluster = self.facts.cluster
+        name = self.bucket_by_host.get(host.name)
         return cluster.crush_hosts.get(name) if cluster and name else None
 
     def buckets_with_osds(self, host: Host) -> frozenset[str]:
@@ -147,13 +150,15 @@ class Buckets:
 
         Buckets that are named after their host come first, and then those with more of its OSDs.
         """
-        matches = [
-            (bucket not in _possible_bucket_names(host), -count, name, bucket)
-            for name, host in unmatched_hosts.items()
-            for bucket, count in self._running_bucket_counts[name].items()
-            if bucket != NO_HOST and host.platform.has_inventory
-        ]
-        return [(name, bucket) for *_, name, bucket in sorted(matches, key=lambda match: match[:2])]
+        matches = []
+        for name, host in unmatched_hosts.items():
+            for bucket, count in self._running_bucket_counts[name].items():
+                if bucket != NO_HOST and host.platform.has_inventory:
+                    has_other_name = bucket not in _possible_bucket_names(host)
+                    rank = (has_other_name, -count)
+                    matches.append((rank, name, bucket))
+        matches.sort(key=lambda match: match[0])
+        return [(name, bucket) for _, name, bucket in matches]
 
     def _match_by_disks(
         self, unmatched_hosts: Mapping[HostName, Host]
@@ -257,19 +262,20 @@ class Buckets:
             osd_buckets = (
                 self.buckets_with_osds(host) - {NO_HOST} if host.platform.has_inventory else ()
             )
-            in_bucket = next(iter(sorted(osd_buckets)), "")
-            bucket = in_bucket or self.bucket_name(host)
+            current_bucket = min(osd_buckets, default="")
+            bucket = current_bucket or self.bucket_name(host)
             owner = owners.setdefault(bucket.lower(), host.name)
             if owner != host.name:
-                why = f"its OSDs {'are' if in_bucket else 'would be'} in {bucket} of the CRUSH map"
+                verb = "are" if current_bucket else "would be"
+                why = f"its OSDs {verb} in {bucket} of the CRUSH map"
                 conflicts[host.name] = (
-                    f"{why}, and that is the host {owner}; {_remedy(host, in_bucket)}"
+                    f"{why}, and that is the host {owner}; {_remedy(host, current_bucket)}"
                 )
         return conflicts
 
 
-def _remedy(host: Host, in_bucket: str) -> str:
-    if not in_bucket:
+def _remedy(host: Host, current_bucket: str) -> str:
+    if not current_bucket:
         return "give one of the two another name in the inventory"
     name = crush_name(str(host.name))
     return f"`ceph osd crush set osd.N WEIGHT root=default host={name}` gives each another place"
@@ -285,8 +291,10 @@ def _possible_bucket_names(host: Host) -> tuple[str, ...]:
     """
     if not host.platform.has_inventory:
         return (crush_name(str(host.name)),)
-    machine = (host.hostname.split(".")[0], crush_name(host.fqdn), crush_name(host.hostname))
-    return tuple(name for name in (crush_name(str(host.name)), _short_name(host), *machine) if name)
+    hostnames = (host.hostname.split(".")[0], crush_name(host.fqdn), crush_name(host.hostname))
+    return tuple(
+        name for name in (crush_name(str(host.name)), _short_name(host), *hostnames) if name
+    )
 
 
 def _short_name(host: Host) -> str:

@@ -39,8 +39,8 @@ def location_from_labels(host: Host) -> dict[str, str]:
 
 def parse_location(line: str) -> dict[str, str]:
     """Split a location such as `root=default host=a`. Ceph also takes commas and semicolons."""
-    words = (word.partition("=") for word in re.findall(r"[^\s,;]+", line.strip("\"'")))
-    return {level: name.strip("\"'") for level, _, name in words}
+    pairs = (pair.partition("=") for pair in re.findall(r"[^\s,;]+", line.strip("\"'")))
+    return {level: name.strip("\"'") for level, _, name in pairs}
 
 
 def root(spec: CephClusterSpec) -> str:
@@ -53,7 +53,8 @@ def location(spec: CephClusterSpec, buckets: Buckets, host: Host, bucket: str = 
     The parts are in the same order as in Rook. If the OSDs are already in a host bucket, pass its
     name as `bucket`.
     """
-    wanted, present = location_from_labels(host), buckets.parent_buckets(host)
+    wanted = location_from_labels(host)
+    present = buckets.parent_buckets(host)
     # A host that is in the CRUSH map keeps its present buckets, whatever its labels say.
     if present is not None:
         wanted = {level: present[level] for level in wanted if level in present}
@@ -67,9 +68,9 @@ def notices(spec: CephClusterSpec, buckets: Buckets) -> Iterator[Reason]:
         present = buckets.parent_buckets(host)
         if present is None:
             continue
-        top = spec.storage.config.get("crushRoot") or present.get("root", ROOT)
-        wanted = {"root": top, **location_from_labels(host)}
-        actual = {"root": top, **present}
+        root_name = spec.storage.config.get("crushRoot") or present.get("root", ROOT)
+        wanted = {"root": root_name, **location_from_labels(host)}
+        actual = {"root": root_name, **present}
         if any(actual.get(level) != bucket for level, bucket in wanted.items()):
             yield _wrong_location_notice(buckets, host, wanted)
 
@@ -81,7 +82,7 @@ def _wrong_location_notice(buckets: Buckets, host: Host, wanted: Mapping[str, st
     of data that would move.
     """
     name = buckets.bucket_name(host)
-    words = " ".join(f"{level}={bucket}" for level, bucket in wanted.items())
+    target = " ".join(f"{level}={bucket}" for level, bucket in wanted.items())
     from_labels = " ".join(
         f"{level}={bucket}" for level, bucket in location_from_labels(host).items()
     )
@@ -92,8 +93,8 @@ def _wrong_location_notice(buckets: Buckets, host: Host, wanted: Mapping[str, st
     )
     text = (
         f"{source_text}, but its OSDs are elsewhere in the CRUSH map; they stay there. "
-        f"`ceph osd crush move {name} {words}` moves them, "
-        f"and `orchestrator what-if --move '{name} {words}'` says what that does to the data"
+        f"`ceph osd crush move {name} {target}` moves them, "
+        f"and `orchestrator what-if --move '{name} {target}'` says what that does to the data"
     )
     return Reason(code="TopologyDiffers", host=host.name, message=text)
 
@@ -110,11 +111,11 @@ def conflicts(spec: CephClusterSpec, buckets: Buckets) -> dict[HostName, str]:
     reasons: dict[HostName, str] = {}
     for host, present in _hosts_with_locations(buckets):
         levels = location_from_labels(host) if present is None else present
-        if present is None and (
-            why := next(_conflicts(levels, level_by_bucket, ancestors_by_bucket), "")
-        ):
-            reasons[host.name] = why
-            continue
+        if present is None:
+            why = next(_location_conflicts(levels, level_by_bucket, ancestors_by_bucket), "")
+            if why:
+                reasons[host.name] = why
+                continue
         for level, name in levels.items():
             level_by_bucket[name] = level
             ancestors_by_bucket.setdefault(name, {}).update(_wider_levels(levels, level))
@@ -137,7 +138,7 @@ def _hosts_with_locations(buckets: Buckets) -> list[tuple[Host, dict[str, str] |
     return in_map + not_in_map
 
 
-def _conflicts(
+def _location_conflicts(
     new_location: Mapping[str, str],
     level_by_bucket: Mapping[str, str],
     ancestors_by_bucket: Mapping[str, Mapping[str, str]],

@@ -30,7 +30,8 @@ def _conf_and_key_faults(host: Host, facts: Facts, mon_addresses: set[str]) -> t
     """
     has_our_fsid = facts.cluster is None or host.conf.fsid == facts.cluster.fsid
     listed = {address for _, address, _ in parse_mon_host(host.conf.mon_host)}
-    return not (has_our_fsid and listed & mon_addresses), not host.admin_keyring
+    is_conf_intact = has_our_fsid and bool(listed & mon_addresses)
+    return not is_conf_intact, not host.admin_keyring
 
 
 def reachable_hosts(facts: Facts, mons: Sequence[PlacedMon]) -> tuple[HostName, ...]:

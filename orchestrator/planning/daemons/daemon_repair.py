@@ -32,7 +32,7 @@ CONF = Subject(Noun.FILE, "/etc/ceph/ceph.conf")
 CONF_SECRET = Subject(Noun.SECRET, "rook-ceph-config")
 """Tells pods where the mons are, as ceph.conf does on a host."""
 NOT_SET_UP = "it was not set up by this manifest yet"
-Listed = tuple[str, str, int]
+MonAddress = tuple[str, str, int]
 """One address of a mon: the messenger (v1 or v2), the IP and the port."""
 
 
@@ -85,7 +85,8 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
         return None
     action, reason = fault
     if action is Action.START and daemon.config_hash and daemon.config_hash != record:
-        reason += f"; it starts with new settings: {_differences(daemon, record, directive)[0]}"
+        new_settings, _ = _differences(daemon, record, directive)
+        reason += f"; it starts with new settings: {new_settings}"
     subject = daemon.subject
     if not daemon_fault:
         subject = CONF if supervisor.shares_ceph_conf(host) else CONF_SECRET
@@ -98,13 +99,6 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
     )
     if takes_over and not supervisor.shares_ceph_conf(host):
         reason = "it is taken over; no restart, unless its pod differs from the manifest"
-    change = Change(action=action, subject=subject, host=host.name, reason=reason)
-    # A change lists the settings twice: `differs` has their values, if the daemon runs, and
-    # `edits` has their names, also for an upgrade or a start.
-    differs: tuple[Delta, ...] = ()
-    is_edited = daemon.config_hash != record or bool(directive.redeploy_reason)
-    if daemon.config_hash and (action is Action.UPDATE or (action is Action.REPAIR and is_edited)):
-        _, differs = _differences(daemon, record, directive)
     is_outdated = (
         bool(daemon.drifted or directive.upgrade_to or directive.redeploy_reason)
         or daemon.config_hash != record
@@ -115,21 +109,42 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
         and daemon.running
         and is_outdated
     )
-    stopped_daemon = daemon.name if restarts else ""
+    change = Change(
+        action=action,
+        subject=subject,
+        host=host.name,
+        reason=reason,
+        differs=_shown_deltas(action, daemon, record, directive),
+        edits=_edited_names(action, daemon, record, directive),
+        takes_over=takes_over,
+        stops=daemon.name if restarts else "",
+    )
+    return Repair(change=change, restarts=restarts, conf_only=daemon_fault is None)
+
+
+def _shown_deltas(
+    action: Action, daemon: Daemon, record: str, directive: Directive
+) -> tuple[Delta, ...]:
+    """Return the old and new values of the settings that an update or a repair changes."""
+    is_edited = daemon.config_hash != record or bool(directive.redeploy_reason)
+    gets_new_settings = action is Action.UPDATE or (action is Action.REPAIR and is_edited)
+    if not daemon.config_hash or not gets_new_settings:
+        return ()
+    _, differences = _differences(daemon, record, directive)
+    return differences
+
+
+def _edited_names(
+    action: Action, daemon: Daemon, record: str, directive: Directive
+) -> tuple[str, ...]:
+    """Return the names of the settings that an update, an upgrade or a start changes."""
     gets_new_settings = action is Action.UPDATE or (
         action in {Action.UPGRADE, Action.START} and daemon.config_hash != record
     )
-    edits = (
-        _differences(daemon, record, directive)[1]
-        if gets_new_settings and daemon.config_hash
-        else ()
-    )
-    change = replace(change, edits=tuple(edit.name for edit in edits))
-    return Repair(
-        change=replace(change, differs=differs, takes_over=takes_over, stops=stopped_daemon),
-        restarts=restarts,
-        conf_only=daemon_fault is None,
-    )
+    if not daemon.config_hash or not gets_new_settings:
+        return ()
+    _, differences = _differences(daemon, record, directive)
+    return tuple(delta.name for delta in differences)
 
 
 def merge_ceph_conf_changes(changes: Sequence[Change]) -> Iterator[Change]:
@@ -185,7 +200,8 @@ def _file_fault(daemon: Daemon, record: str, directive: Directive) -> tuple[Acti
     if not daemon.config_hash:
         return Action.UPDATE, NOT_SET_UP
     if daemon.config_hash != record or directive.redeploy_reason:
-        return Action.UPDATE, _differences(daemon, record, directive)[0]
+        reason, _ = _differences(daemon, record, directive)
+        return Action.UPDATE, reason
     return None
 
 
@@ -247,7 +263,7 @@ def _conf_writer_type(host: Host) -> DaemonType:
     return next((kind for kind in DaemonType if kind in present), DaemonType.OSD)
 
 
-def _mon_address_difference(current: set[Listed], wanted: set[Listed]) -> str:
+def _mon_address_difference(current: set[MonAddress], wanted: set[MonAddress]) -> str:
     """Return how the mon addresses in ceph.conf differ from the wanted ones, or ""."""
     current_ips = {address for _, address, _ in current}
     wanted_ips = {address for _, address, _ in wanted}
@@ -264,30 +280,27 @@ def _mon_address_difference(current: set[Listed], wanted: set[Listed]) -> str:
     return " and ".join(parts)
 
 
-def _wanted_mon_addresses(mons: Sequence[PlacedMon]) -> set[Listed]:
+def _wanted_mon_addresses(mons: Sequence[PlacedMon]) -> set[MonAddress]:
     return {
         part for mon in mons for part in endpoints.parse_address_vector(mon.addrs) if mon.address
     }
 
 
-def parse_mon_host(mon_host: str) -> set[Listed]:
+def parse_mon_host(mon_host: str) -> set[MonAddress]:
     """Return the addresses of mons in the line `mon_host` of ceph.conf.
 
     If an address has no port, it counts for both messengers (v1 and v2), because Ceph tries both.
     """
-    listed: set[Listed] = set()
-    for word in re.split(r"[,\s]+", mon_host):
-        parsed = endpoints.parse_address_vector(word)
-        unbracketed = word.strip("[]")
+    listed: set[MonAddress] = set()
+    for entry in re.split(r"[,\s]+", mon_host):
+        parsed = endpoints.parse_address_vector(entry)
+        unbracketed = entry.strip("[]")
         # A bare IPv6 address has colons too, and must not be read as an address with a port.
         if parsed and not addresses.family_of(unbracketed):
             listed |= {(_messenger(kind, port), host, port) for kind, host, port in parsed}
-        elif word:
-            listed |= set(
-                endpoints.parse_address_vector(
-                    endpoints.address_vector(unbracketed, endpoints.BOTH)
-                )
-            )
+        elif entry:
+            default_vector = endpoints.address_vector(unbracketed, endpoints.BOTH)
+            listed |= set(endpoints.parse_address_vector(default_vector))
     return listed
 
 

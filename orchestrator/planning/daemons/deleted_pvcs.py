@@ -22,7 +22,8 @@ def _pvc_names(facts: Facts, daemon: Daemon) -> list[str]:
 
 def missing_pvcs(facts: Facts, daemon: Daemon) -> list[str]:
     """Return the names of the PVCs that are gone, so that the daemon's pod cannot start."""
-    if not daemon.claim or daemon.running_seconds >= 0:
+    has_process = daemon.running_seconds >= 0
+    if not daemon.claim or has_process:
         return []
     present = {claim.name for claim in facts.claims or ()}
     return [name for name in _pvc_names(facts, daemon) if name not in present]
@@ -62,7 +63,9 @@ def notices(facts: Facts) -> Iterator[Reason]:
             else "delete the pod, if the other mons have a quorum without it and its node has a "
             "free volume for a new PVC"
         )
-        for name in (name for name in _pvc_names(facts, daemon) if name in deleted):
+        for name in _pvc_names(facts, daemon):
+            if name not in deleted:
+                continue
             text = (
                 f"the PVC {name} of {daemon.name} was deleted, and goes when the pod ends. The "
                 f"volume {deleted[name].volume} needs the reclaim policy Retain. Then bind it "

@@ -21,10 +21,5 @@ def awaits_uncordon(host: Host, daemon: Daemon) -> bool:
 
 def names(facts: Facts, kind: DaemonType) -> str:
     """Return, as text, the names of the drained nodes that have evicted daemons of this type."""
-    return join_limited(
-        [
-            *dict.fromkeys(
-                host.name for host, daemon in facts.daemons(kind) if awaits_uncordon(host, daemon)
-            )
-        ]
-    )
+    nodes = [host.name for host, daemon in facts.daemons(kind) if awaits_uncordon(host, daemon)]
+    return join_limited(list(dict.fromkeys(nodes)))

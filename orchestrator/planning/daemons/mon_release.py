@@ -7,7 +7,7 @@ from orchestrator.planning.context import Context
 from orchestrator.planning.upgrades.releases import Version, parse_version
 
 COMPRESSION = "ms_osd_compress_mode"
-_SINCE: Mapping[str, Version] = {COMPRESSION: (17, 2, 0)}
+_FIRST_VERSION_BY_OPTION: Mapping[str, Version] = {COMPRESSION: (17, 2, 0)}
 """The first Ceph release that supports each option.
 
 Only options that follow from manifest fields, such as `spec.network`, are listed.
@@ -20,14 +20,12 @@ def oldest_version(context: Context) -> Version | None:
     Return None if the release of any mon is unknown.
     """
     cluster, hosts = context.view.cluster, context.view.hosts
-    listed = cluster.versions.get("mon") if cluster else None
-    texts = (
-        [str(text) for text in listed]
-        if isinstance(listed, Mapping)
-        else [
-            hosts[mon.host].ceph_version for mon in context.mons if mon.host and mon.host in hosts
-        ]
-    )
+    running_versions = cluster.versions.get("mon") if cluster else None
+    if isinstance(running_versions, Mapping):
+        texts = [str(text) for text in running_versions]
+    else:
+        mon_hosts = [hosts[mon.host] for mon in context.mons if mon.host and mon.host in hosts]
+        texts = [host.ceph_version for host in mon_hosts]
     versions = [parse_version(text) for text in texts]
     known = [version for version in versions if version]
     return min(known) if known and len(known) == len(versions) else None
@@ -35,12 +33,14 @@ def oldest_version(context: Context) -> Version | None:
 
 def unknown_options(context: Context) -> frozenset[str]:
     oldest = oldest_version(context)
-    return frozenset(name for name, since in _SINCE.items() if oldest and oldest < since)
+    return frozenset(
+        name for name, since in _FIRST_VERSION_BY_OPTION.items() if oldest and oldest < since
+    )
 
 
 def notices(context: Context) -> Iterator[Reason]:
-    asked = context.spec.network.connections.compression.enabled
-    if asked and COMPRESSION in unknown_options(context):
+    wants_compression = context.spec.network.connections.compression.enabled
+    if wants_compression and COMPRESSION in unknown_options(context):
         text = (
             "spec.network.connections.compression.enabled: Ceph compresses what daemons send since "
             "release 17, and the mons are older; nothing is compressed until they are upgraded"

@@ -15,7 +15,7 @@ from orchestrator.model.view import View
 from orchestrator.planning.options import config_hashes
 
 UPGRADE_ORDER = "it must keep its version until its turn in the upgrade of Ceph"
-_STALE = ".stale"
+_STALE_SUFFIX = ".stale"
 """The suffix of the config hash of a pod that lacks settings of the CephCluster."""
 
 
@@ -59,8 +59,13 @@ def repairs(daemons: Iterable[Daemon], blockers: Iterable[Reason]) -> Iterator[R
 
     A repair would apply that manifest, so it waits too. Clients may be without service meanwhile.
     """
-    for daemon in () if all(blocker.is_harmless for blocker in blockers) else daemons:
-        if damage := ", ".join(daemon.drifted) or ("" if daemon.running else "it does not run"):
+    if all(blocker.is_harmless for blocker in blockers):
+        return
+    for daemon in daemons:
+        damage = ", ".join(daemon.drifted)
+        if not damage and not daemon.running:
+            damage = "it does not run"
+        if damage:
             text = f"{daemon.name} needs a repair ({damage}), which waits until its manifest can be"
             yield Reason(code="RestartWaits", message=f"{text} applied; correct or undo the edit")
 
@@ -72,10 +77,10 @@ def _needed_change(daemon: Daemon, record: str, directive: Directive) -> str:
     set if settings of the CephCluster are the cause. `drifted` lists our configuration files that
     are missing or were changed.
     """
-    if daemon.config_hash and daemon.config_hash.removesuffix(_STALE) not in _hashes(
-        record, daemon
-    ):
-        return config_hashes.compare(record, daemon.hashed_settings)[0]
+    stored_hash = daemon.config_hash.removesuffix(_STALE_SUFFIX)
+    if daemon.config_hash and stored_hash not in _matching_hashes(record, daemon):
+        text, _ = config_hashes.compare(record, daemon.hashed_settings)
+        return text
     if daemon.pod_settings:
         return daemon.stale
     if directive.suspension:
@@ -83,7 +88,7 @@ def _needed_change(daemon: Daemon, record: str, directive: Directive) -> str:
     return "; ".join(daemon.drifted) or daemon.stale
 
 
-def _hashes(record: str, daemon: Daemon) -> set[str]:
+def _matching_hashes(record: str, daemon: Daemon) -> set[str]:
     """Return the stored hashes that count as equal to the wanted hash `record`.
 
     An OSD's hash may have the form `HASH1.HASH2`. If its pod is stale, it reports only HASH1.

@@ -43,11 +43,10 @@ def describe_unbound(claims: Sequence[VolumeClaim], namespace: str) -> str:
     """Return a message about these unbound PVCs: the volumes they request, and how to fix it."""
     names_by_request: dict[str, list[str]] = {}
     for claim in claims:
-        size, source = wording.format_bytes(claim.requested), claim.storage_class or "(none)"
-        names_by_request.setdefault(f"{size} from the storage class {source}", []).append(
-            claim.name
-        )
-    asked = " and ".join(
+        size = wording.format_bytes(claim.requested)
+        request = f"{size} from the storage class {claim.storage_class or '(none)'}"
+        names_by_request.setdefault(request, []).append(claim.name)
+    pvcs_text = " and ".join(
         f"{', '.join(claim_names)} ({request})" for request, claim_names in names_by_request.items()
     )
     # An unbound PVC is recreated after its template has changed, but only if we know the template
@@ -59,7 +58,7 @@ def describe_unbound(claims: Sequence[VolumeClaim], namespace: str) -> str:
         else ""
     )
     return (
-        f"no volume is bound to the PVC {asked}. Check that the class exists and has such a "
+        f"no volume is bound to the PVC {pvcs_text}. Check that the class exists and has such a "
         "volume; one that is Released stays reserved until you remove its spec.claimRef. "
         f"Or correct the count or the template{advice}"
     )

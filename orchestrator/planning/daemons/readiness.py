@@ -5,11 +5,12 @@ that it can create OSDs meanwhile. An interrupted run may also leave OSDs that a
 still starting. The reconcile loop then waits for these mgrs and OSDs.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.derived import grouped
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
+from orchestrator.model.names import HostName
 from orchestrator.model.plan import Reason
 from orchestrator.model.view import View
 from orchestrator.planning.context import Context
@@ -25,22 +26,30 @@ def starting_daemon_reasons(context: Context) -> Iterator[Reason]:
         for text in _messages(facts, "active or standby", _starting_mgrs(facts, cluster)):
             yield Reason(code="MgrStarting", message=text, transient=True)
     if "osds" not in cluster.failed_queries:
-        out = {str(osd.id) for osd in cluster.osds if not osd.in_}
-        # No PG waits for an OSD that is out, so those are reported apart, by host.
-        for host, osds in grouped(
-            _starting_osds(facts, cluster), lambda pair: pair[0].name if pair[1].id in out else None
-        ).items():
-            for text in _messages(facts, "up", iter(osds)):
-                yield Reason(
-                    code="OsdStarting",
-                    host=host,
-                    message=text,
-                    transient=True,
-                    spares_others=bool(host),
-                )
+        yield from _starting_osd_reasons(facts, cluster)
 
 
-def _messages(view: View, state: str, daemons: Iterator[tuple[Host, Daemon]]) -> Iterator[str]:
+def _starting_osd_reasons(view: View, cluster: Cluster) -> Iterator[Reason]:
+    out_ids = {str(osd.id) for osd in cluster.osds if not osd.in_}
+
+    def host_if_out(placed_osd: tuple[Host, Daemon]) -> HostName | None:
+        host, osd = placed_osd
+        return host.name if osd.id in out_ids else None
+
+    # No PG waits for an OSD that is out, so those are reported by host, and hold up nothing else.
+    osds_by_host = grouped(_starting_osds(view, cluster), host_if_out)
+    for reported_host, osds in osds_by_host.items():
+        for text in _messages(view, "up", osds):
+            yield Reason(
+                code="OsdStarting",
+                host=reported_host,
+                message=text,
+                transient=True,
+                spares_others=bool(reported_host),
+            )
+
+
+def _messages(view: View, state: str, daemons: Iterable[tuple[Host, Daemon]]) -> Iterator[str]:
     """Yield one message for each cause, with the daemons that have not reached `state` for it."""
 
     def cause(host: Host, daemon: Daemon) -> str:
@@ -68,7 +77,9 @@ def _starting_mgrs(facts: Facts, cluster: Cluster) -> Iterator[tuple[Host, Daemo
 
 def _starting_osds(facts: Facts, cluster: Cluster) -> Iterator[tuple[Host, Daemon]]:
     down = {(str(osd.id), osd.uuid) for osd in cluster.osds if not osd.up}
-    for host, osd in facts.daemons(DaemonType.OSD) if down else ():
+    if not down:
+        return
+    for host, osd in facts.daemons(DaemonType.OSD):
         if (
             osd.running
             and (osd.id, osd.osd_uuid) in down

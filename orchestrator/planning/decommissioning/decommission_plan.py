@@ -24,7 +24,9 @@ from orchestrator.planning.inputs import Inputs, needs_admin_host
 from orchestrator.planning.proposals import NOTHING, Proposal
 
 POLL_SECONDS = 30.0
-AWAITED = frozenset({"HostDraining", "HostInMaintenance", "OsdAwaitsDisk", "ReplacementWaits"})
+POLLED_NOTICE_CODES = frozenset(
+    {"HostDraining", "HostInMaintenance", "OsdAwaitsDisk", "ReplacementWaits"}
+)
 """If the plan has a notice with one of these codes, we poll the cluster.
 
 For example, an OSD waits for a new disk. No event tells us when the disk arrives.
@@ -36,11 +38,14 @@ def propose(inputs: Inputs, context: Context) -> Proposal:
     """Propose the steps that drain, remove or replace OSDs, and for host drains and maintenance."""
     # The view `cluster_hosts` has the facts of the cluster's hosts, including those that are
     # leaving.
-    spec, layout, facts = context.spec, inputs.layout, inputs.views.cluster_hosts
+    spec = context.spec
+    layout = inputs.layout
+    facts = inputs.views.cluster_hosts
     cluster = facts.cluster
     if cluster is None or "osds" in cluster.failed_queries:  # Ceph did not report its OSDs
         return NOTHING
-    requested_osds, disks = leaving_osd.find_all(facts), inputs.outlook.devices
+    requested_osds = leaving_osd.find_all(facts)
+    disks = inputs.outlook.devices
     # The ids of destroyed OSDs that the planned new OSDs will get.
     reused_ids = {osd for disk in disks if disk.wanted for osd in disk.wanted.osd_ids}
     request_changes = (
@@ -59,6 +64,7 @@ def propose(inputs: Inputs, context: Context) -> Proposal:
     steps_for_osds = steps_storing_requests or osd_steps.steps(
         layout, facts, requested_osds, reused_ids
     )
+    must_poll = any(notice.code in POLLED_NOTICE_CODES for notice in notices)
     return Proposal(
         steps=(
             *noout_steps,
@@ -70,7 +76,7 @@ def propose(inputs: Inputs, context: Context) -> Proposal:
         # A host in maintenance may be switched off, so hide the blocker that it is unreachable.
         hidden_reasons=frozenset(("HostUnreachable", host) for host in hosts_in_maintenance),
         notices=notices,
-        replan_seconds=POLL_SECONDS if any(notice.code in AWAITED for notice in notices) else None,
+        replan_seconds=POLL_SECONDS if must_poll else None,
     )
 
 

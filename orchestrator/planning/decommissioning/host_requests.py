@@ -36,16 +36,18 @@ def drain(facts: Facts, name: HostName, *, zap: bool = False, force: bool = Fals
     A drain moves or removes all daemons of a host. It also works if the host is unreachable, or
     is no longer in the inventory.
     """
-    cluster, (host, bucket) = require_cluster(facts), _find(facts, name)
+    cluster = require_cluster(facts)
+    host, bucket = _find_host_and_bucket(facts, name)
     existing_request = decommissioning.host_request(facts, name)
-    request = HostRequest(host=name, goal=HostGoal.DRAIN, bucket=bucket, mons=_mons(facts, host))
+    request = HostRequest(
+        host=name, goal=HostGoal.DRAIN, bucket=bucket, mons=_mons_on_host(facts, host)
+    )
     if existing_request and existing_request.goal is HostGoal.DRAIN:
         request = existing_request
-    elif (
-        existing_request
-    ):  # the drain takes over the `noout` flag of a maintenance, to unset it later
+    elif existing_request:
+        # The drain takes over the `noout` flag of a maintenance, to unset it later.
         request = replace(request, noout=existing_request.noout)
-    ids = [osd.id for osd in _osds(cluster, host, bucket)]
+    ids = [osd.id for osd in _osds_on_host(cluster, host, bucket)]
     osd_change = osd_requests.decommission(facts, ids, OsdGoal.REMOVE, zap=zap, force=force)
     removals = [
         removal for removal in decommissioning.osd_requests(facts) if removal.goal is OsdGoal.REMOVE
@@ -110,7 +112,8 @@ def maintenance(
 
     Later, when the request is stored, Ceph is asked whether the host's daemons may stop.
     """
-    cluster, (host, bucket) = require_cluster(facts), _find(facts, name)
+    cluster = require_cluster(facts)
+    host, bucket = _find_host_and_bucket(facts, name)
     existing_request = decommissioning.host_request(facts, name)
     if existing_request and existing_request.goal is HostGoal.DRAIN:
         raise RefusedError(f"{name} is drained; use `orchestrator host return {name}` first")
@@ -118,7 +121,7 @@ def maintenance(
         raise RefusedError(
             f"{name} has the last mgr that runs; raise spec.mgr.count, or use --force"
         )
-    osds = _osds(cluster, host, bucket)
+    osds = _osds_on_host(cluster, host, bucket)
     # When the host returns, we wait for the OSDs that are up now. If all are down already, we wait
     # for those that are marked `in`.
     awaited_osds = [osd for osd in osds if osd.up] or [osd for osd in osds if osd.in_]
@@ -127,7 +130,7 @@ def maintenance(
         goal=HostGoal.MAINTENANCE,
         bucket=bucket,
         osds=tuple(osd.id for osd in awaited_osds),
-        mons=_mons(facts, host),
+        mons=_mons_on_host(facts, host),
         mds=tuple(mds.id for mds in host.daemons_of(DaemonType.MDS) if mds.running),
         boot_id=host.boot_id or (existing_request.boot_id if existing_request else ""),
         force=force,
@@ -154,7 +157,7 @@ def _has_last_mgr(facts: Facts, cluster: Cluster, host: Host) -> bool:
         for mgr_host, mgr in facts.daemons(DaemonType.MGR)
         if mgr_host is host or decommissioning.out_of_service_reason(facts, mgr_host.name)
     }
-    running = {cluster.mgr.active, *cluster.mgr.standbys} - {""}
+    running = {name for name in (cluster.mgr.active, *cluster.mgr.standbys) if name}
     return (
         not host.platform.places_daemons
         and bool(host.daemons_of(DaemonType.MGR))
@@ -168,7 +171,7 @@ def return_to_service(facts: Facts, name: HostName) -> RequestChange:
     OSDs that were destroyed meanwhile do not come back.
     """
     require_cluster(facts)
-    _find(facts, name)
+    _find_host_and_bucket(facts, name)
     existing_request = decommissioning.host_request(facts, name)
     # Cancel the removals that the drain has requested. `osd.old_osd` is None once an OSD is
     # destroyed.
@@ -191,7 +194,7 @@ def return_to_service(facts: Facts, name: HostName) -> RequestChange:
     )
 
 
-def _find(facts: Facts, name: HostName) -> tuple[Host, str]:
+def _find_host_and_bucket(facts: Facts, name: HostName) -> tuple[Host, str]:
     """Return the host with this name, and the name of its CRUSH bucket.
 
     Search the inventory first. Then search the stored drain and maintenance requests, and the
@@ -203,21 +206,20 @@ def _find(facts: Facts, name: HostName) -> tuple[Host, str]:
     buckets_without_host = set(require_cluster(facts).crush_hosts) - set(buckets.values())
     existing_request = decommissioning.host_request(facts, name)
     if existing_request or name in buckets_without_host:
-        return Host(
-            name=name, reachable=False
-        ), existing_request.bucket if existing_request else name
+        bucket = existing_request.bucket if existing_request else name
+        return Host(name=name, reachable=False), bucket
     host_names = wording.join_limited(
         [*facts.hosts, *sorted(buckets_without_host)], osd_requests.SHOWN
     )
     raise NotFoundError(f"the cluster has no host {name}; its hosts are: {host_names}")
 
 
-def _osds(cluster: Cluster, host: Host, bucket: str) -> list[Osd]:
+def _osds_on_host(cluster: Cluster, host: Host, bucket: str) -> list[Osd]:
     uuids = {daemon.osd_uuid for daemon in host.daemons}
     return [osd for osd in cluster.osds if osd.uuid in uuids or (bucket and osd.host == bucket)]
 
 
-def _mons(facts: Facts, host: Host) -> tuple[str, ...]:
+def _mons_on_host(facts: Facts, host: Host) -> tuple[str, ...]:
     """Return the names of the monmap's mons that are on `host`.
 
     If `host` is unreachable, we must guess. We take the mons that we did not find on any host.

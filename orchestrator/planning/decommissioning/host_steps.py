@@ -37,10 +37,10 @@ def is_back(request: HostRequest, facts: Facts) -> bool:
     if host is None or not host.reachable:
         return False
     rebooted = bool(request.boot_id and host.boot_id) and request.boot_id != host.boot_id
-    return rebooted or _state(request, facts).restarted
+    return rebooted or _request_state(request, facts).restarted
 
 
-def _state(request: HostRequest, facts: Facts) -> RequestState:
+def _request_state(request: HostRequest, facts: Facts) -> RequestState:
     states = facts.cluster.request_states if facts.cluster else {}
     return states.get(request.key, RequestState())
 
@@ -93,7 +93,7 @@ def flag_work(facts: Facts, cluster: Cluster) -> Iterator[DecommissionChange]:
             yield DecommissionChange(
                 Action.RELEASE, subject, host, "it is back from maintenance", end_maintenance
             )
-        elif _state(request, facts).lacks_noout:
+        elif _request_state(request, facts).lacks_noout:
             in_ceph: InCeph = {"orders": {"key": key, "action": "noout"}}
             subject = Subject(Noun.PART, "noout")
             yield DecommissionChange(
@@ -155,20 +155,21 @@ def _is_spare(mds: Daemon, facts: Facts, cluster: Cluster) -> bool:
     2. The same holds if too few serving MDS daemons would remain to fill all ranks.
     3. Otherwise the MDS may be removed if it is not active, or if a standby can take over.
     """
-    if cluster.filesystems is None or any(len(f.active) < f.ranks for f in cluster.filesystems):
+    filesystems = cluster.filesystems
+    if filesystems is None or any(len(fs.active) < fs.ranks for fs in filesystems):
         return not mds.running
     others = (daemon for _, daemon in facts.daemons(DaemonType.MDS) if daemon is not mds)
     serving = sum(daemon.running and not daemon.not_serving for daemon in others)
-    if serving < sum(filesystem.ranks for filesystem in cluster.filesystems):
+    if serving < sum(filesystem.ranks for filesystem in filesystems):
         return not mds.running  # Ceph may still list a standby that was just removed
     fsmap = cluster.status.get("fsmap") or {}
-    holders = [  # the active and standby-replay daemons, each as ((filesystem, rank), name)
+    rank_holders = [  # the active and standby-replay daemons, each as ((filesystem, rank), name)
         ((entry.get("filesystem_id"), entry.get("rank")), entry.get("name"))
         for entry in fsmap.get("by_rank") or ()
     ]
-    own_ranks = {rank for rank, name in holders if name == mds.id}
-    has_standby_replay = any(rank in own_ranks and name != mds.id for rank, name in holders)
-    active = any(mds.id in filesystem.active for filesystem in cluster.filesystems)
+    ranks_of_mds = {rank for rank, name in rank_holders if name == mds.id}
+    has_standby_replay = any(rank in ranks_of_mds and name != mds.id for rank, name in rank_holders)
+    active = any(mds.id in filesystem.active for filesystem in filesystems)
     return not active or has_standby_replay or bool(fsmap.get("up:standby"))
 
 
@@ -203,12 +204,11 @@ def _lost_mgrs(facts: Facts, cluster: Cluster) -> set[str] | None:
 
     In Kubernetes, the result is always an empty set.
     """
-    unreachable = (host for host in facts.hosts.values() if not host.reachable)
     if facts.platform.places_daemons:
         return set()
-    if not cluster.auth or not all(
-        decommissioning.is_drained(facts, host.name) for host in unreachable
-    ):
+    unreachable = [host for host in facts.hosts.values() if not host.reachable]
+    are_all_drained = all(decommissioning.is_drained(facts, host.name) for host in unreachable)
+    if not cluster.auth or not are_all_drained:
         return None
     located_mgrs = {mgr.name for _, mgr in facts.daemons(DaemonType.MGR)}
     return {user.entity for user in cluster.auth if user.entity.startswith("mgr.")} - located_mgrs
@@ -233,8 +233,9 @@ def notices(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
         undo = f"`orchestrator host return {host}`"
         if request.goal is HostGoal.MAINTENANCE:
             missing = ", ".join(_missing_daemons(request, facts, cluster))
-            end = "the next run" if is_back(request, facts) else "it has restarted"
-            until = f"these are back: {missing}" if missing else end
+            until = "the next run" if is_back(request, facts) else "it has restarted"
+            if missing:
+                until = f"these are back: {missing}"
             text = f"its data and mons stay in place until {until}; {undo} ends that now"
             yield Reason(code="HostInMaintenance", host=host, message=text)
         elif request.goal is HostGoal.RETURN or (request.done and host not in facts.hosts):

@@ -32,8 +32,6 @@ from orchestrator.planning.decommissioning.leaving_osd import LeavingOsd
 from orchestrator.planning.decommissioning.work import DecommissionChange, OnHost, store_task
 from orchestrator.shared.well_known import REPLACE_OSD
 
-ANNOTATION = REPLACE_OSD
-
 
 def work(
     spec: CephClusterSpec, facts: Facts, cluster: Cluster, osds: Sequence[LeavingOsd]
@@ -53,12 +51,13 @@ def _annotation_changes(
 ) -> Iterator[DecommissionChange]:
     """Yield the changes that start and cancel replacements, and clear outdated progress."""
     osds_by_uuid = {osd.uuid: osd for osd in cluster.osds}
-    requests_by_uuid = {retiring.request.uuid: retiring.request for retiring in osds}
+    requests_by_uuid = {leaving.request.uuid: leaving.request for leaving in osds}
     for new_request, blocker in _new_replacements(spec, facts, cluster, osds):
         if not blocker:
-            yield _store(new_request, f"its Deployment has the annotation {ANNOTATION}")
+            yield _store(new_request, f"its Deployment has the annotation {REPLACE_OSD}")
     for host, daemon in leaving_osd.osd_units(facts):
-        osd, request = osds_by_uuid.get(daemon.osd_uuid), requests_by_uuid.get(daemon.osd_uuid)
+        osd = osds_by_uuid.get(daemon.osd_uuid)
+        request = requests_by_uuid.get(daemon.osd_uuid)
         if osd is None or daemon.has_do_not_reconcile_label:
             continue
         is_annotated = _has_replace_annotation(daemon)
@@ -66,12 +65,12 @@ def _annotation_changes(
         if is_annotated and not (request and request.destroys):
             continue
         if not is_annotated and request and replacing and request.source is Source.ANNOTATION:
-            yield _store(replace(request, goal=OsdGoal.KEEP), f"{ANNOTATION} was removed")
+            yield _store(replace(request, goal=OsdGoal.KEEP), f"{REPLACE_OSD} was removed")
         elif daemon.replace_stage and not replacing:
             subject = Subject(Noun.PART, f"{daemon.name} {daemon.replace_stage}")
             reset: OnHost = {"deployments": {"id": daemon.id, "stage": "none"}}
             yield DecommissionChange(
-                Action.UNSET, subject, host.name, "it is not replaced", {}, reset
+                Action.UNSET, subject, host.name, "it is not replaced", on_host=reset
             )
 
 
@@ -92,7 +91,7 @@ def _new_replacements(
         for _, daemon in leaving_osd.osd_units(facts)
         if not daemon.has_do_not_reconcile_label
     )
-    requests_by_uuid = {retiring.request.uuid: retiring.request for retiring in osds}
+    requests_by_uuid = {leaving.request.uuid: leaving.request for leaving in osds}
     annotated_uuids = {daemon.osd_uuid for daemon in daemons if _has_replace_annotation(daemon)}
     annotated_uuids -= {uuid for uuid, request in requests_by_uuid.items() if request.destroys}
     if not cluster.requests.are_known:
@@ -125,15 +124,15 @@ def _deleted_node_changes(
             request = osd_requests.new_request(facts, cluster, osd)
             request = replace(request, goal=OsdGoal.REMOVE, source=Source.NODE_GONE)
             yield _store(request, "its node is gone, and Ceph has restored its data elsewhere")
-    for retiring in osds:
+    for leaving in osds:
         if (
-            retiring.request.source is Source.NODE_GONE
-            and retiring.request.destroys
-            and retiring.old_osd
-            and retiring.host
+            leaving.request.source is Source.NODE_GONE
+            and leaving.request.destroys
+            and leaving.old_osd
+            and leaving.host
         ):
             yield _store(
-                replace(retiring.request, goal=OsdGoal.KEEP, was_in=True), "its node is back"
+                replace(leaving.request, goal=OsdGoal.KEEP, was_in=True), "its node is back"
             )
 
 
@@ -155,7 +154,7 @@ def _osds_of_deleted_nodes(facts: Facts, cluster: Cluster, osds: Sequence[Leavin
         for daemon in host.stranded
         if not daemon.has_do_not_reconcile_label
     }
-    stranded_uuids -= {retiring.request.uuid for retiring in osds}
+    stranded_uuids -= {leaving.request.uuid for leaving in osds}
     if not stranded_uuids or not all(host.reachable for host in hosts):
         return []
     stranded_uuids -= {disk.osd.uuid for host in hosts for disk in host.devices if disk.osd}
@@ -174,7 +173,8 @@ def _store(request: OsdRequest, why: str) -> DecommissionChange:
     A replacement drains the OSD. `moves` declares that, so that the plan can forecast whether the
     other OSDs have room for its data.
     """
-    subject, in_ceph = request.name.part("request", f"to {request.goal}"), store_task(request)
+    subject = request.name.part("request", link=f"to {request.goal}")
+    in_ceph = store_task(request)
     drain = {"key": request.key, "osd": request.id, "reweight": 0}
     moves = (drain,) if request.goal is OsdGoal.REPLACE else ()
     return DecommissionChange(Action.CREATE, subject, request.host, why, in_ceph, moves=moves)
@@ -194,14 +194,14 @@ def notices(
     for host, daemon in leaving_osd.osd_units(facts):
         if daemon.replace_request and daemon.claim:
             text = (
-                f"{daemon.name} is on the PVC {daemon.claim}, where the annotation {ANNOTATION} "
+                f"{daemon.name} is on the PVC {daemon.claim}, where the annotation {REPLACE_OSD} "
                 f"has no effect; use `orchestrator osd replace {daemon.id}`"
             )
             yield Reason(code="ReplacementNotConfirmed", host=host.name, message=text)
         elif daemon.replace_request and daemon.replace_request != _confirmation(daemon):
             text = (
-                f"{daemon.name} is not replaced: the annotation {ANNOTATION} of its Deployment is "
-                f"{daemon.replace_request!r}, and must be {_confirmation(daemon)}"
+                f"{daemon.name} is not replaced: the annotation {REPLACE_OSD} of its Deployment "
+                f"is {daemon.replace_request!r}, and must be {_confirmation(daemon)}"
             )
             yield Reason(code="ReplacementNotConfirmed", host=host.name, message=text)
     for osd in _osds_of_deleted_nodes(facts, cluster, osds):

@@ -12,7 +12,7 @@ from orchestrator.model.stored_requests.retirements import OsdGoal, OsdRequest
 from orchestrator.planning.decommissioning import movement
 from orchestrator.planning.disks.retired_disks import data_devices
 
-NOT_ASKED = RequestState(objection="Ceph has not said yet whether it is safe to destroy")
+UNANSWERED_STATE = RequestState(objection="Ceph has not said yet whether it is safe to destroy")
 
 
 class OsdUnit(NamedTuple):
@@ -44,8 +44,10 @@ class LeavingOsd:
     @property
     def old_osd(self) -> Osd | None:
         """The OSD that the request is about. None once it is destroyed or purged."""
-        same = self.osd_map_entry is not None and self.osd_map_entry.uuid == self.request.uuid
-        return self.osd_map_entry if same and not self.destroyed else None
+        has_same_uuid = (
+            self.osd_map_entry is not None and self.osd_map_entry.uuid == self.request.uuid
+        )
+        return self.osd_map_entry if has_same_uuid and not self.destroyed else None
 
     @property
     def successor(self) -> Osd | None:
@@ -55,7 +57,7 @@ class LeavingOsd:
     @property
     def state(self) -> RequestState:
         """What Ceph says about the request. `objection` is why the OSD is not safe to destroy."""
-        return self.cluster.request_states.get(self.request.key, NOT_ASKED)
+        return self.cluster.request_states.get(self.request.key, UNANSWERED_STATE)
 
     @property
     def host(self) -> Host | None:
@@ -112,8 +114,8 @@ class LeavingOsd:
     @property
     def is_moving(self) -> bool:
         """Whether the OSD is being taken out of service, but Ceph still needs it."""
-        leaves = self.old_osd is not None and self.request.goal is not OsdGoal.KEEP
-        return leaves and (self.must_go_out or bool(self.state.objection))
+        is_leaving = self.old_osd is not None and self.request.goal is not OsdGoal.KEEP
+        return is_leaving and (self.must_go_out or bool(self.state.objection))
 
     @property
     def should_run(self) -> bool:

@@ -8,13 +8,14 @@ from orchestrator.model.facts import Cluster
 from orchestrator.planning import ok_to_stop
 from orchestrator.shared import wording
 
-UNAVAILABLE = ("down", "incomplete", "peered", "stale", "unfound")
+UNAVAILABLE_PG_STATES = ("down", "incomplete", "peered", "stale", "unfound")
 """Placement group (PG) states which mean that the PG is waiting for a `down` OSD."""
 
 
 def is_data_unavailable(cluster: Cluster) -> bool:
     states = ok_to_stop.pgmap(cluster).get("pgs_by_state") or ()
-    return any(word in state.get("state_name", "") for state in states for word in UNAVAILABLE)
+    names = (state.get("state_name", "") for state in states)  # such as "stale+active+clean"
+    return any(part in name for name in names for part in UNAVAILABLE_PG_STATES)
 
 
 def estimate(cluster: Cluster) -> str:

@@ -38,7 +38,10 @@ class DeployedOsd:
     def differences(self) -> Iterator[str]:
         """Yield all that a rebuild would change."""
         yield from self.migrations()
-        yield from self._pvc_differences() if self.claim else self._device_differences()
+        if self.claim:
+            yield from self._pvc_differences()
+        else:
+            yield from self._device_differences()
 
     @cached_property
     def _volumes(self) -> LvmOsd | None:
@@ -54,8 +57,10 @@ class DeployedOsd:
         selector = self.disk_inventory.assignment.selectors.get(self.host.name)
         if selector is None or self.host.volumes_error:
             return None
-        lasting = (disk for disk in self._data_devices if not after_wipe.is_generated(disk))
-        requests = (selector.request(disk) for disk in lasting if disk.type != "crypt")
+        persistent_disks = (
+            disk for disk in self._data_devices if not after_wipe.is_generated(disk)
+        )
+        requests = (selector.request(disk) for disk in persistent_disks if disk.type != "crypt")
         return next((request.settings for request in requests if request), None)
 
     @property
@@ -80,15 +85,14 @@ class DeployedOsd:
 
     def _pvc_differences(self) -> Iterator[str]:
         if self.claim and self.claim.osd and self._device_set:
-            wanted, present = (
-                {*claim_templates.by_role(self._device_set)},
-                {*self.claim.osd.volumes},
-            )
+            wanted = set(claim_templates.by_role(self._device_set))
+            present = set(self.claim.osd.volumes)
             yield from (f"it gets a {role} PVC" for role in sorted(wanted - present - {DATA}))
             yield from (f"it loses its {role} PVC" for role in sorted(present - wanted))
 
     def _device_differences(self) -> Iterator[str]:
-        settings, selector = self._settings, self.disk_inventory.selector(self.host)
+        settings = self._settings
+        selector = self.disk_inventory.selector(self.host)
         if settings is None or selector is None:
             return
         volumes = self._volumes or LvmOsd(id=self.osd.id, uuid="", fsid=self.daemon.fsid)
@@ -97,9 +101,10 @@ class DeployedOsd:
             ("WAL", "wal", settings.wal_device, (volumes.wal, *volumes.wal_devices)),
         )
         for part, use, wanted_name, present_paths in parts:
-            wanted_disk = find_device(wanted_name, self.host.devices) if wanted_name else None
             if wanted_name:
-                if not (wanted_disk and set(device_names(wanted_disk)) & {*present_paths} - {""}):
+                wanted_disk = find_device(wanted_name, self.host.devices)
+                wanted_paths = device_names(wanted_disk) if wanted_disk else ()
+                if not any(path and path in wanted_paths for path in present_paths):
                     yield f"its {part} goes to {wanted_name}"
             elif use in selector.filters and not any(present_paths):
                 yield f"its {part} goes to a disk that the {use} filters select"
@@ -113,13 +118,16 @@ class DeployedOsd:
         if self._settings is None:
             return self.host.volumes_error or "the manifest does not select its disk"
         wiped_host = after_wipe.host_without_osds(self.host, {self.osd.uuid})
-        selector, fsid = self.disk_inventory.selector(self.host), self.disk_inventory.fsid
+        selector = self.disk_inventory.selector(self.host)
+        fsid = self.disk_inventory.fsid
         names = {disk.name for disk in self._data_devices}
         decisions = selection.decide(wiped_host, selector, fsid)
-        own = [decision for decision in decisions if decision.disk.name in names]
-        if any(decision.wanted for decision in own):
+        osd_disk_decisions = [decision for decision in decisions if decision.disk.name in names]
+        if any(decision.wanted for decision in osd_disk_decisions):
             return ""
-        reasons = (f"{decision.disk.stable_path} {decision.reason}" for decision in own)
+        reasons = (
+            f"{decision.disk.stable_path} {decision.reason}" for decision in osd_disk_decisions
+        )
         return f"its disk would not be used again: {'; '.join(reasons)}"
 
     def database_share_mb(self) -> int:
@@ -127,7 +135,8 @@ class DeployedOsd:
 
         OSDs are rebuilt one at a time. Without this limit, the first would take the whole device.
         """
-        settings, selector = self._settings, self.disk_inventory.selector(self.host)
+        settings = self._settings
+        selector = self.disk_inventory.selector(self.host)
         name = settings.metadata_device if settings else ""
         device = find_device(name, self.host.devices) if name else None
         if device is None or selector is None or device.type in {"part", "lvm"}:

@@ -34,6 +34,7 @@ from orchestrator.shared.well_known import REPLACE_OSD
 
 SHOWN = 20
 """The maximum number of OSD ids that a message lists."""
+_MIB = 1024**2
 
 
 def decommission(
@@ -45,7 +46,7 @@ def decommission(
     that request is updated.
     """
     cluster = require_cluster(facts)
-    leaving_osds = [_find(facts, cluster, osd_id, goal) for osd_id in ids]
+    leaving_osds = [_find_request_to_update(facts, cluster, osd_id, goal) for osd_id in ids]
     requests = [_updated_request(osd.request, goal, zap=zap, force=force) for osd in leaving_osds]
     requests = [_with_pvc(facts, request) for request in requests]
     for request in requests:
@@ -57,9 +58,11 @@ def decommission(
     existing_osds = [osd.old_osd for osd in leaving_osds if osd.old_osd]
     if not force:
         _require_enough_failure_domains(cluster, existing_osds, goal)
-    described = (_lines(new, osd) for new, osd in zip(requests, leaving_osds, strict=True))
+    lines_per_osd = (
+        _request_lines(new, osd) for new, osd in zip(requests, leaving_osds, strict=True)
+    )
     return RequestChange(
-        lines=tuple(line for lines in described for line in lines), to_store=tuple(requests)
+        lines=tuple(line for lines in lines_per_osd for line in lines), to_store=tuple(requests)
     )
 
 
@@ -74,7 +77,9 @@ def _with_pvc(facts: Facts, request: OsdRequest) -> OsdRequest:
     return request
 
 
-def _find(facts: Facts, cluster: Cluster, osd_id: OsdId, goal: OsdGoal) -> LeavingOsd:
+def _find_request_to_update(
+    facts: Facts, cluster: Cluster, osd_id: OsdId, goal: OsdGoal
+) -> LeavingOsd:
     """Return the request that a new command for this OSD id updates.
 
     That is a stored request that is still open, or else a new request for the OSD in the OSD map,
@@ -193,7 +198,7 @@ def new_request(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
         disks=retired_disks.identities(data_disks),
         size=next((disk.size for disk in data_disks if disk.osd), 0),
         database=has_lvm_database or bool(retired_disks.database_devices(host, osd.uuid)),
-        database_mb=_database_bytes(osd, tree) >> 20,
+        database_mb=_database_bytes(osd, tree) // _MIB,
     )
     return _with_pvc(facts, request)
 
@@ -203,7 +208,9 @@ def _database_bytes(osd: Osd, tree: Tree) -> int:
     # ceph-volume names such a volume `osd-db-...`, and the device mapper doubles the hyphens.
     # `labels` gives the OSDs on a volume, and `db_or_wal_osds` those whose database or WAL it
     # holds.
-    for volume in (device for device in tree.host.devices if "osd--db--" in device.path):
+    for volume in tree.host.devices:
+        if "osd--db--" not in volume.path:
+            continue
         labelled = any(label.uuid == osd.uuid for label in tree.labels(volume))
         if labelled or any(served.uuid == osd.uuid for served in tree.db_or_wal_osds(volume)):
             return volume.size
@@ -224,13 +231,12 @@ def host_of(facts: Facts, osd: Osd) -> Host | None:
     return next((host for host in hosts if bucket_by_host.get(host.name) == osd.host), None)
 
 
-def _lines(request: OsdRequest, osd: LeavingOsd) -> Iterator[str]:
+def _request_lines(request: OsdRequest, osd: LeavingOsd) -> Iterator[str]:
     """Yield the lines that describe a request to the user: a heading, and numbered stages."""
-    disks = (
-        f"PVC {request.claim}"
-        if request.claim
-        else ", ".join(request.disks) or "its disk is not found"
-    )
+    if request.claim:
+        disks = f"PVC {request.claim}"
+    else:
+        disks = ", ".join(request.disks) or "its disk is not found"
     yield f"{request.goal} {request.name} on {request.host or 'no host'} ({disks}):"
     stages = (
         *(_drain_stage_texts(request) if osd.old_osd else ()),
@@ -268,8 +274,9 @@ def _final_stage_texts(request: OsdRequest) -> Iterator[str]:
         new_pvcs = f"new PVCs of {request.device_set}; the old ones stay until you delete them"
         yield f"create {request.name} on {'the same PVCs' if request.zap else new_pvcs}"
     elif replaced:
-        same = ", which may be the wiped one" if request.zap else ""
-        yield f"create {request.name} on the next blank disk that the manifest selects here{same}"
+        wiped_disk_note = ", which may be the wiped one" if request.zap else ""
+        new_disk = f"the next blank disk that the manifest selects here{wiped_disk_note}"
+        yield f"create {request.name} on {new_disk}"
     elif request.claim:
         yield "keep its PVCs until you delete them"
     else:

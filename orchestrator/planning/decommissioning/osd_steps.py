@@ -37,7 +37,7 @@ from orchestrator.shared.removal_arguments import (
 )
 
 TIB = 1024**4
-SAME_SIZE = 0.1
+SIZE_TOLERANCE = 0.1
 """Two disks count as equal in size if they differ by less than this fraction.
 
 If a replacement disk is equal in size to the old disk, the OSD keeps its CRUSH weight.
@@ -80,7 +80,12 @@ def out_or_in_work(osd: LeavingOsd) -> Iterator[DecommissionChange]:
         in_ceph = _ceph_task(request, "out", osd.wanted_weight)
         subject = Subject(Noun.PART, f"{request.name} out")
         forecast_group = edits.FORCED if request.force else {"key": edits.OUT}
-        edit = {**forecast_group, "osd": request.id, **_weight(osd.wanted_weight), "reweight": 0}
+        edit = {
+            **forecast_group,
+            "osd": request.id,
+            **_weight_field(osd.wanted_weight),
+            "reweight": 0,
+        }
         yield DecommissionChange(Action.SET, subject, request.host, text, in_ceph, moves=(edit,))
 
 
@@ -88,13 +93,13 @@ def _return_edits(osd: LeavingOsd) -> tuple[Edit, ...]:
     """Return the OSD map edit that restores the OSD's CRUSH weight and marks it `in` again."""
     request = osd.request
     is_out = any(known.uuid == request.uuid and not known.in_ for known in osd.cluster.osds)
-    changed = _weight(osd.wanted_weight)
+    changed = _weight_field(osd.wanted_weight)
     if request.was_in and is_out:
         changed["reweight"] = 1
     return ({**edits.FORCED, "osd": request.id, **changed},) if changed else ()
 
 
-def _weight(weight: float | None) -> dict[str, float]:
+def _weight_field(weight: float | None) -> dict[str, float]:
     return {} if weight is None else {"weight": weight}
 
 
@@ -110,7 +115,7 @@ def _destruction(osd: LeavingOsd) -> DecommissionChange:
     request = osd.request
     why = "all data is available without it" if request.force else "it is safe to destroy"
     follow_up = "keeps its id for the new OSD" if request.goal is OsdGoal.REPLACE else "is purged"
-    stop = _deployment(osd, "stopped") if _keeps_deployment(osd) else _unit_removal(request.id)
+    stop = _stage_task(osd, "stopped") if _keeps_deployment(osd) else _unit_removal(request.id)
     return DecommissionChange(
         Action.DESTROY,
         request.name,
@@ -133,7 +138,7 @@ def _keeps_deployment(osd: LeavingOsd) -> bool:
     return osd.facts.platform.has_api_server and is_disk_replaced
 
 
-def _deployment(osd: LeavingOsd, stage: ReplacementStage) -> OnHost:
+def _stage_task(osd: LeavingOsd, stage: ReplacementStage) -> OnHost:
     return {"deployments": {"id": str(osd.request.id), "stage": stage}}
 
 
@@ -150,18 +155,21 @@ def _unit_changes(osd: LeavingOsd, *, reused: bool) -> Iterator[DecommissionChan
     """
     if osd.unit is None or osd.may_be_destroyed or osd.unit.daemon.has_do_not_reconcile_label:
         return
-    (host, daemon), name = osd.unit, osd.request.name
+    host, daemon = osd.unit
+    name = osd.request.name
     stage: ReplacementStage = "ready-for-swap" if osd.awaits_disk else "in-progress"
     if osd.old_osd is None and (reused or osd.successor or not _keeps_deployment(osd)):
         text = "Ceph no longer has this OSD"
         subject = Subject(Noun.PART, f"old {name}")
         yield DecommissionChange(
-            Action.REMOVE, subject, host.name, text, {}, _unit_removal(daemon.id)
+            Action.REMOVE, subject, host.name, text, on_host=_unit_removal(daemon.id)
         )
     elif _keeps_deployment(osd) and daemon.replace_stage != stage:
         text = "its Deployment shows how far the replacement is"
         subject = Subject(Noun.PART, f"{name} {stage}")
-        yield DecommissionChange(Action.SET, subject, host.name, text, {}, _deployment(osd, stage))
+        yield DecommissionChange(
+            Action.SET, subject, host.name, text, on_host=_stage_task(osd, stage)
+        )
 
 
 def _units_of_purged_osds(facts: Facts, osds: Sequence[LeavingOsd]) -> Iterator[DecommissionChange]:
@@ -174,7 +182,7 @@ def _units_of_purged_osds(facts: Facts, osds: Sequence[LeavingOsd]) -> Iterator[
         return
     # These uuids are skipped: Ceph has the OSD, a request covers it, or the uuid is unknown.
     skipped_uuids = (
-        {osd.uuid for osd in cluster.osds} | {retiring.request.uuid for retiring in osds} | {""}
+        {osd.uuid for osd in cluster.osds} | {leaving.request.uuid for leaving in osds} | {""}
     )
     for host, daemon in leaving_osd.osd_units(facts):
         if daemon.running or daemon.osd_uuid in skipped_uuids or daemon.fsid != cluster.fsid:
@@ -184,9 +192,9 @@ def _units_of_purged_osds(facts: Facts, osds: Sequence[LeavingOsd]) -> Iterator[
         was_set_up_by_us = bool(daemon.config_hash)  # the hash of the config that we applied
         if was_set_up_by_us and daemon.osd_uuid not in uuids_on_disks:
             text = "its disk is gone, and Ceph no longer has this OSD"
-            removal = _unit_removal(daemon.id, "aside")
+            removal = _unit_removal(daemon.id, data="aside")
             subject = Subject(Noun.PART, f"old {daemon.name}")
-            yield DecommissionChange(Action.REMOVE, subject, host.name, text, {}, removal)
+            yield DecommissionChange(Action.REMOVE, subject, host.name, text, on_host=removal)
 
 
 def _newly_found_disks(osd: LeavingOsd) -> Iterator[DecommissionChange]:
@@ -205,7 +213,7 @@ def _newly_found_disks(osd: LeavingOsd) -> Iterator[DecommissionChange]:
             in_ceph = work.store_task(replace(request, disks=disks))
             text = f"{', '.join(disks)} must stay unused"
             yield DecommissionChange(
-                Action.SET, request.name.part("disk", "of old"), request.host, text, in_ceph
+                Action.SET, request.name.part("disk", link="of old"), request.host, text, in_ceph
             )
 
 
@@ -213,23 +221,26 @@ def _wipe(osd: LeavingOsd) -> Iterator[DecommissionChange]:
     """Yield the wipe of a destroyed OSD's database volume or, with --zap, of all its devices."""
     request = osd.request
     if request.destroys and request.needs_wipe and osd.old_osd is None and osd.host:
-        what, why = "database", "the new OSD needs its space on the metadata device"
+        what = "database"
+        why = "the new OSD needs its space on the metadata device"
         if request.zap:
             cause = "it is rebuilt" if request.source is Source.REBUILD else "--zap was given"
-            what, why = "devices", f"{cause}: {', '.join(request.disks) or 'if found'}"
+            what = "devices"
+            why = f"{cause}: {', '.join(request.disks) or 'if found'}"
         why = "; ".join((why, *retired_disks.partition_warnings(osd.host, request.uuid)))
         wipe: WipedOsd = {"key": request.key, "uuid": request.uuid, "data": request.zap}
         yield DecommissionChange(
-            Action.DESTROY, request.name.part(what), request.host, why, {}, {"wiped": wipe}
+            Action.DESTROY, request.name.part(what), request.host, why, on_host={"wiped": wipe}
         )
 
 
 def _completion(osd: LeavingOsd) -> Iterator[DecommissionChange]:
     """Yield the change that closes the request, once the old OSD is gone and any new one is up."""
-    request, new = osd.request, osd.successor
+    request = osd.request
+    new = osd.successor
     if request.done or osd.old_osd or request.goal is OsdGoal.KEEP:
         return
-    subject = request.name.part("request", "for")
+    subject = request.name.part("request", link="for")
     # A drained OSD is gone from Ceph here, so `restore` only deletes the request.
     if request.goal is OsdGoal.DRAIN:
         in_ceph = _ceph_task(request, "restore")
@@ -255,11 +266,12 @@ def _weight_of_new_disk(osd: LeavingOsd, uuid: str) -> float | None:
     Ceph does not adjust the weight itself. With the old weight, a smaller disk would become
     too full. Return None if the size is unknown or nearly unchanged.
     """
-    request, disks = osd.request, osd.host.devices if osd.host else ()
+    request = osd.request
+    disks = osd.host.devices if osd.host else ()
     new_size = next((disk.size for disk in disks if disk.osd and disk.osd.uuid == uuid), 0)
     # If the request has no size, estimate it: a CRUSH weight is normally the size in TiB.
     old_size = request.size or request.weight * TIB
-    if not new_size or not old_size or abs(new_size / old_size - 1) < SAME_SIZE:
+    if not new_size or not old_size or abs(new_size / old_size - 1) < SIZE_TOLERANCE:
         return None
     return round(request.weight * new_size / old_size, 5)
 
@@ -295,8 +307,9 @@ def _movement_reason(moving: Sequence[LeavingOsd]) -> Reason:
         return Reason(code="OsdDataCannotMove", message=text)
     # `objection` says why the OSD is not yet safe to destroy.
     parts = [f"{osd.request.name}: {osd.state.objection}{_hint(osd)}" for osd in moving]
-    text = "; ".join(filter(None, (*parts, movement.estimate(cluster))))
-    return Reason(code="OsdDraining", message=text, transient=True)
+    if estimate := movement.estimate(cluster):
+        parts.append(estimate)
+    return Reason(code="OsdDraining", message="; ".join(parts), transient=True)
 
 
 def _hint(osd: LeavingOsd) -> str:

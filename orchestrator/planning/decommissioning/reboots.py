@@ -50,7 +50,8 @@ def boot_marker(host: Host) -> str:
 
 def has_begun(facts: Facts, name: HostName) -> bool:
     """Return whether the host's reboot has begun: it is unreachable, or has booted again."""
-    boot_before, host = facts.requests.reboots.get(name, RebootRequest()).boot, facts.hosts[name]
+    boot_before = facts.requests.reboots.get(name, RebootRequest()).boot
+    host = facts.hosts[name]
     return bool(boot_before) and (not host.reachable or boot_before != boot_marker(host))
 
 
@@ -100,15 +101,17 @@ def choose_hosts(facts: Facts, names: Sequence[HostName], *, only_asking: bool) 
         chosen = list(dict.fromkeys(names))
     else:
         chosen = [name for name in in_use if not decommissioning.is_drained(facts, name)]
-    away = unreachable_before_reboot(facts, chosen)
-    if away and names:
-        raise RefusedError(f"{away[0]} is unreachable; bring it back, or name the others")
+    unreachable = unreachable_before_reboot(facts, chosen)
+    if unreachable and names:
+        raise RefusedError(f"{unreachable[0]} is unreachable; bring it back, or name the others")
     for name in chosen:
-        if name not in away and (why := foreign_request_reason(facts, name)):
+        if name not in unreachable and (why := foreign_request_reason(facts, name)):
             raise RefusedError(why)
     # Whether an unreachable host asks for a reboot is unknown.
     return [
-        name for name in chosen if not only_asking or name in away or facts.hosts[name].wants_reboot
+        name
+        for name in chosen
+        if not only_asking or name in unreachable or facts.hosts[name].wants_reboot
     ]
 
 
@@ -121,14 +124,14 @@ def _require_resumable(facts: Facts, remaining: list[HostName], names: Sequence[
             f"an earlier reboot has not ended for {join_limited(remaining)}; go on with "
             "--all, or give it up with --cancel"
         )
-    away = unreachable_before_reboot(facts, remaining)
-    if away == remaining:
+    unreachable = unreachable_before_reboot(facts, remaining)
+    if unreachable == remaining:
         raise RefusedError(
-            f"an earlier reboot still waits for {join_limited(away)} to be reachable; to begin "
-            "a new one, give it up with --cancel"
+            f"an earlier reboot still waits for {join_limited(unreachable)} to be reachable; "
+            "to begin a new one, give it up with --cancel"
         )
     for name in remaining:
-        if name not in away and (why := foreign_request_reason(facts, name)):
+        if name not in unreachable and (why := foreign_request_reason(facts, name)):
             raise RefusedError(why)
 
 
@@ -142,21 +145,11 @@ def reboot_groups(facts: Facts, names: Collection[HostName]) -> list[Group]:
     active mgr and MDS come last, so that these fail over only once. Hosts that are
     unreachable for another cause are in no group.
     """
-    cluster, daemon_rows = require_cluster(facts), roster.rows(facts)
+    cluster = require_cluster(facts)
     # Group by a CRUSH bucket type that the pools use as their failure domain, such as `rack`.
-    domain_type = next(
-        (
-            bucket_type
-            for bucket_type in survival.levels(cluster)
-            if bucket_type in cluster.failure_domains
-        ),
-        "host",
-    )
-    daemon_types: dict[HostName, set[str]] = {name: set() for name in names}
-    redundant_types = {*DaemonType, "keepalived"} - {"osd"}
-    for row in (*daemon_rows, *roster.addons(facts)):  # one row for each daemon and add-on
-        if row.host and row.host in daemon_types and row.type in redundant_types:
-            daemon_types[row.host].add(row.type)
+    domain_types = [level for level in survival.levels(cluster) if level in cluster.failure_domains]
+    domain_type = domain_types[0] if domain_types else "host"
+    daemon_types = _redundant_types_by_host(facts, names)
     already_rebooting = tuple(name for name in names if has_begun(facts, name))
     skipped = {*already_rebooting, *unreachable_before_reboot(facts, names)}
     others = (facts.hosts[name] for name in names if name not in skipped)
@@ -165,21 +158,37 @@ def reboot_groups(facts: Facts, names: Collection[HostName]) -> list[Group]:
     )
     ordered: list[Group] = []
     for hosts in hosts_by_domain.values():
-        # Each host joins the first group that has no daemon of its types. Some groups stay empty.
-        domain_groups: list[list[HostName]] = [[] for _ in hosts]
-        for host in hosts:
-            without_conflict = (
-                group
-                for group in domain_groups
-                if not any(daemon_types[member] & daemon_types[host.name] for member in group)
-            )
-            next(without_conflict).append(host.name)
-        ordered += [tuple(group) for group in domain_groups if group]
+        ordered += _split_by_daemon_types([host.name for host in hosts], daemon_types)
     in_maintenance = {request.host for request in decommissioning.maintenances(facts)}
     ordered.sort(
         key=lambda group: (in_maintenance.isdisjoint(group), len(active_daemons(facts, group)))
     )
     return [already_rebooting, *ordered] if already_rebooting else ordered
+
+
+def _redundant_types_by_host(facts: Facts, names: Collection[HostName]) -> dict[HostName, set[str]]:
+    """Return, for each host, its types of daemons of which only one may be down at a time."""
+    daemon_types: dict[HostName, set[str]] = {name: set() for name in names}
+    redundant_types = {*DaemonType, "keepalived"} - {"osd"}
+    for row in (*roster.rows(facts), *roster.addons(facts)):
+        if row.host and row.host in daemon_types and row.type in redundant_types:
+            daemon_types[row.host].add(row.type)
+    return daemon_types
+
+
+def _split_by_daemon_types(
+    names: Iterable[HostName], daemon_types: Mapping[HostName, set[str]]
+) -> list[Group]:
+    """Put each host into the first group that has no daemon of its types."""
+    groups: list[list[HostName]] = []
+    for name in names:
+        for group in groups:
+            if not any(daemon_types[member] & daemon_types[name] for member in group):
+                group.append(name)
+                break
+        else:
+            groups.append([name])
+    return [tuple(group) for group in groups]
 
 
 def active_daemons(facts: Facts, group: Group) -> list[str]:
@@ -218,7 +227,8 @@ def plan_lines(facts: Facts, order: Sequence[Group]) -> Iterator[str]:
 
 def unsettled_reasons(facts: Facts) -> Iterator[str]:
     """Yield why the next group must wait: Ceph has not recovered from the last reboot yet."""
-    if not (cluster := facts.cluster) or not cluster.requests.are_known or cluster.failed_queries:
+    cluster = facts.cluster
+    if not cluster or not cluster.requests.are_known or cluster.failed_queries:
         yield "Ceph does not answer"
         return
     if not cluster.mgr.available:
@@ -248,7 +258,8 @@ def not_back_reasons(facts: Facts, before: Mapping[HostName, RebootRequest]) -> 
     `before` has their requests as they were read earlier, because the mons may be down now.
     """
     for name, request in before.items():
-        if not (host := facts.hosts.get(name)) or not host.reachable:
+        host = facts.hosts.get(name)
+        if not host or not host.reachable:
             yield f"{name} is unreachable"
         elif boot_marker(host) == request.boot:
             yield f"{name} has not gone down yet"
@@ -280,7 +291,9 @@ def hand_over(facts: Facts, group: Group) -> Iterator[DecommissionChange]:
 
 def return_to_service(facts: Facts, group: Collection[HostName]) -> Iterator[DecommissionChange]:
     """Yield the changes that end the maintenance of these hosts, unless somebody else began it."""
-    for name in (name for name in group if not foreign_request_reason(facts, name)):
+    for name in group:
+        if foreign_request_reason(facts, name):
+            continue
         task = RetirementOrder(key=StoredRequests.hosts.key(name), action="return")
         yield _host_change(Action.RELEASE, name, "it returns to service", {"orders": task})
 

@@ -22,18 +22,18 @@ from orchestrator.planning.decommissioning.request_change import (
 from orchestrator.planning.hosts import host_names
 from orchestrator.shared.wording import pluralize
 
-_SHOWN = 20
+_MAX_LISTED = 20
 """The maximum number of OSDs that get a line of their own."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class _Rebuilding(RequestChange):
+class _RebuildChange(RequestChange):
     """A change after which OSDs are rebuilt. It is carried out when none is left."""
 
     shows_forecast: bool = False
 
     def blocker(self, plan: Plan) -> str:
-        """The new OSDs follow these files, so they must be the current ones."""
+        """Return a message if newer manifests were applied, because new OSDs would follow ours."""
         return "; ".join(why.message for why in plan.blocked if why.code == terms.CONFLICT)
 
     def is_carried_out(self, plan: Plan, facts: Facts) -> bool:
@@ -45,10 +45,11 @@ class _Rebuilding(RequestChange):
         request = facts.requests.rebuild
         if facts.cluster is None or not facts.requests.are_known:
             return False
-        asked = {
-            uuid for own in self.to_store if isinstance(own, RebuildRequest) for uuid in own.uuids
-        }
-        remaining = asked & {osd.uuid for osd in facts.cluster.osds}
+        requested_uuids: set[str] = set()
+        for stored in self.to_store:
+            if isinstance(stored, RebuildRequest):
+                requested_uuids.update(stored.uuids)
+        remaining = requested_uuids & {osd.uuid for osd in facts.cluster.osds}
         return request.paused if request else bool(remaining)
 
 
@@ -56,26 +57,25 @@ def begin(
     spec: CephClusterSpec, facts: Facts, ids: Sequence[OsdId], *, force: bool
 ) -> RequestChange:
     """Build the request to rebuild these OSDs, or without ids all that differ from the manifest."""
-    rebuild = _state(spec, facts)
-    chosen = rebuilds.in_order(_named(rebuild, ids) if ids else _differing(rebuild))
+    rebuild = _rebuild_state(spec, facts)
+    chosen = rebuilds.in_order(_osds_with_ids(rebuild, ids) if ids else _differing_osds(rebuild))
     if not chosen:
-        return RequestChange(lines=(_nothing_differs(rebuild),))
+        return RequestChange(lines=(_nothing_differs_text(rebuild),))
     blockers = _blockers(rebuild, chosen, force=force)
     if blockers and (ids or len(blockers) == len(chosen)):
         raise RefusedError(next(iter(blockers.values())))
     osds = [osd for osd in chosen if osd.id not in blockers]
     earlier = rebuild.request
     # Earlier OSDs must not lose replicas because this command has --force, nor the other way round.
-    if earlier.force != force and {osd.uuid for osd in rebuild.waiting} & set(earlier.uuids) - {
-        osd.uuid for osd in osds
-    }:
+    other_earlier_uuids = set(earlier.uuids) - {osd.uuid for osd in osds}
+    if earlier.force != force and any(osd.uuid in other_earlier_uuids for osd in rebuild.waiting):
         raise RefusedError(
             f"a rebuild {'with' if earlier.force else 'without'} --force is under way; wait for "
             "its end, or use `orchestrator osd rebuild --cancel`"
         )
     uuids = tuple(dict.fromkeys((*earlier.uuids, *(osd.uuid for osd in osds))))
-    left_out = (f"left out: {why}" for why in list(blockers.values())[:_SHOWN])
-    return _Rebuilding(
+    left_out = (f"left out: {why}" for why in list(blockers.values())[:_MAX_LISTED])
+    return _RebuildChange(
         lines=(*_lines(rebuild, osds, force=force), *left_out),
         to_store=(RebuildRequest(uuids=uuids, force=force),),
     )
@@ -92,13 +92,13 @@ def pause(spec: CephClusterSpec, facts: Facts) -> RequestChange:
 
 
 def resume(spec: CephClusterSpec, facts: Facts) -> RequestChange:
-    rebuild = _state(spec, facts)
+    rebuild = _rebuild_state(spec, facts)
     if not rebuild.request.paused:
-        return _Rebuilding(lines=("no rebuild is paused",))
+        return _RebuildChange(lines=("no rebuild is paused",))
     lines = (f"go on with the rebuild of {rebuilds.names(rebuild.waiting) or 'no OSD'}",)
     if rebuild.request.uuids:
-        return _Rebuilding(lines=lines, to_store=(replace(rebuild.request, paused=False),))
-    return _Rebuilding(lines=lines, to_delete=(rebuild.request,))
+        return _RebuildChange(lines=lines, to_store=(replace(rebuild.request, paused=False),))
+    return _RebuildChange(lines=lines, to_delete=(rebuild.request,))
 
 
 def cancel(spec: CephClusterSpec, facts: Facts) -> RequestChange:
@@ -111,39 +111,42 @@ def cancel(spec: CephClusterSpec, facts: Facts) -> RequestChange:
         )
     lines = [f"leave as they are: {rebuilds.names(rebuild.waiting) or 'no further OSD'}"]
     current = rebuild.current
-    exists = current and any(osd.uuid == current.uuid for osd in rebuild.cluster.osds)
-    kept = osd_requests.cancellation([current] if current and exists else [])
+    exists = current is not None and any(osd.uuid == current.uuid for osd in rebuild.cluster.osds)
+    cancellation = osd_requests.cancellation([current] if current and exists else [])
     if current and not exists and current.goal is OsdGoal.REPLACE:
         lines.append(f"{current.name} is destroyed already, so it is created again")
     return replace(
-        kept, lines=(*lines, *kept.lines), to_delete=(rebuild.request,), shows_forecast=False
+        cancellation,
+        lines=(*lines, *cancellation.lines),
+        to_delete=(rebuild.request,),
+        shows_forecast=False,
     )
 
 
-def _state(spec: CephClusterSpec, facts: Facts) -> Rebuild:
+def _rebuild_state(spec: CephClusterSpec, facts: Facts) -> Rebuild:
     spec = host_names.resolve_in_spec(spec, facts)
     return Rebuild(spec=spec, view=View.of(facts), cluster=require_cluster(facts))
 
 
 def _require_open(spec: CephClusterSpec, facts: Facts) -> Rebuild:
-    rebuild = _state(spec, facts)
+    rebuild = _rebuild_state(spec, facts)
     if not (rebuild.waiting or rebuild.current or facts.requests.rebuild):
         raise RefusedError("no rebuild of OSDs is under way")
     return rebuild
 
 
-def _named(rebuild: Rebuild, ids: Sequence[OsdId]) -> list[Osd]:
+def _osds_with_ids(rebuild: Rebuild, ids: Sequence[OsdId]) -> list[Osd]:
     osds = {osd.id: osd for osd in rebuild.cluster.osds if osd.uuid != DESTROYED}
     if unknown := set(ids) - osds.keys():
         raise NotFoundError(f"the cluster has no osd.{min(unknown)}")
     return [osds[osd_id] for osd_id in ids]
 
 
-def _differing(rebuild: Rebuild) -> list[Osd]:
+def _differing_osds(rebuild: Rebuild) -> list[Osd]:
     return [osd.osd for osd in rebuild.deployed.values() if any(osd.differences())]
 
 
-def _nothing_differs(rebuild: Rebuild) -> str:
+def _nothing_differs_text(rebuild: Rebuild) -> str:
     known = {DESTROYED, *rebuild.deployed}
     unknown = [osd for osd in rebuild.cluster.osds if osd.uuid not in known]
     doubt = f"; on no reachable host, and so not compared: {rebuilds.names(unknown)}"
@@ -152,11 +155,12 @@ def _nothing_differs(rebuild: Rebuild) -> str:
 
 def _blockers(rebuild: Rebuild, osds: Sequence[Osd], *, force: bool) -> dict[OsdId, str]:
     """Return why some of these OSDs cannot be rebuilt, by id."""
-    goals = {request.uuid: request for request in rebuild.cluster.requests.osds.values()}
+    requests_by_uuid = {request.uuid: request for request in rebuild.cluster.requests.osds.values()}
     blockers = {}
     for osd in osds:
         no_room = "" if force else rebuild.lack_of_domains(osd)
-        if (request := goals.get(osd.uuid)) and request is not rebuild.current:
+        request = requests_by_uuid.get(osd.uuid)
+        if request and request is not rebuild.current:
             why = f"it has a request to {request.goal} it"
         elif no_room:
             why = f"its data has no place to go: {no_room}. Add disks, or accept fewer replicas "
@@ -170,10 +174,10 @@ def _blockers(rebuild: Rebuild, osds: Sequence[Osd], *, force: bool) -> dict[Osd
 
 def _lines(rebuild: Rebuild, osds: Sequence[Osd], *, force: bool) -> Iterator[str]:
     yield f"rebuild {pluralize(len(osds), 'OSD')}, one after the other, each with its id:"
-    for osd in osds[:_SHOWN]:
+    for osd in osds[:_MAX_LISTED]:
         yield f"  osd.{osd.id} on {osd.host}: {rebuild.describe(osd)}"
-    if len(osds) > _SHOWN:
-        yield f"  and {len(osds) - _SHOWN} more, by host and id"
+    if len(osds) > _MAX_LISTED:
+        yield f"  and {len(osds) - _MAX_LISTED} more, by host and id"
     yield "for each: move its data to other OSDs, destroy it, WIPE its devices, and create it again"
     if force:
         yield "where its data has no other place, REPLICAS WILL BE MISSING meanwhile (--force)"

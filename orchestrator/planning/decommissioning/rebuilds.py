@@ -96,8 +96,8 @@ class Rebuild:
         """The OSDs that have not begun, in order. One that is drained or removed is left out."""
         leaving = {request.uuid for request in decommissioning.osd_requests(self.view)}
         osds = {osd.uuid: osd for osd in self.cluster.osds if osd.uuid not in {*leaving, DESTROYED}}
-        is_confirmed = self.fields - self.view.unconfirmed_fields
-        migrating = (osd.uuid for osd in self.migrating) if is_confirmed else ()
+        confirmed_fields = self.fields - self.view.unconfirmed_fields
+        migrating = (osd.uuid for osd in self.migrating) if confirmed_fields else ()
         uuids = dict.fromkeys((*self.request.uuids, *migrating))
         return [osds[uuid] for uuid in uuids if uuid in osds]
 
@@ -118,7 +118,7 @@ class Rebuild:
         request = osd_requests.new_request(self.view, self.cluster, osd)
         deployed = self.deployed[osd.uuid]
         sizes = (request.database_mb, deployed.database_share_mb())
-        database_mb = min(filter(None, sizes), default=0)
+        database_mb = min((size for size in sizes if size), default=0)  # 0 means no limit
         return replace(
             request, goal=OsdGoal.REPLACE, source=Source.REBUILD, zap=True, database_mb=database_mb
         )
@@ -174,7 +174,8 @@ def names(osds: Sequence[Osd]) -> str:
 @needs_admin_host
 def propose(inputs: Inputs, context: Context) -> Proposal:
     """Propose to begin the next OSD, and list those that follow."""
-    view, annotations = inputs.views.cluster_hosts, inputs.objects.cluster.annotations
+    view = inputs.views.cluster_hosts
+    annotations = inputs.objects.cluster.annotations
     cluster = view.cluster
     if cluster is None or context.known_osds is None or decommissioning.are_requests_unknown(view):
         return Proposal(notices=tuple(_store_notices(context.spec)))
@@ -199,9 +200,10 @@ def cancellations(rebuild: Rebuild) -> Iterator[DecommissionChange]:
     is_migrating = rebuild.fields and (deployed is None or any(deployed.migrations()))
     exists = any(osd.uuid == current.uuid for osd in rebuild.cluster.osds)
     if exists and not is_migrating and current.uuid not in rebuild.request.uuids:
-        keeping = work.store_task(replace(current, goal=OsdGoal.KEEP))
-        subject, why = current.name.part("request", "to keep"), "its rebuild was taken back"
-        yield DecommissionChange(Action.CREATE, subject, current.host, why, keeping)
+        in_ceph = work.store_task(replace(current, goal=OsdGoal.KEEP))
+        subject = current.name.part("request", link="to keep")
+        why = "its rebuild was taken back"
+        yield DecommissionChange(Action.CREATE, subject, current.host, why, in_ceph)
 
 
 def _next_change(rebuild: Rebuild) -> tuple[list[DecommissionChange], list[Reason]]:
@@ -209,17 +211,18 @@ def _next_change(rebuild: Rebuild) -> tuple[list[DecommissionChange], list[Reaso
     if rebuild.current:
         return [], []
     if not rebuild.waiting:
-        return list(_ending(rebuild)), []
+        return list(_request_removal(rebuild)), []
     if why := _cluster_blocker(rebuild):
         return [], [why]
     osds_by_blocker: dict[str, list[Osd]] = {}
     for osd in rebuild.waiting:  # one that cannot be rebuilt does not hold up the others
-        lacks_room = not rebuild.may_lack_replicas(osd) and rebuild.lack_of_domains(osd)
-        if text := _no_room_text(lacks_room) if lacks_room else rebuild.blocker(osd):
+        no_room = "" if rebuild.may_lack_replicas(osd) else rebuild.lack_of_domains(osd)
+        text = _no_room_text(no_room) if no_room else rebuild.blocker(osd)
+        if text:
             osds_by_blocker.setdefault(text, []).append(osd)
         else:
-            return _beginning(rebuild, osd)
-    return [], [_blocked(osds, text) for text, osds in osds_by_blocker.items()]
+            return _begin_osd(rebuild, osd)
+    return [], [_blocked_reason(osds, text) for text, osds in osds_by_blocker.items()]
 
 
 def _cluster_blocker(rebuild: Rebuild) -> Reason | None:
@@ -240,22 +243,22 @@ def _cluster_blocker(rebuild: Rebuild) -> Reason | None:
     return Reason(code="RebuildWaits", message=text, transient=True)
 
 
-def _beginning(rebuild: Rebuild, osd: Osd) -> tuple[list[DecommissionChange], list[Reason]]:
+def _begin_osd(rebuild: Rebuild, osd: Osd) -> tuple[list[DecommissionChange], list[Reason]]:
     """Return the change that stores this OSD's replacement, or why its data has no room."""
-    request, forecast = rebuild.replacement(osd), rebuild.cluster.forecast
+    request = rebuild.replacement(osd)
+    forecast = rebuild.cluster.forecast
     lacks_capacity = forecast.blocker(request.key) if forecast else ""
     if lacks_capacity and forecast and forecast.transient:
         text = f"the rebuild of {request.name} waits: {lacks_capacity}"
         return [], [Reason(code="RebuildWaits", message=text, transient=True)]
     no_room = rebuild.lack_of_domains(osd) or lacks_capacity
     if no_room and not rebuild.may_lack_replicas(osd):
-        return [], [_blocked([osd], _no_room_text(no_room))]
+        return [], [_blocked_reason([osd], _no_room_text(no_room))]
     change = _change(rebuild, osd)
     if no_room:
         why = f"{change.reason}. REPLICAS WILL BE MISSING meanwhile: {no_room}"
-        return [
-            replace(change, reason=why, in_ceph=work.store_task(replace(request, force=True)))
-        ], []
+        store_forced = work.store_task(replace(request, force=True))
+        return [replace(change, reason=why, in_ceph=store_forced)], []
     drain = {"key": request.key, "osd": osd.id, "reweight": 0}
     return [replace(change, in_ceph=work.store_task(request), moves=(drain,))], []
 
@@ -267,12 +270,14 @@ def _change(rebuild: Rebuild, osd: Osd) -> DecommissionChange:
     return DecommissionChange(Action.REBUILD, subject, host, rebuild.describe(osd))
 
 
-def _ending(rebuild: Rebuild) -> Iterator[DecommissionChange]:
+def _request_removal(rebuild: Rebuild) -> Iterator[DecommissionChange]:
     # A pause without OSDs stays, because the manifest may ask for some later.
     if rebuild.request.uuids:
         subject = Subject(Noun.PART, "request to rebuild OSDs")
         forget: work.InCeph = {"orders": {"key": REBUILD_KEY, "action": "forget"}}
-        yield DecommissionChange(Action.REMOVE, subject, None, "no OSD is left", forget)
+        yield DecommissionChange(
+            Action.REMOVE, subject, host=None, reason="no OSD is left", in_ceph=forget
+        )
 
 
 def _no_room_text(why: str) -> str:
@@ -283,7 +288,7 @@ def _no_room_text(why: str) -> str:
     )
 
 
-def _blocked(osds: Sequence[Osd], why: str) -> Reason:
+def _blocked_reason(osds: Sequence[Osd], why: str) -> Reason:
     return Reason(code="RebuildBlocked", message=f"no rebuild of {names(osds)}: {why}")
 
 
@@ -320,6 +325,7 @@ def into_status(status: Mapping[str, Any], spec: CephClusterSpec, view: View) ->
     if not rebuild.fields:
         return dict(status)
     pending = {osd.id for osd in rebuild.migrating}
-    pending |= {rebuild.current.id} if rebuild.current else set()
+    if rebuild.current:
+        pending.add(rebuild.current.id)
     osd = {**storage["osd"], "migrationStatus": {"pending": len(pending)}}
     return {**status, "storage": {**storage, "osd": osd}}

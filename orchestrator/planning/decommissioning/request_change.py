@@ -61,7 +61,8 @@ class RequestChange:
         in `forecast.asked`: changes that move data, such as marking an OSD out. Edits with the same
         `key` are judged together. A `forced` edit is made even if it does harm.
         """
-        if not (forecast := plan.forecast):
+        forecast = plan.forecast
+        if not forecast:
             return ""
         osds = {request.id for request in self.to_store if isinstance(request, OsdRequest)}
         edit_keys = {  # under these keys, the forecast has judged the data movement of our OSDs
@@ -88,11 +89,13 @@ class RequestChange:
         osds = [
             osd for osd in leaving_osd.find_all(self.predict_facts(facts)) if osd.request in new
         ]
-        changes = [_request_change(Action.CREATE, "store", request) for request in new]
-        changes += [_request_change(Action.REMOVE, "forget", request) for request in self.to_delete]
+        changes = [_plan_change(Action.CREATE, "store", request) for request in new]
+        changes += [_plan_change(Action.REMOVE, "forget", request) for request in self.to_delete]
         for osd in osds:  # mark it out or in right away, unless the plan has held that back
             changes += [
-                mark for mark in osd_steps.out_or_in_work(osd) if mark.change in plan.changes
+                marking
+                for marking in osd_steps.out_or_in_work(osd)
+                if marking.change in plan.changes
             ]
         return next(work.steps(plan.layout, changes), None)
 
@@ -101,9 +104,12 @@ class RequestChange:
         cluster = facts.cluster
         if cluster is None or not cluster.requests.are_known or "osds" in cluster.failed_queries:
             return False
-        move, keys = cluster.move, {request.key for request in self.to_store}
+        keys = {request.key for request in self.to_store}
+        move = cluster.move
         # `move` is the progress of a throttled backfill. `due` means that it has work for us now.
-        is_moving = move and (move.due or move.waiting_pgs or move.moving_pgs or move.error)
+        is_moving = move is not None and any(
+            (move.due, move.waiting_pgs, move.moving_pgs, move.error)
+        )
         requests = (*self.to_store, *self.to_delete)
         if is_moving and any(isinstance(request, OsdRequest) for request in requests):
             return False  # the throttled move must end, and restore the options that it changed
@@ -149,7 +155,7 @@ def _is_new_disk(decision: Decision, request: OsdRequest) -> bool:
     return is_blocked and decision.host == request.host
 
 
-def _request_change(action: Action, verb: RetirementAction, request: Request) -> DecommissionChange:
+def _plan_change(action: Action, verb: RetirementAction, request: Request) -> DecommissionChange:
     task: RetirementOrder = {"key": request.key, "action": verb, "request": request.document}
     host = None if isinstance(request, RebuildRequest) else request.host
     name = request.name if isinstance(request, OsdRequest) else host or "OSDs"
@@ -160,7 +166,7 @@ def _request_change(action: Action, verb: RetirementAction, request: Request) ->
 def require_cluster(facts: Facts) -> Cluster:
     """Return `facts.cluster`, or raise RefusedError if its OSDs or requests are unknown."""
     cluster = facts.cluster
-    if cluster is None and (note := shutdown_note.read({}, facts)):
+    if cluster is None and (note := shutdown_note.read(annotations={}, facts=facts)):
         raise RefusedError(shutdown_note.reason(note).message)
     if cluster is None:
         raise RefusedError("the mons do not answer; `orchestrator plan` says why")

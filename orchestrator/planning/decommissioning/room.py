@@ -30,7 +30,7 @@ def too_few_domains_message(cluster: Cluster, leaving: Collection[OsdId]) -> str
             domain_count = take.places(remaining_osds)
             if domain_count < take.copies:
                 # `levels` has a (count, bucket type) pair for each `choose` step of the rule.
-                domain_type = take.levels[-1][1]
+                _, domain_type = take.levels[-1]
                 return (
                     f"pool {pool.name} needs {take.copies} failure domains of the type "
                     f"{domain_type}, and its rule finds {domain_count} among the other OSDs"

@@ -77,7 +77,7 @@ def successors(
     # Judge the hosts as they will be after maintenance, by leaving those requests out.
     inventory = DiskInventory(
         spec=spec,
-        facts=decommissioning.with_requests(facts, (), maintenance_keys),
+        facts=decommissioning.with_requests(facts, added=(), removed=maintenance_keys),
         fsid=cluster.fsid,
     )
     for request in requests:
@@ -120,43 +120,42 @@ class Successor:
         yield from retired_disks.partition_warnings(self.host, self.request.uuid)
         # `other_devices` has the `metadataDevice` and `walDevice` that the manifest names.
         # `selector` is the host's part of `spec.storage`. Its `filters` select such devices too.
-        db_and_wal_devices, selector = (
-            self._settings.other_devices,
-            self.disk_inventory.selector(self.host),
-        )
+        db_and_wal_devices = self._settings.other_devices
+        selector = self.disk_inventory.selector(self.host)
         if self._databases and not db_and_wal_devices and not (selector and selector.filters):
             yield (
                 "the manifest names no metadataDevice for it, so its database will be on its data "
-                f"device; the old OSD uses {', '.join(map(_name, self._databases))}"
+                f"device; the old OSD uses {', '.join(map(_path_text, self._databases))}"
             )
         for key, name in db_and_wal_devices.items():
             disk = find_device(name, self.host.devices)
             if disk is None or disk.error:
                 yield f"it waits for its {key} {name}, which is missing or cannot be read"
-        for disk, asked in self._selected_data:
+        for disk, entry in self._selected_data:
             if self.request.zap:
                 # A link /dev/disk/by-id/lvm-pv-uuid-* exists only while the disk belongs to LVM.
-                if asked.name.startswith(logical_volumes.PV_LINK):
-                    yield f"the wipe deletes the link {asked.name}; name {_name(disk)} instead"
-                for _, why in request_mismatches(disk, self.host, asked):
-                    yield f"it cannot use {_name(disk)} again: {why}"
-            elif disk.type in metadata.PARTS and asked.name:  # a partition or logical volume
-                yield f"create {asked.name} on the new disk, or use the old one again with --zap"
+                if entry.name.startswith(logical_volumes.PV_LINK):
+                    yield f"the wipe deletes the link {entry.name}; name {_path_text(disk)} instead"
+                for _, why in request_mismatches(disk, self.host, entry):
+                    yield f"it cannot use {_path_text(disk)} again: {why}"
+            elif disk.type in metadata.PARTS and entry.name:  # a partition or logical volume
+                yield f"create {entry.name} on the new disk, or use the old one again with --zap"
 
     def _device_blockers(self, key: str, name: str, disk: Device) -> Iterator[str]:
         """Yield why `disk` cannot serve the new OSD. The manifest has it as `key: name`.
 
         `key` is `metadataDevice` or `walDevice`.
         """
-        settings, tree = self._settings, self._devices_after_wipe
+        settings = self._settings
+        tree = self._devices_after_wipe
         old_volumes = (old for old in self._databases if old.name in disk.children)
-        if volume_names := " or ".join(map(_name, old_volumes)):
+        if volume_names := " or ".join(map(_path_text, old_volumes)):
             yield (
                 f"{key} {name} is divided into volumes or partitions of your own. "
                 f"Name {volume_names} as {key} in the entry of this OSD in `devices`"
             )
         if name.startswith(logical_volumes.PV_LINK) and not disk.children:
-            yield f"the wipe deletes the link {name}. Name {_name(disk)} as {key}"
+            yield f"the wipe deletes the link {name}. Name {_path_text(disk)} as {key}"
         for _, why in metadata.device_problems(key, disk, settings, tree, self.disk_inventory.fsid):
             yield f"{why}. Name another {key} in the manifest"
         if disk.type in metadata.PARTS and settings.osds_per_device > 1:
@@ -181,10 +180,13 @@ class Successor:
         """
         selector = self.disk_inventory.selector(self.host)
         disks = retired_disks.data_devices(self.host, self.request.uuid)
-        lasting = (
+        persistent_disks = (
             disk for disk in disks if disk.type != "crypt" and not after_wipe.is_generated(disk)
         )
-        return [(disk, asked) for disk in lasting if selector and (asked := selector.request(disk))]
+        if selector is None:
+            return []
+        requests = ((disk, selector.request(disk)) for disk in persistent_disks)
+        return [(disk, request) for disk, request in requests if request]
 
     @cached_property
     def _settings(self) -> OsdSettings:
@@ -198,14 +200,13 @@ class Successor:
             return request.settings
         if selector is None:
             return OsdSettings()
-        parents = filter(None, map(Tree(host=self.host).parent, self._databases))
-        sharing = (
-            entry.settings
-            for disk in (*self._databases, *parents)
-            for entry in selector.entries.values()
-            if set(device_names(disk)) & set(entry.settings.other_devices.values())
-        )
-        return next(sharing, selector.settings)
+        tree = Tree(host=self.host)
+        parents = [parent for parent in map(tree.parent, self._databases) if parent]
+        for disk in (*self._databases, *parents):
+            for entry in selector.entries.values():
+                if set(device_names(disk)) & set(entry.settings.other_devices.values()):
+                    return entry.settings
+        return selector.settings
 
     @cached_property
     def _devices_after_wipe(self) -> Tree:
@@ -213,11 +214,12 @@ class Successor:
         return Tree(host=after_wipe.host_without_content(self.host, self._databases))
 
 
-def _name(disk: Device) -> str:
+def _path_text(disk: Device) -> str:
     """Return the name that an admin knows. For a logical volume, that is /dev/GROUP/NAME."""
-    links = (link for link in disk.links if link.split("/")[2] not in {"block", "disk", "mapper"})
-    return (
-        next(links, disk.stable_path)
-        if disk.type == "lvm"
-        else logical_volumes.name_after_wipe(disk)
-    )
+    if disk.type != "lvm":
+        return logical_volumes.name_after_wipe(disk)
+    for link in disk.links:
+        folder_in_dev = link.split("/")[2]
+        if folder_in_dev not in {"block", "disk", "mapper"}:
+            return link
+    return disk.stable_path

@@ -139,14 +139,13 @@ def _is_ours(host: Host, daemon: Daemon, fsid: Fsid) -> bool:
     """
     if daemon.fsid:
         return daemon.fsid == fsid
-    labels = (
-        {disk.osd.fsid for disk in host.devices if disk.osd and str(disk.osd.id) == daemon.id}
-        if daemon.type is DaemonType.OSD
-        else set()
-    )
-    if labels:
-        return labels == {fsid}
-    return _is_host_of(host, fsid) and (bool(host.conf.fsid or daemon.config_hash) or daemon.data)
+    if daemon.type is DaemonType.OSD:
+        labels = [disk.osd for disk in host.devices if disk.osd]
+        label_fsids = {label.fsid for label in labels if str(label.id) == daemon.id}
+        if label_fsids:
+            return label_fsids == {fsid}
+    has_sign_of_owner = bool(host.conf.fsid or daemon.config_hash or daemon.data)
+    return _is_host_of(host, fsid) and has_sign_of_owner
 
 
 def _is_host_of(host: Host, fsid: Fsid) -> bool:

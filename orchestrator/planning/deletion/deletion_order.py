@@ -42,14 +42,14 @@ from orchestrator.planning.proposals import NOTHING, Proposal
 from orchestrator.planning.services import host_services
 from orchestrator.shared import wording
 
-NAMED = 6
+MAX_LISTED = 6
 """How many places a message lists at most."""
 CONF = Subject(Noun.FILE, "/etc/ceph/ceph.conf")
-LOST = "HostUnreachable"
-DELETED = "the cluster is deleted"
-EVERYWHERE = frozenset({"mon", "mgr", "osd", "crash", "ceph-exporter"})
+UNREACHABLE_CODE = "HostUnreachable"
+DELETED_REASON = "the cluster is deleted"
+STANDARD_SERVICES = frozenset({"mon", "mgr", "osd", "crash", "ceph-exporter"})
 """The Ceph services that are part of every cluster that we set up."""
-CONFIRMED = "confirmed by cleanupPolicy"
+CONFIRMED_REASON = "confirmed by cleanupPolicy"
 
 
 def propose(inputs: Inputs) -> Proposal:
@@ -59,8 +59,10 @@ def propose(inputs: Inputs) -> Proposal:
     """
     if inputs.location.is_refused:  # the manifest cannot be applied at all
         return NOTHING
+    spec = inputs.spec
     # In the view `cluster_hosts`, hosts that hold another cluster count as unreachable.
-    spec, facts, fsid = inputs.spec, inputs.views.cluster_hosts, inputs.layout.fsid
+    facts = inputs.views.cluster_hosts
+    fsid = inputs.layout.fsid
     destroy = _sanitize_settings(spec)
     unreachable = tuple(_unreachable_host_reasons(facts, destroy))
     if fsid is None:
@@ -94,8 +96,8 @@ def _unwiped_data_reasons(facts: Facts) -> Iterator[Reason]:
     for fsid, names in locations_by_fsid.items():
         text = (
             "nothing is wiped, because the fsid of this cluster is no longer known. Data of "
-            f"cluster {fsid} is still in {wording.join_limited(list(names), NAMED)}. If that is "
-            "this cluster, restore its fsid. If not, remove spec.cleanupPolicy.confirmation"
+            f"cluster {fsid} is still in {wording.join_limited(list(names), MAX_LISTED)}. If that "
+            "is this cluster, restore its fsid. If not, remove spec.cleanupPolicy.confirmation"
         )
         yield Reason(code="WipeImpossible", message=text)
 
@@ -120,7 +122,7 @@ def _foreign_daemons(facts: Facts) -> Iterator[str]:
     active = (f"mds.{rank.get('name', '?')}" for rank in ranks if isinstance(rank, Mapping))
     yield from (name for name in active if name not in names)
     services = (status.get("servicemap") or {}).get("services") or {}
-    types = {daemon.type.about.service for daemon in daemons} | EVERYWHERE
+    types = {daemon.type.about.service for daemon in daemons} | STANDARD_SERVICES
     yield from (str(name) for name in services if name not in types)
 
 
@@ -140,7 +142,7 @@ def _unreachable_host_reasons(facts: Facts, destroy: Sanitizing | None) -> Itera
     because Kubernetes itself removes its pods. `places_daemons` is true in Kubernetes.
     """
     for host in facts.hosts.values():
-        is_lost_node = host.platform.places_daemons and host.unreachable_code == LOST
+        is_lost_node = host.platform.places_daemons and host.unreachable_code == UNREACHABLE_CODE
         if not host.reachable and (destroy or not is_lost_node):
             text = (
                 f"it may still have parts of the cluster: {host.error or 'unreachable'}; the "
@@ -160,9 +162,10 @@ def _stop_steps(
     """
     pairs = cluster_parts.installed_daemons(parts, *kinds)
     if pairs:
-        removals = [(host, daemon, DELETED) for host, daemon in pairs]
+        removals = [(host, daemon, DELETED_REASON) for host, daemon in pairs]
+        first_host, _ = pairs[0]
         yield daemon_removal.step(
-            Phase.REMOVAL, removals, DataPolicy.KEEP, fsid, (), pairs[0][0].name
+            Phase.REMOVAL, removals, DataPolicy.KEEP, fsid, mons=(), admin_host=first_host.name
         )
 
 
@@ -205,26 +208,30 @@ def _clean_host(parts: ClusterParts, destroy: Sanitizing | None) -> CleanHost:
 def _cleanup_changes(parts: ClusterParts, destroy: Sanitizing | None) -> Iterator[Change]:
     name = parts.host.name
     if destroy:
-        how = f"{CONFIRMED}, {_describe_wipe(destroy)}"
+        how = f"{CONFIRMED_REASON}, {_describe_wipe(destroy)}"
         for path, osd in parts.disks:
-            subject = Subject(DaemonType.OSD, osd, Subject(Noun.DEVICE, path), "on")
+            subject = Subject(DaemonType.OSD, osd, of=Subject(Noun.DEVICE, path), link="on")
             yield Change(action=Action.DESTROY, subject=subject, host=name, reason=how)
         for subject in _destroyed_files(parts):
-            yield Change(action=Action.DESTROY, subject=subject, host=name, reason=CONFIRMED)
+            yield Change(action=Action.DESTROY, subject=subject, host=name, reason=CONFIRMED_REASON)
     if parts.services:  # addons, such as haproxy, are removed with the auxiliary services
         for addon in parts.host.addons:
             subject = Subject(Noun.SERVICE, addon.name)
-            yield Change(action=Action.REMOVE, subject=subject, host=name, reason=DELETED)
+            yield Change(action=Action.REMOVE, subject=subject, host=name, reason=DELETED_REASON)
     for service in parts.host.services:
         if service.name in parts.services:
-            why = f"{DELETED}{host_services.kept_items_note(service)}"
+            why = f"{DELETED_REASON}{host_services.kept_items_note(service)}"
             subject = Subject(Noun.PART, f"service {service.name}")
             yield Change(action=Action.REMOVE, subject=subject, host=name, reason=why)
     if parts.has_our_conf:
         # `ours` says how much of the file we have written: "all", some "lines", or "nothing".
         only_our_lines = parts.host.conf.ours == "lines"
         subject = CONF.part("lines") if only_our_lines else CONF
-        why = f"{DELETED}; what others wrote into it stays" if only_our_lines else DELETED
+        why = (
+            f"{DELETED_REASON}; what others wrote into it stays"
+            if only_our_lines
+            else DELETED_REASON
+        )
         yield Change(action=Action.REMOVE, subject=subject, host=name, reason=why)
 
 

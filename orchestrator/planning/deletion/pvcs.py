@@ -14,7 +14,7 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.daemons import pvc_tasks
 from orchestrator.planning.osds import pvc_steps
 
-_DELETED = "the cluster is deleted"
+_REASON = "the cluster is deleted"
 
 
 def steps(facts: Facts, fsid: Fsid, *, destroy: bool) -> Iterator[PvcStep]:
@@ -22,8 +22,8 @@ def steps(facts: Facts, fsid: Fsid, *, destroy: bool) -> Iterator[PvcStep]:
     pvcs = facts.claims or ()
     # Each item is a pair: the changes to show in the plan, and the task for the Ansible module.
     # `pvc.job` prepares the PVC's OSD, and `pvc.rotation` is the CronJob that rotates its key.
-    changes = [pvc_steps.job_removal(pvc.job, _DELETED) for pvc in pvcs if pvc.job]
-    changes += [pvc_steps.rotation_removal(pvc.rotation, _DELETED) for pvc in pvcs if pvc.rotation]
+    changes = [pvc_steps.job_removal(pvc.job, _REASON) for pvc in pvcs if pvc.job]
+    changes += [pvc_steps.rotation_removal(pvc.rotation, _REASON) for pvc in pvcs if pvc.rotation]
     for pvc in pvcs:
         if destroy and pvc.fsid == fsid and not pvc.deleting:
             why = "confirmed by cleanupPolicy"

@@ -35,9 +35,9 @@ def blocking_reasons(
     pools = facts.cluster.df.get("pools") if facts.cluster else None
     if isinstance(pools, dict):
         yield from _nonempty_pool_reasons(pools)
-    elif cluster_parts.installed_daemons(parts, DaemonType.OSD) and _may_quorum_return(
-        facts, parts
-    ):
+        return
+    has_osds = bool(cluster_parts.installed_daemons(parts, DaemonType.OSD))
+    if has_osds and _may_quorum_return(facts, parts):
         yield _pools_unknown_reason(facts)
 
 
@@ -69,10 +69,10 @@ def _may_quorum_return(facts: Facts, parts: Sequence[ClusterParts]) -> bool:
     members = mon_members.members(facts)
     if not members:
         return any(not host.reachable for host in facts.hosts.values())
-    here = {
+    installed_mons = {
         (host.name, mon.id) for host, mon in cluster_parts.installed_daemons(parts, DaemonType.MON)
     }
-    return 2 * sum(_may_run(mon, here) for mon in members) > len(members)
+    return 2 * sum(_may_run(mon, installed_mons) for mon in members) > len(members)
 
 
 def _may_run(mon: PlacedMon, installed_mons: set[tuple[HostName, str]]) -> bool:

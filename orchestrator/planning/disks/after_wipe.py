@@ -17,9 +17,8 @@ def host_without_osds(host: Host, uuids: Collection[str]) -> Host:
     def is_wiped(disk: Device) -> bool:
         owners = owner_uuids(disk, tree)
         # Only the dm-crypt devices that ceph-volume has made are closed by a wipe.
-        is_opened = owners <= encrypted and {child.type for child in tree.children(disk)} == {
-            "crypt"
-        }
+        child_types = {child.type for child in tree.children(disk)}
+        is_opened = owners <= encrypted and child_types == {"crypt"}
         return bool(owners) and owners <= set(uuids) and (not disk.children or is_opened)
 
     wiped = [disk for disk in host.devices if is_wiped(disk)]
@@ -42,9 +41,8 @@ def host_without_content(host: Host, wiped: Collection[Device]) -> Host:
 
 def owner_uuids(disk: Device, tree: Tree) -> set[str]:
     """Return the uuids of the OSDs that have their data, DB or WAL on the device."""
-    return {label.uuid for label in tree.labels(disk)} | {
-        osd.uuid for osd in tree.db_or_wal_osds(disk)
-    }
+    data_owners = {label.uuid for label in tree.labels(disk)}
+    return data_owners | {osd.uuid for osd in tree.db_or_wal_osds(disk)}
 
 
 def is_generated(disk: Device) -> bool:
@@ -58,5 +56,9 @@ def _blank(disk: Device) -> Device:
 
 def _without_volumes(disk: Device, deleted: set[str]) -> Device:
     """Return the device without the `deleted` volumes. It is blank if they were its only ones."""
-    left = tuple(name for name in disk.children if name not in deleted)
-    return _blank(disk) if disk.children and not left else replace(disk, children=left)
+    remaining_children = tuple(name for name in disk.children if name not in deleted)
+    return (
+        _blank(disk)
+        if disk.children and not remaining_children
+        else replace(disk, children=remaining_children)
+    )

@@ -26,7 +26,7 @@ from orchestrator.planning.disks.unusable_devices import (
     unusable_findings,
 )
 
-STRUCTURAL = frozenset(
+HARMLESS_WITH_FILTER = frozenset(
     {
         "AnotherPath",
         "HasChildren",
@@ -46,7 +46,7 @@ The user gets no notice for these reasons. Filters often match extra devices, fo
 example the partitions of a disk that is already an OSD.
 """
 
-OBVIOUS = STRUCTURAL | {
+HARMLESS_WITH_ALL_DEVICES = HARMLESS_WITH_FILTER | {
     "LoopNotAllowed",
     "Mounted",
     "NoSize",
@@ -61,7 +61,7 @@ The user gets no notice for these reasons. `useAllDevices` selects every device,
 is normal that some of them are mounted or read-only, for example.
 """
 
-IMPOSSIBLE = frozenset(
+IMPOSSIBLE_CODES = frozenset(
     {
         "NoSize",
         "ReadOnly",
@@ -107,9 +107,7 @@ class DeviceEvaluator:
     def verdict(self, disk: Disk) -> Decision:
         """Return the decision about one device: it has an OSD, gets one, or is skipped."""
         request = self.requests.get(disk.name)
-        osds = self.tree.our_osd_ids(
-            disk, self.fsid
-        )  # the ids of this cluster's OSDs on the device
+        osds = self.tree.our_osd_ids(disk, self.fsid)
         if osds and not disk.unfinished and not disk.multipath_member:
             return self._existing_osd_decision(disk, osds, request)
         why_not = self._unusable_reason(disk)
@@ -162,14 +160,14 @@ class DeviceEvaluator:
         """
         is_listed_by_name = bool(request.name)
         code, _ = finding
-        # `EVERY` is the field `useAllDevices`.
-        harmless_codes = OBVIOUS if request.selected_by == EVERY else STRUCTURAL
+        uses_all_devices = request.selected_by == EVERY
+        harmless_codes = HARMLESS_WITH_ALL_DEVICES if uses_all_devices else HARMLESS_WITH_FILTER
+        is_unexpected = passes_filters and code not in harmless_codes
         return replace(
             self._skipped(disk, finding),
             selected_by=request.selected_by,
-            is_skipped_despite_selection=is_listed_by_name
-            or (passes_filters and code not in harmless_codes),
-            is_impossible=is_listed_by_name and code in IMPOSSIBLE,
+            is_skipped_despite_selection=is_listed_by_name or is_unexpected,
+            is_impossible=is_listed_by_name and code in IMPOSSIBLE_CODES,
         )
 
     def _existing_osd_decision(

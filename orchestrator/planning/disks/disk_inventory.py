@@ -26,7 +26,7 @@ from orchestrator.planning.disks.selectors import Selector, device_names
 from orchestrator.planning.network import osd_networks
 from orchestrator.planning.placement import host_choice, host_rules
 
-OUTSIDE = f"it is not in the inventory's group {GROUPS[DaemonType.OSD]}"
+NOT_IN_OSD_GROUP = f"it is not in the inventory's group {GROUPS[DaemonType.OSD]}"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -117,23 +117,20 @@ class DiskInventory:
         map.
         """
         osd_host_names = {host.name for host in self.hosts}
-        reasons = {
-            host.name: self._exclusion_reason(host) if host.name in osd_host_names else OUTSIDE
-            for host in self.facts.hosts.values()
-        }
-        return {name: why for name, why in reasons.items() if why}
+        reasons = {}
+        for host in self.facts.hosts.values():
+            why = self._rule_violation(host) if host.name in osd_host_names else NOT_IN_OSD_GROUP
+            if why:
+                reasons[host.name] = why
+        return reasons
 
-    def _exclusion_reason(self, host: Host) -> str:
+    def _rule_violation(self, host: Host) -> str:
         return (
-            inventory_groups.exclusion_message(
-                host, self.similar_groups
-            )  # outside a group like `ceph_osd`
+            inventory_groups.exclusion_message(host, self.similar_groups)
             or decommissioning.out_of_service_reason(self.facts, host.name)
             or host_rules.osd_exclusion_reason(self.spec, host)
-            or self.topology_conflicts.get(host.name, "")  # its topology labels contradict others
-            or self.buckets.hosts_sharing_a_bucket.get(
-                host.name, ""
-            )  # another host has its CRUSH bucket's name
+            or self.topology_conflicts.get(host.name, "")
+            or self.buckets.hosts_sharing_a_bucket.get(host.name, "")
             or osd_networks.missing_address(self.spec, self.facts, host)
         )
 
@@ -182,7 +179,8 @@ class DiskInventory:
 
     def _would_get_osd(self, name: HostName, why: str) -> bool:
         """Return whether `why` is the reason that excludes the host, and it has a disk to use."""
-        host, selector = self.facts.hosts[name], self.assignment.selectors.get(name)
+        host = self.facts.hosts[name]
+        selector = self.assignment.selectors.get(name)
         if not host.reachable or selector is None or self.excluded_hosts.get(name) != why:
             return False
         return any(
@@ -202,11 +200,10 @@ class DiskInventory:
         """
         listed = {device.fullpath or device.name for device in self.spec.storage.devices}
         hosts = [host for host in self.hosts if self.selector(host)] if listed else []
-        host_count_by_disk = Counter(
-            name
-            for host in hosts
-            for name in listed & {alias for disk in host.devices for alias in device_names(disk)}
-        )
+        host_count_by_disk: Counter[str] = Counter()
+        for host in hosts:
+            names_on_host = {name for disk in host.devices for name in device_names(disk)}
+            host_count_by_disk.update(listed & names_on_host)
         min_host_count = 1 if all(host.reachable for host in hosts) else 0
         return frozenset(
             name for name in listed if min_host_count <= host_count_by_disk[name] <= len(hosts) / 2

@@ -23,7 +23,7 @@ from orchestrator.planning.disks.osd_settings import OsdSettings
 from orchestrator.planning.disks.selectors import device_names, find_device
 from orchestrator.planning.disks.unusable_devices import Finding, Tree
 
-OURS = "/dev/mapper/ceph--"
+CEPH_VOLUME_PREFIX = "/dev/mapper/ceph--"
 """The path prefix of all logical volumes that ceph-volume creates.
 
 The orchestrator can own a volume only if its path has this prefix.
@@ -31,7 +31,6 @@ The orchestrator can own a volume only if its path has this prefix.
 
 PARTS = frozenset({"part", "lvm"})
 """The device types that are only a part of a disk. Several data disks cannot share one."""
-KEYS = ("metadataDevice", "walDevice")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -51,10 +50,10 @@ class Metadata:
 NONE = Metadata(disks={})
 
 
-def resolve(asked: Collection[str], tree: Tree) -> Metadata:
-    if not asked:
+def resolve(names: Collection[str], tree: Tree) -> Metadata:
+    if not names:
         return NONE
-    return Metadata(disks={name: find_device(name, tree.host.devices) for name in asked})
+    return Metadata(disks={name: find_device(name, tree.host.devices) for name in names})
 
 
 Draft = tuple[Decision, OsdSettings]
@@ -71,8 +70,7 @@ def check_metadata_devices(
     missing = next(_missing_devices(metadata, drafts), "")
     conflicts = _conflicts(metadata, drafts)
     for decision, settings in drafts:
-        names = settings.other_devices.items()
-        devices = {key: disk for key, name in names if (disk := metadata.disks.get(name))}
+        devices = _devices_by_key(metadata, settings)
         problems = (
             conflicts.get(disk.name) or next(device_problems(key, disk, settings, tree, fsid), None)
             for key, disk in devices.items()
@@ -80,15 +78,20 @@ def check_metadata_devices(
         if missing:
             text = f"{missing} is not on this host, so nothing is prepared here"
             yield _mark_skipped(decision, ("MetadataDeviceMissing", text))
-        elif problem := next(filter(None, problems), None):
-            yield _mark_skipped(decision, problem)
+        elif first_problem := next((problem for problem in problems if problem), None):
+            yield _mark_skipped(decision, first_problem)
         else:
-            metadata_path, wal_path = (
-                devices[key].stable_path if key in devices else "" for key in KEYS
-            )
-            yield replace(
-                decision, wanted=settings.wanted_device(decision.disk, metadata_path, wal_path)
-            )
+            paths = {key: disk.stable_path for key, disk in devices.items()}
+            metadata_path = paths.get("metadataDevice", "")
+            wal_path = paths.get("walDevice", "")
+            wanted = settings.wanted_device(decision.disk, metadata_path, wal_path)
+            yield replace(decision, wanted=wanted)
+
+
+def _devices_by_key(metadata: Metadata, settings: OsdSettings) -> dict[str, Disk]:
+    """Return the `metadataDevice` and the `walDevice` of one data disk, if the host has them."""
+    disks = {key: metadata.disks.get(name) for key, name in settings.other_devices.items()}
+    return {key: disk for key, disk in disks.items() if disk}
 
 
 def _missing_devices(metadata: Metadata, drafts: Sequence[Draft]) -> Iterator[str]:
@@ -190,5 +193,5 @@ def _holds_db_of(disk: Disk, osd: LvmOsd) -> bool:
 def _holds_our_volumes(disk: Disk, tree: Tree) -> bool:
     children = tree.children(disk)
     return bool(children) and all(
-        child.type == "lvm" and child.path.startswith(OURS) for child in children
+        child.type == "lvm" and child.path.startswith(CEPH_VOLUME_PREFIX) for child in children
     )

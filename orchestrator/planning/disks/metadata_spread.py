@@ -36,16 +36,16 @@ class _SharedDisk:
     users: list[str] = field(default_factory=list)
     planned: int = 0
 
-    def load(self, more: int) -> tuple[float, str]:
+    def load(self, added: int) -> tuple[float, str]:
         """Return the sort key that puts the disk with the fewest volumes per byte first."""
-        return (len(self.volumes) + self.planned + more) / self.disk.size, self.disk.stable_path
+        return (len(self.volumes) + self.planned + added) / self.disk.size, self.disk.stable_path
 
-    def has_room(self, more: int, megabytes: int) -> bool:
-        """Return whether the disk has space for `more` new volumes of this size.
+    def has_room(self, added: int, megabytes: int) -> bool:
+        """Return whether the disk has space for `added` new volumes of this size.
 
         If no size is given, the Ansible module divides the disk equally among all its volumes.
         """
-        new = self.planned + more
+        new = self.planned + added
         free = self.disk.size - sum(volume.size for volume in self.volumes)
         equal_share = self.disk.size / (len(self.volumes) + new)
         volume_size = megabytes * _MIB if megabytes else equal_share
@@ -101,7 +101,7 @@ def _shared_disks(
 
     Disks that already serve OSDs count first towards the limit.
     """
-    taken = [
+    used_disks = [
         decision.disk
         for decision in decisions
         if decision.state is not State.SKIPPED or decision.code in _RESERVED_CODES
@@ -109,13 +109,17 @@ def _shared_disks(
     matching = (
         decision.disk
         for decision in decisions
-        if decision.disk not in taken and not disk_filters.mismatch(decision.disk)
+        if decision.disk not in used_disks and not disk_filters.mismatch(decision.disk)
     )
     usable = (
-        disk for disk in matching if _is_blank(disk, tree, fsid) or _serves(use, disk, tree, fsid)
+        disk
+        for disk in matching
+        if _is_blank(disk, tree, fsid) or _has_volumes_for(use, disk, tree, fsid)
     )
     ordered = sorted(usable, key=lambda disk: (not disk.children, disk.stable_path))
-    disks = list(_without_second_paths(ordered, taken))[: disk_filters.limit or None]
+    disks = list(_without_second_paths(ordered, used_disks))
+    if disk_filters.limit:
+        disks = disks[: disk_filters.limit]
     return [_SharedDisk(disk=disk, volumes=tree.children(disk)) for disk in disks]
 
 
@@ -125,7 +129,7 @@ def _is_blank(disk: Disk, tree: Tree, fsid: Fsid | None) -> bool:
     return fits and not any(unusable_findings(disk, tree, fsid))
 
 
-def _serves(use: str, disk: Disk, tree: Tree, fsid: Fsid | None) -> bool:
+def _has_volumes_for(use: str, disk: Disk, tree: Tree, fsid: Fsid | None) -> bool:
     """Return whether `disk` has DB or WAL volumes (`use`) of this cluster, and no OSD's data."""
     paths_by_osd = (
         osd.wal_devices if use == "wal" else osd.db_devices for osd in tree.db_or_wal_osds(disk)
@@ -136,12 +140,12 @@ def _serves(use: str, disk: Disk, tree: Tree, fsid: Fsid | None) -> bool:
     return is_used and is_usable and not has_data
 
 
-def _without_second_paths(disks: Sequence[Disk], taken: Sequence[Disk]) -> Iterator[Disk]:
-    """Drop each device that is only another path to an earlier or taken disk (multipath)."""
-    seen = {(disk.wwn, disk.size) for disk in taken}
+def _without_second_paths(disks: Sequence[Disk], used_disks: Sequence[Disk]) -> Iterator[Disk]:
+    """Drop each device that is only another path to an earlier or used disk (multipath)."""
+    known_identities = {(disk.wwn, disk.size) for disk in used_disks}
     for disk in disks:
-        if not disk.wwn or (disk.wwn, disk.size) not in seen:
-            seen.add((disk.wwn, disk.size))
+        if not disk.wwn or (disk.wwn, disk.size) not in known_identities:
+            known_identities.add((disk.wwn, disk.size))
             yield disk
 
 
@@ -161,13 +165,14 @@ def _assign_shared_disk(
         code = "MetadataDeviceFull" if shared_disks else "MetadataDeviceMissing"
         why = "has capacity for it" if shared_disks else "is blank and not selected for data"
         text = f"its {noun} has no place: no disk that matches the {use} filters {why}"
-        return replace(
+        skipped = replace(
             decision, state=State.SKIPPED, code=code, reason=text, is_skipped_despite_selection=True
-        ), settings
-    share = min(with_space, key=lambda candidate: candidate.load(new_osd_count))
-    share.planned += new_osd_count
-    share.users.append(decision.disk.name)
-    path = share.disk.stable_path
+        )
+        return skipped, settings
+    chosen = min(with_space, key=lambda candidate: candidate.load(new_osd_count))
+    chosen.planned += new_osd_count
+    chosen.users.append(decision.disk.name)
+    path = chosen.disk.stable_path
     decision = replace(decision, reason=f"{decision.reason}; its {noun} is on {path}")
     if use == "wal":
         return decision, replace(settings, wal_device=path)

@@ -60,12 +60,12 @@ def _distinct_places(host: HostName, disks: Sequence[Device]) -> Iterator[Place]
     skipped if its parent is in the list too.
     """
     names = {disk.name for disk in disks}
-    identities: set[str] = set()
+    known_wwns: set[str] = set()
     for disk in disks:
-        is_same_disk = disk.wwn and disk.wwn in identities
+        is_same_disk = disk.wwn and disk.wwn in known_wwns
         if disk.parent in names or is_same_disk or not disk.osd:
             continue
-        identities.add(disk.wwn)
+        known_wwns.add(disk.wwn)
         yield Place(host=host, osd=disk.osd.id, path=disk.stable_path)
 
 

@@ -41,8 +41,8 @@ class OsdSettings:
     @property
     def other_devices(self) -> dict[str, str]:
         """The names of the metadata device and the WAL device, by their key in the manifest."""
-        named = {"metadataDevice": self.metadata_device, "walDevice": self.wal_device}
-        return {key: name for key, name in named.items() if name}
+        names_by_key = {"metadataDevice": self.metadata_device, "walDevice": self.wal_device}
+        return {key: name for key, name in names_by_key.items() if name}
 
     def mode(self, disk: Disk) -> Mode:
         """Return the mode of the OSD: raw (directly on the device) or LVM.
@@ -153,12 +153,12 @@ def parse_device_filters(config: Mapping[str, str], use: str = "") -> DeviceFilt
 
     If `use` is "metadata" or "wal", return the filters for those devices instead.
     """
-    given = {name: config.get(filter_key(use, name), "") for name in FILTERS}
+    values = {name: config.get(filter_key(use, name), "") for name in FILTERS}
     return DeviceFilters(
-        size=given["size"],
-        model=given["model"],
-        vendor=given["vendor"],
-        rotational=given["rotational"],
-        limit=_number(given, "limit"),
+        size=values["size"],
+        model=values["model"],
+        vendor=values["vendor"],
+        rotational=values["rotational"],
+        limit=_number(values, "limit"),
         whole_disks=not use and config.get("wholeDisks") == "true",
     )

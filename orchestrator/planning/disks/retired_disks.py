@@ -25,7 +25,10 @@ from orchestrator.planning.disks.selection import mark_skipped
 from orchestrator.planning.disks.selectors import device_names
 from orchestrator.planning.disks.unusable_devices import Tree
 
-UNKNOWN = ("RemovalsUnknown", "it is unknown which disks were removed or are being replaced")
+REMOVALS_UNKNOWN = (
+    "RemovalsUnknown",
+    "it is unknown which disks were removed or are being replaced",
+)
 """The code and the reason of a disk that `skip_blank_disks` skips."""
 
 
@@ -71,7 +74,8 @@ def skip_blank_disks(decisions: Sequence[Decision]) -> tuple[Decision, ...]:
     removed OSD, and those disks must stay unused.
     """
     return tuple(
-        mark_skipped(decision, UNKNOWN) if decision.wanted else decision for decision in decisions
+        mark_skipped(decision, REMOVALS_UNKNOWN) if decision.wanted else decision
+        for decision in decisions
     )
 
 

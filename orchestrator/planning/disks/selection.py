@@ -84,14 +84,15 @@ def _is_whole_disk_with_wwn(disk: Disk) -> bool:
     return bool(disk.wwn) and disk.type == "disk"
 
 
-def _skip_if_second_path(decision: Decision, first: str) -> Decision:
-    """Skip the device if `first`, the first path to the same disk, is another device."""
-    is_other_device = bool(first) and first != decision.disk.name
+def _skip_if_second_path(decision: Decision, first_name: str) -> Decision:
+    """Skip the device if `first_name`, the first path to the same disk, is another device."""
+    is_other_device = bool(first_name) and first_name != decision.disk.name
     is_second_path = _is_whole_disk_with_wwn(decision.disk) and is_other_device
     if decision.state is not State.SELECTED or not is_second_path:
         return decision
     return mark_skipped(
-        decision, ("AnotherPath", f"leads to the same disk as {first}; set up multipath for it")
+        decision,
+        ("AnotherPath", f"leads to the same disk as {first_name}; set up multipath for it"),
     )
 
 
@@ -116,12 +117,12 @@ def _with_metadata(
         name for osd_settings in settings.values() for name in osd_settings.other_devices.values()
     }
     devices = metadata.resolve(device_names, tree)
-    chosen = [
+    drafts = [
         (decision, settings[decision.disk.name])
         for decision in decisions
         if decision.disk.name in settings
     ]
-    checked = metadata.check_metadata_devices(devices, tree, evaluator.fsid, chosen)
+    checked = metadata.check_metadata_devices(devices, tree, evaluator.fsid, drafts)
     checked_by_name = {decision.disk.name: decision for decision in checked}
     return [checked_by_name.get(decision.disk.name, decision) for decision in decisions]
 

@@ -91,8 +91,8 @@ class Selector:
         if not matching:
             return None
         entry = min(matching, key=lambda entry: entry.order)
-        asked_by = f"devices entry {entry.name}"
-        return Request(selected_by=asked_by, settings=entry.settings, name=entry.name)
+        selected_by = f"devices entry {entry.name}"
+        return Request(selected_by=selected_by, settings=entry.settings, name=entry.name)
 
     def _selecting_field(self, disk: Disk) -> str:
         """Return the manifest field that selects `disk`, or "" if the disk is not selected.

@@ -20,11 +20,11 @@ SYNTHETIC_WWN_PREFIXES = ("nvme.", "t10.")
 Such a WWN may not be unique: two emulated disks can have the same WWN.
 """
 
-Decided = Mapping[HostName, tuple[Decision, ...]]
+DecisionsByHost = Mapping[HostName, tuple[Decision, ...]]
 Identity = tuple[str, str, str, int]
 
 
-def skip_shared_disks(facts: Facts, decisions_by_host: Decided) -> Decided:
+def skip_shared_disks(facts: Facts, decisions_by_host: DecisionsByHost) -> DecisionsByHost:
     """Return all disk decisions, after skipping each disk that is selected on several hosts.
 
     A data disk is skipped too if its DB or WAL would be on such a disk.
@@ -56,7 +56,7 @@ def skip_shared_disks(facts: Facts, decisions_by_host: Decided) -> Decided:
 
 
 def _group_by_identity(
-    facts: Facts, decisions_by_host: Decided
+    facts: Facts, decisions_by_host: DecisionsByHost
 ) -> Mapping[Identity, Sequence[Decision]]:
     """Group the devices that new OSDs would write to by their physical disk, over all hosts."""
     by_identity: dict[Identity, list[Decision]] = {}
@@ -74,7 +74,9 @@ def _group_by_identity(
 def _db_and_wal_paths(decision: Decision) -> tuple[str, ...]:
     """Return the paths of the DB and WAL devices that the new OSD would use."""
     wanted = decision.wanted
-    return tuple(filter(None, (wanted.metadata_device, wanted.wal_device))) if wanted else ()
+    if not wanted:
+        return ()
+    return tuple(path for path in (wanted.metadata_device, wanted.wal_device) if path)
 
 
 def _gets_first_osd(decision: Decision) -> bool:

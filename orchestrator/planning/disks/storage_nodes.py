@@ -39,18 +39,18 @@ def assign(
 ) -> Assignment:
     """Decide which hosts and which of their devices are used for storage."""
     if spec.storage.use_all_nodes:
-        common = selector(spec, None)
+        common = selector(spec, node=None)
         return Assignment(selectors={host.name: common for host in hosts})
     nodes = spec.storage.nodes
     matches = tuple(zip(nodes, matching_hosts([node.name for node in nodes], hosts), strict=True))
     ambiguous = tuple(_ambiguous_entries(matches))
     ambiguous_hosts = {name for _, names in ambiguous for name in names}
-    chosen = {
+    node_by_host = {
         names[0]: node for node, names in matches if names and names[0] not in ambiguous_hosts
     }
     return Assignment(
-        selectors={name: selector(spec, node) for name, node in chosen.items()},
-        nodes=chosen,
+        selectors={name: selector(spec, node) for name, node in node_by_host.items()},
+        nodes=node_by_host,
         ambiguous_entries=tuple(reason for reason, _ in ambiguous),
         unmatched_entries=tuple(
             _unknown_node_reason(node, hosts, drained) for node, names in matches if not names
@@ -64,20 +64,20 @@ def matching_hosts(names: Iterable[str], hosts: Sequence[Host]) -> Iterator[tupl
     An exact match wins. Otherwise a short name also matches a full name: for example, `node1`
     matches `node1.example.com`.
     """
-    full = {str(host.name).lower(): host.name for host in hosts}
-    short: dict[str, list[HostName]] = {}
-    for name, host in full.items():
+    host_by_full_name = {str(host.name).lower(): host.name for host in hosts}
+    hosts_by_short_name: dict[str, list[HostName]] = {}
+    for name, host in host_by_full_name.items():
         if not endpoints.is_address(name):
-            short.setdefault(_short_name(name), []).append(host)
-    for given in names:
-        wanted = given.lower()
-        if wanted in full:
-            yield (full[wanted],)
+            hosts_by_short_name.setdefault(_short_name(name), []).append(host)
+    for raw_name in names:
+        wanted = raw_name.lower()
+        if wanted in host_by_full_name:
+            yield (host_by_full_name[wanted],)
         elif "." in wanted:
             short_name = _short_name(wanted)
-            yield (full[short_name],) if short_name in full else ()
+            yield (host_by_full_name[short_name],) if short_name in host_by_full_name else ()
         else:
-            yield tuple(short.get(wanted, ()))
+            yield tuple(hosts_by_short_name.get(wanted, ()))
 
 
 def _short_name(name: str) -> str:

@@ -19,7 +19,7 @@ MINIMUM_BYTES = 5 * 1024**3
 
 DATA_TYPES = frozenset({"disk", "ssd", "part", "loop", "lvm", "mpath", "crypt", "linear"})
 
-VOLATILE = ("zram", "ram", "nbd", "rbd", "zd")
+VOLATILE_NAME_PREFIXES = ("zram", "ram", "nbd", "rbd", "zd")
 """Name prefixes of devices that are refused as OSD disks.
 
 Some, such as `zram`, lose their data at a reboot. Others, such as `rbd`, are virtual and store
@@ -165,7 +165,7 @@ def _database_problem(osds: Sequence[LvmOsd], fsid: Fsid | None) -> Finding:
 def _hardware_problems(disk: Disk) -> Iterator[Finding]:
     if disk.type not in DATA_TYPES:
         yield "TypeNotSupported", f"type {disk.type or 'unknown'} cannot hold an OSD"
-    if disk.name.startswith(VOLATILE):
+    if disk.name.startswith(VOLATILE_NAME_PREFIXES):
         yield "Volatile", "it loses its content at a reboot, or keeps it on another device"
     if disk.size == 0:
         yield "NoSize", "has size 0"

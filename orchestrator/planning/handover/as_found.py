@@ -33,10 +33,11 @@ _MANAGED_USER_PREFIXES = ("mgr.", "osd.", "mds.", "client.rgw.", "client.admin",
 
 def is_untouched(host: Host) -> bool:
     """Return whether another tool has configured the host and we have not changed it yet."""
-    # `owns_all_daemons` is true in Kubernetes, where we manage even daemons that we did not set up.
-    written = host.adoption.recorded or any(daemon.config_hash for daemon in host.daemons)
-    foreign = host.conf.present and host.conf.ours == "nothing"  # we wrote none of its ceph.conf
-    return host.reachable and foreign and not written and not host.platform.owns_all_daemons
+    is_changed_by_us = host.adoption.recorded or any(daemon.config_hash for daemon in host.daemons)
+    has_foreign_conf = host.conf.present and host.conf.ours == "nothing"
+    # In Kubernetes, we manage even daemons that we did not set up.
+    is_kubernetes = host.platform.owns_all_daemons
+    return host.reachable and has_foreign_conf and not is_changed_by_us and not is_kubernetes
 
 
 def is_adopted(facts: Facts) -> bool:
@@ -44,12 +45,10 @@ def is_adopted(facts: Facts) -> bool:
     hosts = facts.hosts.values()
     if facts.requests.adoption or any(host.adoption.recorded for host in hosts):
         return True
-    is_built_by_others = any(
-        daemon.data for host in hosts if is_untouched(host) for daemon in host.daemons
-    )
-    return is_built_by_others and not any(
-        daemon.config_hash for host in hosts for daemon in host.daemons
-    )
+    untouched_hosts = [host for host in hosts if is_untouched(host)]
+    if not any(daemon.data for host in untouched_hosts for daemon in host.daemons):
+        return False
+    return not any(daemon.config_hash for host in hosts for daemon in host.daemons)
 
 
 def build_record(cluster: Cluster) -> AdoptionRecord:

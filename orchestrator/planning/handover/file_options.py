@@ -14,7 +14,7 @@ from orchestrator.model.facts import Daemon, Facts, Host
 from orchestrator.planning.options import option_values
 from orchestrator.shared.stored import DIGEST_PREFIX
 
-_LOCAL = re.compile(
+_LOCAL_OPTION = re.compile(
     r"fsid|host|chdir|daemonize|monmap|mon_(host.*|dns_srv_name|initial_members|config_key_.*)"
     r"|key|keyfile|.*keyring|auth_(.*_required|supported)|cephx_.*|ms_.*|admin_socket.*"
     r"|(public|cluster)_(.*addrv?|network.*)|mon_addr|osd_crush_update_on_start"
@@ -22,7 +22,7 @@ _LOCAL = re.compile(
     r"|mon_keyvaluedb|fatal_signal_handlers|lockdep.*|no_config_file|thp"
 )
 _CLIENT_PREFIXES = ("rbd_", "client_", "fuse_", "rados_", "objecter_")
-_SECTION = re.compile(r"global|(mon|mgr|osd|mds)(\.[\w.-]+)?")
+_MOVABLE_SECTION = re.compile(r"global|(mon|mgr|osd|mds)(\.[\w.-]+)?")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -40,7 +40,7 @@ def is_local(name: str) -> bool:
     Return True if a daemon needs the option before it can ask the mons, or if the option
     describes one host.
     """
-    return "crush_location" in name or "rocksdb" in name or bool(_LOCAL.fullmatch(name))
+    return "crush_location" in name or "rocksdb" in name or bool(_LOCAL_OPTION.fullmatch(name))
 
 
 def sections_of(daemon: Daemon) -> tuple[str, ...]:
@@ -55,8 +55,8 @@ def stored_sections_of(daemon: Daemon) -> tuple[str, ...]:
 
     Unlike in ceph.conf, a section such as `mds.files` also applies to `mds.files.a`.
     """
-    words = sections_of(daemon)[0].split(".")
-    prefixes = [".".join(words[:count]) for count in range(len(words), 0, -1)]
+    name_parts = sections_of(daemon)[0].split(".")
+    prefixes = [".".join(name_parts[:count]) for count in range(len(name_parts), 0, -1)]
     return (*prefixes, "global")
 
 
@@ -96,7 +96,7 @@ def _why_not_movable(
     blockers = {
         # The facts show a secret value only as a digest.
         "it is a secret": DIGEST_PREFIX in texts,
-        "it is set for a client or an RGW": not all(map(_SECTION.fullmatch, values)),
+        "it is set for a client or an RGW": not all(map(_MOVABLE_SECTION.fullmatch, values)),
         "it would reach clients on other hosts": name.startswith(_CLIENT_PREFIXES),
         "its value has a variable, a quote or an escape": bool(re.search(r"[${\\\"']", texts)),
         "OSDs with mClock remove it from the mons": name in mclock.LIMITS,
@@ -118,7 +118,7 @@ def _keeps_value(
 ) -> bool:
     """Return whether the daemon gets the same value once `moving` is in the config database."""
     before = value_for(daemon, in_file, in_database)
-    after = value_for(daemon, {}, {**in_database, **moving})
+    after = value_for(daemon, in_file={}, in_database={**in_database, **moving})
     if before is None or after is None:
         return before == after
     return option_values.are_equivalent(before, after)
@@ -133,7 +133,8 @@ def value_for(
     `{"global": "1", "osd": "2"}`. The file wins.
     """
     sources = ((in_file, sections_of(daemon)), (in_database, stored_sections_of(daemon)))
-    candidates = (
-        values[name] for values, sections in sources for name in sections if name in values
-    )
-    return next(candidates, None)
+    for values, sections in sources:
+        for section in sections:
+            if section in values:
+                return values[section]
+    return None

@@ -8,13 +8,13 @@ from orchestrator.planning.handover import as_found, whole_cluster
 from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.proposals import NOTHING, Proposal
 
-COPY = "/var/lib/ceph-orchestrator/as-found/ceph.conf"
+CONF_COPY_PATH = "/var/lib/ceph-orchestrator/as-found/ceph.conf"
 UNANSWERED = Reason(
     code="CephUnanswered",
     message="an adoption needs the cluster's users and records, and they could not be read",
     transient=True,
 )
-RECORD = Change(
+RECORD_CHANGE = Change(
     action=Action.CREATE,
     subject=Subject(Noun.PART, "record of the adoption"),
     reason="mons and caps as they were found, for `orchestrator release`",
@@ -32,22 +32,24 @@ def propose(inputs: Inputs) -> Proposal:
     `inputs.outlook` describes the steps that other planners have proposed. Without any, nothing
     needs saving. A host `is_untouched` if another tool configured it and we have not changed it.
     """
-    facts, layout = inputs.views.cluster_hosts, inputs.layout_for_prerequisites
+    facts = inputs.views.cluster_hosts
+    layout = inputs.layout_for_prerequisites
     if not (inputs.outlook.has_steps and layout.fsid and layout.admin_host):
         return NOTHING
     if not as_found.is_adopted(facts):
         return NOTHING
-    changed, cluster = inputs.outlook.changed_hosts, facts.cluster
+    changed_hosts = inputs.outlook.changed_hosts
+    cluster = facts.cluster
     hosts = [
         host
         for host in facts.hosts.values()
-        if (host.daemons or host.name in changed) and as_found.is_untouched(host)
+        if (host.daemons or host.name in changed_hosts) and as_found.is_untouched(host)
     ]
-    is_state_unknown = cluster and (not cluster.auth or not cluster.requests.are_known)
+    is_state_unknown = cluster is not None and (not cluster.auth or not cluster.requests.are_known)
     if is_state_unknown and hosts:
         return Proposal(blocked=(UNANSWERED,), blocks_all_steps=True)
     # `requests` is what we keep in the mons' config-key store. `adoption` is the saved state.
-    must_record = cluster and not is_state_unknown and not cluster.requests.adoption
+    must_record = cluster is not None and not is_state_unknown and not cluster.requests.adoption
     located_mons = {mon.id for _, mon in facts.daemons(DaemonType.MON)} | facts.external_mons
     if must_record and cluster and not located_mons.issuperset(cluster.quorum_names):
         # A mon in quorum was found on no host, perhaps because its host is missing from the
@@ -58,7 +60,7 @@ def propose(inputs: Inputs) -> Proposal:
         return NOTHING
     step = AdoptionStep(
         phase=Phase.ADOPTION_RECORD,
-        changes=(*([RECORD] if must_record else []), *map(_conf_copy_change, hosts)),
+        changes=(*([RECORD_CHANGE] if must_record else []), *map(_conf_copy_change, hosts)),
         fsid=layout.fsid,
         mons=layout.mons,
         admin_host=layout.admin_host,
@@ -70,4 +72,4 @@ def propose(inputs: Inputs) -> Proposal:
 
 def _conf_copy_change(host: Host) -> Change:
     subject = Subject(Noun.PART, "copy of ceph.conf")
-    return Change(action=Action.CREATE, subject=subject, host=host.name, reason=COPY)
+    return Change(action=Action.CREATE, subject=subject, host=host.name, reason=CONF_COPY_PATH)

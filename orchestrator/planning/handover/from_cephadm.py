@@ -21,6 +21,8 @@ from orchestrator.planning.proposals import NOTHING, Proposal
 from orchestrator.shared.ips import bracket_ipv6
 from orchestrator.shared.wording import join_limited
 
+_DEFAULT_METRICS_PORT = 9283
+
 MODULE = Subject(Noun.MGR_MODULE, "cephadm")
 STILL_ON = Reason(
     code="CephadmIsOn",
@@ -71,17 +73,19 @@ def blocking_reasons(facts: Facts) -> Iterator[Reason]:
         return
     yield from (_blocker(f"cephadm keeps the cluster: {text}") for text in state.obstacles)
     managed_hosts = {name: find_host(name, facts) for name in state.hosts}
-    if unusable := [
+    unusable = [
         name for name, host in managed_hosts.items() if not host or not host.runtime.has_containers
-    ]:
+    ]
+    if unusable:
         yield _blocker(
             f"cephadm manages this cluster, and the inventory lacks {join_limited(unusable)} with "
             "ceph_runtime: podman or docker; `orchestrator adopt` writes one for a take-over"
         )
         return
-    for unreachable in (host for host in managed_hosts.values() if host and not host.reachable):
-        text = f"a take-over needs all of cephadm's hosts: {unreachable.error}"
-        yield Reason(code=unreachable.unreachable_code, host=unreachable.name, message=text)
+    for managed in managed_hosts.values():
+        if managed and not managed.reachable:
+            text = f"a take-over needs all of cephadm's hosts: {managed.error}"
+            yield Reason(code=managed.unreachable_code, host=managed.name, message=text)
     yield from whole_cluster.missing_daemons(facts, facts.cluster)
 
 
@@ -91,8 +95,8 @@ def _blocker(text: str, host: Host | None = None) -> Reason:
 
 def propose(inputs: Inputs) -> Proposal:
     """Propose the step that disables cephadm's module, while its containers keep working."""
-    # `layout.admin_host` is the host that runs Ceph's commands.
-    facts, layout = inputs.views.all_in_service, inputs.layout
+    facts = inputs.views.all_in_service
+    layout = inputs.layout
     hosts = [host for host in facts.hosts.values() if host.reachable and host.containers.services]
     if not hosts or facts.cluster is None:
         return NOTHING
@@ -123,7 +127,7 @@ def _mgr_targets(facts: Facts, cluster: Cluster) -> list[str]:
     """Return the `address:port` at which Prometheus scrapes each mgr."""
     port = next(
         (entry.value for entry in cluster.config if entry.name == "mgr/prometheus/server_port"),
-        9283,
+        _DEFAULT_METRICS_PORT,
     )
     addresses = {address_of(host) for host, _ in facts.daemons(DaemonType.MGR)}
     return sorted(f"{bracket_ipv6(address)}:{port}" for address in addresses)
@@ -173,9 +177,11 @@ def is_left_stopped(host: Host, daemon: Daemon) -> bool:
     We never start such an OSD, because its disk may be faulty. A daemon has no config hash if we
     never set it up.
     """
-    is_cephadms = daemon.unit and daemon.name not in host.containers.with_our_start_script
+    is_started_by_cephadm = (
+        bool(daemon.unit) and daemon.name not in host.containers.with_our_start_script
+    )
     is_untouched = not (daemon.config_hash or daemon.running)
-    return bool(daemon.type is DaemonType.OSD and is_cephadms and is_untouched)
+    return daemon.type is DaemonType.OSD and is_started_by_cephadm and is_untouched
 
 
 def _stopped_daemon_notice(host: Host, daemon: Daemon | OtherContainer) -> Reason:

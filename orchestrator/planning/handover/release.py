@@ -27,12 +27,12 @@ NO_ANSWER = Reason(
     message="a release needs the mons' records, and they could not be read",
     transient=True,
 )
-RECORDS = Change(
+REMOVE_RECORDS = Change(
     action=Action.REMOVE,
     subject=Subject(Noun.PART, "records in the cluster"),
     reason="config-keys and pool tags; pools, options and data stay",
 )
-CRASH_USER = Change(
+REMOVE_CRASH_USER = Change(
     action=Action.REMOVE,
     subject=Subject(Noun.USER, as_found.CRASH),
     reason="the adoption has added it",
@@ -49,17 +49,18 @@ def plan(layout: Layout, facts: Facts, operations: Sequence[str]) -> Proposal:
         return NOTHING  # location.py has already reported why there is no admin host
     if cluster is None:
         return Proposal(blocked=(NO_ANSWER,))
-    if refused := tuple(_blockers(facts, cluster, operations)):
-        return Proposal(blocked=refused)
+    if blockers := tuple(_blockers(facts, cluster, operations)):
+        return Proposal(blocked=blockers)
     # Only a daemon in a container has `unit` set.
     has_containers = any(daemon.unit for host in facts.hosts.values() for daemon in host.daemons)
     if has_containers:
         return to_cephadm.plan(layout, facts, cluster, layout.admin_host)
     hosts = [host for host in facts.hosts.values() if _has_our_state(host)]
     # Both say which mons the cluster has, and whether it has the Ceph user for crash reports.
-    # `at_adoption` was stored by the adoption, and is empty if there was none.
-    at_adoption, now = cluster.requests.adoption, as_found.build_record(cluster)
-    notices = tuple(_dependent_osds(facts))
+    # `at_adoption` was stored by the adoption, and is None if there was none.
+    at_adoption = cluster.requests.adoption
+    now = as_found.build_record(cluster)
+    notices = tuple(_dependent_osd_notices(facts))
     if not at_adoption:
         return Proposal(blocked=(NOT_ADOPTED,)) if hosts else Proposal(notices=notices)
     mons_changed = at_adoption.mons != now.mons
@@ -68,8 +69,8 @@ def plan(layout: Layout, facts: Facts, operations: Sequence[str]) -> Proposal:
         phase=Phase.REMOVAL,
         changes=(
             *(_change(host, mons_changed=mons_changed) for host in hosts),
-            *([CRASH_USER] if added_crash_user else []),
-            RECORDS,
+            *([REMOVE_CRASH_USER] if added_crash_user else []),
+            REMOVE_RECORDS,
         ),
         fsid=layout.fsid,
         mons=layout.mons,
@@ -107,7 +108,6 @@ def _unfinished_work(facts: Facts, cluster: Cluster) -> Iterator[str]:
 
 def _has_our_state(host: Host) -> bool:
     """Return whether we have saved the host's ceph.conf, or set up a daemon or service there."""
-    # It is empty if we applied none.
     has_our_daemon = any(daemon.config_hash for daemon in host.daemons)
     has_our_service = any(service.config_hash for service in host.services)
     return host.adoption.recorded or has_our_daemon or has_our_service
@@ -120,12 +120,11 @@ def _options_back_to_ceph_conf(host: Host, cluster: Cluster) -> Sections:
     left out if its value in the database has changed since then.
     """
     stored = {(entry.who, entry.name): entry.value for entry in cluster.config}
-    changed = {
-        name
-        for section, options in host.adoption.moved.items()
-        for name, value in options.items()
-        if not option_values.are_equivalent(stored.get((section, name), ""), value)
-    }
+    changed = set()
+    for section, options in host.adoption.moved.items():
+        for name, value in options.items():
+            if not option_values.are_equivalent(stored.get((section, name), ""), value):
+                changed.add(name)
     return {
         section: {name: value for name, value in options.items() if name not in changed}
         for section, options in host.adoption.moved.items()
@@ -144,7 +143,7 @@ def _change(host: Host, *, mons_changed: bool) -> Change:
     return Change(action=Action.RELEASE, subject=subject, host=host.name, reason=reason)
 
 
-def _dependent_osds(facts: Facts) -> Iterator[Reason]:
+def _dependent_osd_notices(facts: Facts) -> Iterator[Reason]:
     """Yield a notice for each host with OSDs that need our files to start, even after a release."""
     for host in facts.hosts.values():
         if osds := ", ".join(host.adoption.dependent_osds):

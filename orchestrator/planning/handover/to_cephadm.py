@@ -22,6 +22,7 @@ from orchestrator.shared.wording import join_limited
 _CEPH_SERVICE_TYPES = ("mon", "mgr", "mds", "rgw", "crash")
 _OSD_SERVICE = "osd.orchestrator"
 _ZONE_OPTIONS = ("rgw_realm", "rgw_zonegroup", "rgw_zone")
+_PLAIN_HTTP_PORT = re.compile(r"(?<!_)(?:port=|endpoint=\S{1,60}:)(\d{1,5})")  # not `ssl_port=`
 
 Daemons = Mapping[str, Mapping[str, str]]
 """For each host, the service of each container."""
@@ -40,9 +41,8 @@ def plan(layout: Layout, facts: Facts, cluster: Cluster, admin_host: HostName) -
     taken_over = cluster.requests.cephadm
     if from_cephadm.is_in_charge(facts) and taken_over is None:
         return NOTHING
-    if blockers := [
-        Reason(code="ReleaseWaits", message=text) for text in _blockers(facts, cluster)
-    ]:
+    blockers = [Reason(code="ReleaseWaits", message=text) for text in _blockers(facts, cluster)]
+    if blockers:
         return Proposal(blocked=tuple(blockers))
     hosts = [
         host for host in facts.hosts.values() if host.containers.services or host.containers.in_use
@@ -81,20 +81,18 @@ def plan(layout: Layout, facts: Facts, cluster: Cluster, admin_host: HostName) -
 
 def _blockers(facts: Facts, cluster: Cluster) -> Iterator[str]:
     hosts = facts.hosts.values()
-    if names := [
-        daemon.name
-        for host in hosts
-        for daemon in host.daemons
-        if daemon.running and not daemon.unit  # `unit` is set only for a container
-    ]:
+    running = [daemon for host in hosts for daemon in host.daemons if daemon.running]
+    names = [daemon.name for daemon in running if not daemon.unit]  # only a container has `unit`
+    if names:
         yield (
             "cephadm manages only containers, but these daemons run from packages: "
             f"{join_limited(names)}; set ceph_runtime: podman for all hosts, and let "
             "`orchestrator run` finish"
         )
-    if with_podman := [
+    with_podman = [
         host.name for host in hosts if host.runtime is Runtime.DOCKER and host.containers.has_podman
-    ]:
+    ]
+    if with_podman:
         yield (
             f"cephadm would use podman on {join_limited(with_podman)}, and so would not find the "
             "containers that Docker runs; remove podman there"
@@ -169,14 +167,9 @@ def _rgw_spec_settings(service: str, hosts: list[Host], cluster: Cluster) -> dic
                 entry.name: entry.value for entry in cluster.config if entry.who == f"client.{name}"
             }
             options |= host.conf.sections.get(f"client.{name}", {})
-            port = re.search(
-                r"(?<!_)(?:port=|endpoint=\S{1,60}:)(\d{1,5})", options.get("rgw_frontends", "")
-            )
-            zone = (
-                {key: options[key] for key in _ZONE_OPTIONS}
-                if options.keys() >= {*_ZONE_OPTIONS}
-                else {}
-            )
+            port = _PLAIN_HTTP_PORT.search(options.get("rgw_frontends", ""))
+            has_zone = all(key in options for key in _ZONE_OPTIONS)
+            zone = {key: options[key] for key in _ZONE_OPTIONS} if has_zone else {}
             if port:
                 return {**zone, "rgw_frontend_port": int(port[1])}
     return {}
@@ -191,9 +184,8 @@ def _changes(hosts: list[Host], changed: list[str], daemons: Daemons) -> Iterato
     services_with_daemons = {
         service for services in daemons.values() for service in services.values()
     }
-    for name in sorted(
-        {*changed, *(service for service in services_with_daemons if service.startswith("osd"))}
-    ):
+    osd_services = {service for service in services_with_daemons if service.startswith("osd")}
+    for name in sorted({*changed, *osd_services}):
         if name in services_with_daemons:
             action = Action.SET
             why = (

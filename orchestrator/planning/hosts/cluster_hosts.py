@@ -13,16 +13,16 @@ from functools import cached_property
 
 from orchestrator.model.daemons import inventory_groups, supervisor
 from orchestrator.model.facts import DaemonType, Facts, Host
-from orchestrator.model.names import Fsid, HostName, is_localhost
+from orchestrator.model.names import NO_FSID, Fsid, HostName, is_localhost
 from orchestrator.model.plan import Reason
 from orchestrator.model.view import View
 from orchestrator.planning.hosts import same_machine
 
-WORKSTATION = (
+WORKSTATION_REASON = (
     "it is the machine on which the orchestrator runs; to make it a host of the cluster, put it "
     f"into a group {inventory_groups.LISTED}"
 )
-OUTSIDER = "it is unreachable, and no group of the cluster's daemons names it"
+OUTSIDER_REASON = "it is unreachable, and no group of the cluster's daemons names it"
 
 
 def drop_unrelated_hosts(facts: Facts, *, deleting: bool = False) -> View:
@@ -41,10 +41,13 @@ def duplicate_machine_reasons(facts: Facts) -> tuple[Reason, ...]:
 
 
 def _keep_cluster_hosts(facts: Facts, *, deleting: bool = False) -> View:
-    inventory, view = _Inventory(facts=facts), View.of(facts)
+    inventory = _Inventory(facts=facts)
+    view = View.of(facts)
     belongs = inventory.may_hold_remains if deleting else inventory.includes
     members = {
-        name: inventory.identified(host) for name, host in facts.hosts.items() if belongs(host)
+        name: inventory.with_localhost_refused(host)
+        for name, host in facts.hosts.items()
+        if belongs(host)
     }
     return view if not members or members == facts.hosts else view.with_hosts(members)
 
@@ -69,7 +72,7 @@ class _Inventory:
             return True
         if host.reachable:
             return not is_localhost(host.name) or self._has_cluster_data(host)
-        if self._has_unseen_daemons:
+        if self._has_unlocated_daemons:
             return True  # they may be on this unreachable host
         return not is_localhost(host.name) and not self._has_mon_and_osd_groups
 
@@ -82,7 +85,7 @@ class _Inventory:
         """
         return self.includes(host) or not is_localhost(host.name) or is_localhost(host.hostname)
 
-    def identified(self, host: Host) -> Host:
+    def with_localhost_refused(self, host: Host) -> Host:
         """Return `host`, marked as unreachable if its inventory name is `localhost`.
 
         That name is unsafe, because it means a different machine on each workstation. It is
@@ -158,22 +161,18 @@ class _Inventory:
 
     @property
     def _fsid(self) -> Fsid:
-        stored = self.facts.identity.fsid if self.facts.identity else Fsid("")
+        stored = self.facts.identity.fsid if self.facts.identity else NO_FSID
         return self.facts.cluster.fsid if self.facts.cluster else stored
 
     @cached_property
-    def _has_unseen_daemons(self) -> bool:
+    def _has_unlocated_daemons(self) -> bool:
         """Whether Ceph lists a daemon that we did not find on any reachable host.
 
         Such a daemon may be on an unreachable host.
         """
-        seen = {
-            daemon.name
-            for host in self.facts.hosts.values()
-            if host.reachable
-            for daemon in host.daemons
-        }
-        return not seen.issuperset(self._known_daemon_names())
+        reachable_hosts = [host for host in self.facts.hosts.values() if host.reachable]
+        located_names = {daemon.name for host in reachable_hosts for daemon in host.daemons}
+        return not located_names.issuperset(self._known_daemon_names())
 
     def _known_daemon_names(self) -> Iterator[str]:
         for _, mon in self.facts.daemons(DaemonType.MON):
@@ -192,7 +191,7 @@ def unrelated_hosts(facts: Facts) -> Iterator[tuple[HostName, str]]:
     members = _keep_cluster_hosts(facts).hosts
     for name in facts.hosts:
         if name not in members:
-            yield name, WORKSTATION if is_localhost(name) else OUTSIDER
+            yield name, WORKSTATION_REASON if is_localhost(name) else OUTSIDER_REASON
 
 
 def notices(facts: Facts) -> Iterator[Reason]:

@@ -31,8 +31,8 @@ def resolve_in_spec(spec: CephClusterSpec, facts: Facts) -> CephClusterSpec:
     if not spec.placement or labelled or not facts.platform.has_inventory:
         return spec
     placement = {
-        kind: _resolve_placement(asked, hosts, frozenset(_hosts_with_daemon(kind, hosts)))
-        for kind, asked in spec.placement.items()
+        kind: _resolve_placement(rules, hosts, frozenset(_hosts_with_daemon(kind, hosts)))
+        for kind, rules in spec.placement.items()
     }
     return spec.model_copy(update={"placement": placement})
 

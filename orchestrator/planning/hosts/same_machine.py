@@ -43,10 +43,14 @@ def merge_duplicates(view: View, duplicates: DuplicateHosts) -> View:
     """
     if not duplicates:
         return view
-    first = {hosts[0].name: _merge_hosts(hosts) for hosts in duplicates}
-    others = {host.name for hosts in duplicates for host in hosts[1:]}
-    kept = {name: first.get(name, host) for name, host in view.hosts.items() if name not in others}
-    return view.with_hosts(kept)
+    merged_hosts = {hosts[0].name: _merge_hosts(hosts) for hosts in duplicates}
+    duplicate_names = {host.name for hosts in duplicates for host in hosts[1:]}
+    remaining = {
+        name: merged_hosts.get(name, host)
+        for name, host in view.hosts.items()
+        if name not in duplicate_names
+    }
+    return view.with_hosts(remaining)
 
 
 def _merge_hosts(hosts: Sequence[Host]) -> Host:

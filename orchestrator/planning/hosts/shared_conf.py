@@ -13,18 +13,20 @@ from orchestrator.model.plan import Reason
 from orchestrator.shared.well_known import PROXMOX
 
 _HARM = "A run would write one host's CRUSH location into it, and all OSDs would move to that host"
-_READING = "`orchestrator status` and `orchestrator devices` only read"
+_READ_ONLY_HINT = "`orchestrator status` and `orchestrator devices` only read"
 
 
 def blocking_reasons(facts: Facts) -> Iterator[Reason]:
     marked = (host for host in facts.hosts.values() if host.conf_mark)
     for mark, hosts in grouped(marked, lambda host: host.conf_mark).items():
         if mark == PROXMOX:
-            sharing, remedy = "one file for all nodes of Proxmox", "Leave this cluster to Proxmox"
+            sharing = "one file for all nodes of Proxmox"
+            remedy = "Leave this cluster to Proxmox"
         elif len({host.hostname for host in hosts}) > 1:  # else it is one machine with two names
-            sharing, remedy = "one file for all of them", "Give each host a copy of its own"
+            sharing = "one file for all of them"
+            remedy = "Give each host a copy of its own"
         else:
             continue
         names = ", ".join(host.name for host in hosts)
-        text = f"{names}: /etc/ceph/ceph.conf is {sharing}. {_HARM}. {remedy}; {_READING}"
+        text = f"{names}: /etc/ceph/ceph.conf is {sharing}. {_HARM}. {remedy}; {_READ_ONLY_HINT}"
         yield Reason(code="SharedConf", message=text)

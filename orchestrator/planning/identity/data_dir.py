@@ -11,12 +11,12 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 
-DEFAULT = "/var/lib/rook"
+DEFAULT_DATA_DIR = "/var/lib/rook"
 
 
 def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
     """Report an error if `dataDirHostPath` differs from the mons' present data folder."""
-    wanted = posixpath.normpath(spec.data_dir_host_path or DEFAULT)
+    wanted = posixpath.normpath(spec.data_dir_host_path or DEFAULT_DATA_DIR)
     in_use = {posixpath.normpath(path) for host in facts.hosts.values() for path in host.data_dirs}
     others = sorted(in_use - {wanted})
     if others:

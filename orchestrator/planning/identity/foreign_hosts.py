@@ -11,13 +11,13 @@ If we are not sure, identity.py refuses all changes.
 from collections.abc import Mapping, Sequence
 
 from orchestrator.model.facts import Facts, Host
-from orchestrator.model.names import Fsid, HostName
+from orchestrator.model.names import NO_FSID, Fsid, HostName
 from orchestrator.model.plan import Reason
 from orchestrator.model.view import View
 from orchestrator.planning.identity import other_clusters
 from orchestrator.planning.identity.identity import FsidSighting, format_locations, fsids_on_host
 
-Foreign = Mapping[HostName, Sequence[FsidSighting]]
+SightingsByHost = Mapping[HostName, Sequence[FsidSighting]]
 """For each host, the fsids of other clusters, each with the place where it was found."""
 
 
@@ -45,23 +45,23 @@ def _hosts_of_other_tools(facts: Facts, our_fsid: Fsid) -> dict[HostName, Reason
 
     We place no new mon on these hosts, because it would be in conflict with these daemons.
     """
-    return {
-        host.name: other_clusters.other_manager_reason(host, other)
-        for host in facts.hosts.values()
-        if (other := other_clusters.find_other_manager(host, our_fsid))
-    }
+    reasons = {}
+    for host in facts.hosts.values():
+        if other := other_clusters.find_other_manager(host, our_fsid):
+            reasons[host.name] = other_clusters.other_manager_reason(host, other)
+    return reasons
 
 
 def _our_fsid(facts: Facts) -> Fsid:
     """Return the fsid of our cluster if it is certain, else empty."""
-    reported = facts.cluster.fsid if facts.cluster else Fsid("")
-    stored = facts.identity.fsid if facts.identity else Fsid("")
+    reported = facts.cluster.fsid if facts.cluster else NO_FSID
+    stored = facts.identity.fsid if facts.identity else NO_FSID
     if reported and stored and reported != stored:
-        return Fsid("")
+        return NO_FSID
     return reported or stored
 
 
-def _foreign_fsids_by_host(facts: Facts, our_fsid: Fsid) -> Foreign:
+def _foreign_fsids_by_host(facts: Facts, our_fsid: Fsid) -> SightingsByHost:
     sightings_by_host = {
         host.name: tuple(sighting for sighting in fsids_on_host(host) if sighting.fsid != our_fsid)
         for host in facts.hosts.values()
@@ -69,7 +69,7 @@ def _foreign_fsids_by_host(facts: Facts, our_fsid: Fsid) -> Foreign:
     return {name: sightings for name, sightings in sightings_by_host.items() if sightings}
 
 
-def _has_running_daemon(sightings_by_host: Foreign) -> bool:
+def _has_running_daemon(sightings_by_host: SightingsByHost) -> bool:
     return any(sighting.alive for sightings in sightings_by_host.values() for sighting in sightings)
 
 

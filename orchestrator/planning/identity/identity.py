@@ -89,7 +89,7 @@ def fsid_conflict(facts: Facts) -> Reason | None:
     fsids on the hosts only if neither source has an fsid.
     """
     sources = tuple(_fsid_sources(facts))
-    trusted = [source for source in sources if source.where in {STORED, QUORUM}]
+    trusted = [source for source in sources if source.where in {STORED_SOURCE, QUORUM_SOURCE}]
     compared = trusted or sources
     return _mismatch(compared) if len({source.fsid for source in compared}) > 1 else None
 
@@ -104,9 +104,9 @@ def _was_in_quorum(facts: Facts) -> bool:
     return facts.cluster is not None or any(mon.fsid and mon.monmap_epoch for _, mon in mons)
 
 
-STORED = "the stored identity"
-QUORUM = "the mons in quorum"
-SHOWN = 3
+STORED_SOURCE = "the stored identity"
+QUORUM_SOURCE = "the mons in quorum"
+MAX_LISTED = 3
 
 _IDENTITY_LOST = Reason(
     code="ClusterStateUnknown",
@@ -114,18 +114,18 @@ _IDENTITY_LOST = Reason(
     "also in the Secret rook-ceph-mons-keyring. The daemons go on, and nothing was changed",
 )
 # This advice is appended to the message about an unreachable host that may not be a mon host.
-NO_MEMBER = (
+GROUPS_ADVICE = (
     ". If this host is no part of the cluster, put the cluster's hosts into groups mons, mgrs, osds"
 )
 
 
 def _fsid_sources(facts: Facts) -> Iterator[FsidSighting]:
     if facts.cluster and facts.cluster.fsid:
-        yield FsidSighting(fsid=facts.cluster.fsid, where=QUORUM, alive=True)
+        yield FsidSighting(fsid=facts.cluster.fsid, where=QUORUM_SOURCE, alive=True)
     for host in facts.hosts.values():
         yield from fsids_on_host(host)
     if facts.identity:
-        yield FsidSighting(fsid=facts.identity.fsid, where=STORED)
+        yield FsidSighting(fsid=facts.identity.fsid, where=STORED_SOURCE)
 
 
 def fsids_on_host(host: Host) -> Iterator[FsidSighting]:
@@ -158,10 +158,9 @@ def _mismatch(sources: Sequence[FsidSighting]) -> Reason:
 
 
 def format_locations(locations: Sequence[str]) -> str:
-    more = (
-        f" and {pluralize(len(locations) - SHOWN, 'more place')}" if len(locations) > SHOWN else ""
-    )
-    return ", ".join(locations[:SHOWN]) + more
+    omitted = len(locations) - MAX_LISTED
+    more = f" and {pluralize(omitted, 'more place')}" if omitted > 0 else ""
+    return ", ".join(locations[:MAX_LISTED]) + more
 
 
 def _unreadable_mon_reasons(facts: Facts) -> Iterator[Reason]:
@@ -207,12 +206,12 @@ def _identify_new_cluster(
     stored = facts.identity
     if stored and stored.established and stored.fsid in tolerated_fsids:
         stored = None  # the user has abandoned that cluster, with an annotation in the manifest
-        sources = [source for source in sources if source.where != STORED]
-    is_partly_created = stored or any(mon.data for _, mon in facts.daemons(DaemonType.MON))
+        sources = [source for source in sources if source.where != STORED_SOURCE]
+    is_partly_created = bool(stored) or any(mon.data for _, mon in facts.daemons(DaemonType.MON))
     others = other_clusters.blocking_reasons(
         facts,
         tolerated_fsids,
-        begun=bool(is_partly_created),
+        begun=is_partly_created,
         claimed={source.fsid for source in sources},
     )
     if others:
@@ -221,9 +220,10 @@ def _identify_new_cluster(
     if unreachable:
         return Unknown(reasons=tuple(_unreachable_host_reason(host) for host in unreachable))
     existing_osd = next(_osds_of(facts, sources[0].fsid), "") if sources else ""
-    # In Kubernetes (`has_secrets`), the advice to restore the Secret applies even if OSDs exist.
-    if stored and stored.established and (facts.platform.has_secrets or not existing_osd):
-        build_reason = _secret_lost_reason if facts.platform.has_secrets else _mons_lost_reason
+    # In Kubernetes, the advice to restore the Secret applies even if OSDs exist.
+    is_kubernetes = facts.platform.has_secrets
+    if stored and stored.established and (is_kubernetes or not existing_osd):
+        build_reason = _secret_lost_reason if is_kubernetes else _mons_lost_reason
         return Unknown(reasons=(build_reason(stored.fsid),))
     if existing_osd:
         return Unknown(reasons=(_osds_without_mons_reason(sources[0].fsid, existing_osd),))
@@ -253,7 +253,7 @@ def _unreachable_host_reason(host: Host) -> Reason:
         host=host.name,
         message=f"cluster state unknown: this host may hold a mon of an existing cluster, and it "
         f"did not tell ({host.error or 'unreachable'}); no new cluster is begun before every mon "
-        f"host has answered{'' if is_clear else NO_MEMBER}",
+        f"host has answered{'' if is_clear else GROUPS_ADVICE}",
     )
 
 

@@ -14,7 +14,7 @@ from orchestrator.model.names import Fsid
 from orchestrator.model.plan import PlacedMon, Reason
 from orchestrator.shared.wording import join_limited
 
-SHOWN = 5
+MAX_LISTED = 5
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -48,7 +48,7 @@ def leftover_data_reasons(
 
 
 def _reason(fsid: Fsid, folders: Sequence[Folder]) -> Reason:
-    places = join_limited([folder.where for folder in folders], SHOWN)
+    places = join_limited([folder.where for folder in folders], MAX_LISTED)
     text = (
         f"nodes hold mons of another Ceph cluster: {fsid or 'its fsid cannot be read'} ({places}); "
         "nothing of it is touched. To go on with that cluster, run `orchestrator recover`. "
@@ -57,5 +57,5 @@ def _reason(fsid: Fsid, folders: Sequence[Folder]) -> Reason:
         "spec.dataDirHostPath"
     )
     annotation_hint = f", or say so in the manifest: metadata.annotations {DESPITE}: {fsid}"
-    can_coexist = fsid and not any(folder.needed for folder in folders)
+    can_coexist = bool(fsid) and not any(folder.needed for folder in folders)
     return Reason(code="OtherCluster", message=f"{text}{annotation_hint if can_coexist else ''}")

@@ -13,14 +13,14 @@ from dataclasses import dataclass
 from orchestrator.model.confirmations import DESPITE
 from orchestrator.model.facts import DaemonType, Facts, Host, Listener, OtherCluster
 from orchestrator.model.mons import endpoints
-from orchestrator.model.names import Fsid, HostName
+from orchestrator.model.names import NO_FSID, Fsid, HostName
 from orchestrator.model.plan import PlacedMon, Reason
 from orchestrator.shared.well_known import ANOTHER_NAME
 from orchestrator.shared.wording import join_limited
 
-SHOWN = 3
+MAX_LISTED = 3
 CONTAINERS = "ceph-ansible"
-ANYWHERE = ("0.0.0.0", "::")  # noqa: S104 - compared with, never bound to
+WILDCARD_IPS = ("0.0.0.0", "::")  # noqa: S104 - compared with, never bound to
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -134,7 +134,7 @@ def port_conflict_reasons(facts: Facts, mons: Sequence[PlacedMon]) -> Iterator[R
 
 def _has_port_conflict(mon: PlacedMon, listener: Listener) -> bool:
     ports = {port for _, _, port in endpoints.parse_address_vector(mon.addrs)}
-    return listener.port in ports and listener.address in (*ANYWHERE, mon.address)
+    return listener.port in ports and listener.address in (*WILDCARD_IPS, mon.address)
 
 
 def _signs(host: Host) -> Iterator[Sign]:
@@ -151,7 +151,7 @@ def _signs(host: Host) -> Iterator[Sign]:
     for port in listeners:
         if port.program == "ceph-mon":
             what = f"ceph-mon on port {port.port}"
-            yield Sign(fsid=Fsid(""), host=host.name, what=what, running=True)
+            yield Sign(fsid=NO_FSID, host=host.name, what=what, running=True)
     labels = [(disk.osd.id, disk.osd.fsid) for disk in host.devices if disk.osd]
     for osd, fsid in (*labels, *((osd.id, osd.fsid) for osd in host.osds_lvm)):
         if fsid:
@@ -166,13 +166,12 @@ def _reason(fsid: Fsid, signs: Sequence[Sign], enabled_mons: Sequence[str]) -> R
     places = "; ".join(_format_locations(relevant))
     what = _describe_cluster(tool) if tool or running else "disks hold OSDs of another cluster"
     name = fsid or "its fsid is not known"
-    remains = (
+    reboot_warning = (
         f". {', '.join(enabled_mons)} would take its ports after a reboot" if enabled_mons else ""
     )
-    return Reason(
-        code="OtherCluster",
-        message=f"{what}: {name} ({places}); {_remedy(fsid, tool, running=running)}{remains}",
-    )
+    remedy = _remedy(fsid, tool, running=running)
+    text = f"{what}: {name} ({places}); {remedy}{reboot_warning}"
+    return Reason(code="OtherCluster", message=text)
 
 
 def _format_locations(signs: Sequence[Sign]) -> Iterator[str]:
@@ -185,8 +184,8 @@ def _format_locations(signs: Sequence[Sign]) -> Iterator[str]:
         traces_by_host.setdefault(sign.host, []).append(sign.what)
     hosts_by_traces: dict[str, list[HostName]] = {}
     for host, what in traces_by_host.items():
-        hosts_by_traces.setdefault(join_limited(what, SHOWN), []).append(host)
-    return (f"{join_limited(hosts, SHOWN)}: {what}" for what, hosts in hosts_by_traces.items())
+        hosts_by_traces.setdefault(join_limited(what, MAX_LISTED), []).append(host)
+    return (f"{join_limited(hosts, MAX_LISTED)}: {what}" for what, hosts in hosts_by_traces.items())
 
 
 def _describe_cluster(tool: str) -> str:
@@ -198,20 +197,21 @@ def _describe_cluster(tool: str) -> str:
 
 
 def _remedy(fsid: Fsid, tool: str, *, running: bool) -> str:
-    is_active = tool or running
-    first = (
+    is_active = bool(tool) or running
+    advice = (
         "this tool does not manage it. Leave its hosts out of the inventory"
         if is_active
         else "if it is still needed, add the hosts of its mons to the inventory"
     )
     if tool in {"cephadm", CONTAINERS}:
-        first += ", or take it over with `orchestrator adopt`"
+        advice += ", or take it over with `orchestrator adopt`"
     if not fsid:
-        return f"{first}, or remove its remains if nobody needs them"
-    new = (
+        return f"{advice}, or remove its remains if nobody needs them"
+    annotation = f"metadata.annotations {DESPITE}: {fsid}"
+    intention = (
         "a new cluster is meant beside it" if is_active else "it is gone and a new cluster is meant"
     )
-    return f"{first}. If {new}, say so in the manifest: metadata.annotations {DESPITE}: {fsid}"
+    return f"{advice}. If {intention}, say so in the manifest: {annotation}"
 
 
 def _enabled_unformed_mons(facts: Facts) -> Iterator[str]:

@@ -69,7 +69,7 @@ class Member:
 def in_rotation_order(view: View, cluster: Cluster) -> list[Member]:
     """Return all members in the order of `GROUPS`. The active mgr comes after the standbys."""
     users = {"mon.", *(user.entity for user in cluster.auth)}
-    daemons = list(_daemons(view, cluster))
+    daemons = list(_daemon_members(view, cluster))
     without_host = _members_without_host(view, cluster, daemons)
     candidates = (*_shared_keys(view, cluster), *daemons, *without_host)
     return sorted(
@@ -96,8 +96,8 @@ def _shared_keys(facts: Facts, cluster: Cluster) -> Iterator[Member]:
             for service in host.services
             if service.name == name
         }
-        # It is empty unless we have set it up.
-        if any(service.config_hash for service in services.values()):
+        is_set_up_by_us = any(service.config_hash for service in services.values())
+        if is_set_up_by_us:
             hosts = tuple(host for host, service in services.items() if service.keyring)
             # The crash collector reads its keyring again for each report.
             yield Member(
@@ -105,7 +105,7 @@ def _shared_keys(facts: Facts, cluster: Cluster) -> Iterator[Member]:
             )
 
 
-def _daemons(view: View, cluster: Cluster) -> Iterator[Member]:
+def _daemon_members(view: View, cluster: Cluster) -> Iterator[Member]:
     """Yield a member for each daemon that we manage on a reachable host."""
     uuids = {f"osd.{osd.id}": osd.uuid for osd in cluster.osds}
     down = {f"osd.{osd.id}" for osd in cluster.osds if not osd.up}
@@ -116,35 +116,37 @@ def _daemons(view: View, cluster: Cluster) -> Iterator[Member]:
             # An OSD whose uuid differs from that in the OSD map is not the OSD with this id.
             if not parts.is_managed(host, daemon) or daemon.osd_uuid != uuids.get(daemon.name, ""):
                 continue
-            obstacle = ""
+            blocker = ""
             if daemon.name in down:
-                obstacle = "it is down"
+                blocker = "it is down"
             elif daemon.claim and deleted_pvcs.has_terminating_pvc(view, daemon):
-                obstacle = "its PVC was deleted"
-            yield _daemon(host, daemon, view.directive(host, daemon).suspension, obstacle)
+                blocker = "its PVC was deleted"
+            yield _daemon_member(host, daemon, view.directive(host, daemon).suspension, blocker)
 
 
-def _daemon(host: Host, daemon: Daemon, suspension: Suspension | None, obstacle: str) -> Member:
-    live = daemon.type in {DaemonType.OSD, DaemonType.MDS}
+def _daemon_member(
+    host: Host, daemon: Daemon, suspension: Suspension | None, blocker: str
+) -> Member:
+    takes_key_while_running = daemon.type in {DaemonType.OSD, DaemonType.MDS}
     is_osd_in_pod = daemon.type is DaemonType.OSD and supervisor.restarts_osd_for_key(host)
     if suspension:
-        obstacle = suspension
+        blocker = suspension
     elif not daemon.config_hash:
-        obstacle = "it is not taken over yet"
+        blocker = "it is not taken over yet"
     elif not daemon.running or supervisor.awaits_process(host, daemon):
-        obstacle = "it does not run"
+        blocker = "it does not run"
     elif daemon.not_serving:
-        obstacle = f"it does not serve: {daemon.not_serving}"
+        blocker = f"it does not serve: {daemon.not_serving}"
     return Member(
         group=str(daemon.type),
         name=daemon.type.about.entity(daemon.id),
         hosts=(host.name,),
         has_key=daemon.type is not DaemonType.MON,
-        takes_key_while_running=live,
-        restarts=not live or is_osd_in_pod,
+        takes_key_while_running=takes_key_while_running,
+        restarts=not takes_key_while_running or is_osd_in_pod,
         is_return_visible=daemon.type is not DaemonType.NFS,
         daemon=daemon.name,
-        blocker=obstacle,
+        blocker=blocker,
     )
 
 
@@ -161,15 +163,16 @@ def _members_without_host(view: View, cluster: Cluster, located: list[Member]) -
         **{f"mgr.{name}": "mgr" for name in (cluster.mgr.active, *cluster.mgr.standbys) if name},
         **{f"osd.{osd.id}": "osd" for osd in cluster.osds},
     }
-    for user in cluster.auth if unreachable_hosts(view) else ():
+    possibly_stopped_users = cluster.auth if unreachable_hosts(view) else ()
+    for user in possibly_stopped_users:
         kind, daemon_id = daemon_types.parse_entity(user.entity)
         if kind.name in ("mgr", *OF_RESOURCES) and kind.entity(daemon_id) == user.entity:
             names_in_ceph[user.entity] = kind.name
     located_names = {member.name for member in located}
-    obstacle = "it is not set up on any reachable host"
+    blocker = "it is not set up on any reachable host"
     for name, group in names_in_ceph.items():
         if name not in located_names:
-            yield Member(group=group, name=name, has_key=group != "mon", blocker=obstacle)
+            yield Member(group=group, name=name, has_key=group != "mon", blocker=blocker)
 
 
 def unreachable_hosts(facts: Facts) -> list[HostName]:

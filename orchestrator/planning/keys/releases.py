@@ -4,17 +4,18 @@ from orchestrator.model.facts import Cluster
 from orchestrator.model.formats.raw import mapping_at
 from orchestrator.planning.upgrades.releases import Version, format_version, parse_version
 
-SINCE: Version = (18, 2, 0)
+MIN_VERSION: Version = (18, 2, 0)
 
 
 def running_versions(cluster: Cluster) -> set[Version]:
-    return set(filter(None, map(parse_version, mapping_at(cluster.versions, "overall"))))
+    versions = (parse_version(text) for text in mapping_at(cluster.versions, "overall"))
+    return {version for version in versions if version}
 
 
 def why_too_old(cluster: Cluster) -> str:
     """Return a message if the cluster's Ceph version is too old for key rotation, or else ""."""
-    oldest = min(running_versions(cluster), default=SINCE)
-    if oldest >= SINCE:
+    oldest = min(running_versions(cluster), default=MIN_VERSION)
+    if oldest >= MIN_VERSION:
         return ""
     return (
         f"Ceph {format_version(oldest)} cannot be relied on to accept the old and the new key "

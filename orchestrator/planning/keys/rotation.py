@@ -67,6 +67,8 @@ def propose(inputs: Inputs) -> Proposal:
 
 @dataclass(frozen=True)
 class Rotation:
+    """Plans the steps of a key rotation in one cluster, and reports why it must wait."""
+
     context: Context
     cluster: Cluster
 
@@ -76,7 +78,7 @@ class Rotation:
         If only unreachable hosts may still lack a key, a step could do nothing, so there is none.
         """
         for member in self._unfinished:
-            is_reachable = member.hosts and not isinstance(member.blocker, Suspension)
+            is_reachable = bool(member.hosts) and not isinstance(member.blocker, Suspension)
             if is_reachable and not self._awaits_only_unreachable_hosts(member):
                 stored = key_generations.stored_rotation(self.context.view, member.record_name)
                 step = self._step([member], stored.generation)
@@ -115,18 +117,18 @@ class Rotation:
             and member.group not in delayed_groups
             and not self._is_last_of_its_service(member)
         )
-        for _, alike in groupby(ready, _batch_key):
-            for batch in self._batches(list(alike)):
+        for _, similar_members in groupby(ready, _batch_key):
+            for batch in self._batches(list(similar_members)):
                 yield self._step(batch, self._generation)
         if not self._pending and not self._unfinished:
             yield self._step([], self._generation)
 
-    def _batches(self, alike: Sequence[Member]) -> Iterator[Sequence[Member]]:
+    def _batches(self, similar_members: Sequence[Member]) -> Iterator[Sequence[Member]]:
         """Split members with the same `_batch_key`, if they are OSDs that must restart."""
-        if alike[0].group != "osd" or not alike[0].restarts:
-            yield alike
+        if similar_members[0].group != "osd" or not similar_members[0].restarts:
+            yield similar_members
             return
-        by_id = {OsdId(int(member.name.removeprefix("osd."))): member for member in alike}
+        by_id = {OsdId(int(member.name.removeprefix("osd."))): member for member in similar_members}
         while by_id:
             osds = ok_to_stop.proposed_batch(list(by_id), self.context.spec, self.cluster)
             yield [by_id.pop(osd) for osd in osds]
@@ -175,9 +177,10 @@ class Rotation:
             users_with_other_type = {
                 user.entity for user in self.cluster.auth if user.key_type != self._key_type
             }
-            if names := [
+            names = [
                 member.name for member in self._members if member.name in users_with_other_type
-            ]:
+            ]
+            if names:
                 text = (
                     f"{FIELD}.keyType is {self._key_type}, and {names[0]} has a key of another "
                     "type; set keyRotationPolicy: KeyGeneration and raise keyGeneration"
@@ -229,10 +232,9 @@ class Rotation:
 
         In Kubernetes none has, because pods get their keys from Secrets.
         """
-        if (
-            not (member.is_key_shared and self._unreachable_hosts)
-            or self.context.view.platform.has_secrets
-        ):
+        if not member.is_key_shared or not self._unreachable_hosts:
+            return False
+        if self.context.view.platform.has_secrets:
             return False
         return member.group != "mon" or "mon" in self._groups_with_daemons_away
 
@@ -319,8 +321,8 @@ class Rotation:
     @cached_property
     def _groups_with_daemons_away(self) -> set[str]:
         """The groups, apart from the OSDs, of which a daemon may be on an unreachable host."""
-        away = filter(self._may_be_on_unreachable_host, self._members)
-        return {member.group for member in away} - {"osd"}
+        unreachable = filter(self._may_be_on_unreachable_host, self._members)
+        return {member.group for member in unreachable} - {"osd"}
 
     @cached_property
     def _daemon_rows(self) -> list[roster.Row]:
@@ -336,7 +338,7 @@ class Rotation:
 
     def _key_type_error(self) -> str:
         accepted = self.cluster.ciphers
-        if self._key_type in {"", *(accepted or ("aes",))}:
+        if not self._key_type or self._key_type in (accepted or ("aes",)):
             return ""
         command = f"run: ceph mon set auth_allowed_ciphers {','.join((*accepted, self._key_type))}"
         remedy = command if accepted else "upgrade to Ceph 19.2.6, 20.2.4 or later"
@@ -355,9 +357,11 @@ class Rotation:
             yield "Ceph does not answer all questions"
         if len(running) > 1:
             yield "the daemons run different versions of Ceph"
-        away = {member.name for member in filter(self._may_be_on_unreachable_host, self._members)}
+        unreachable = {
+            member.name for member in filter(self._may_be_on_unreachable_host, self._members)
+        }
         for mon in cluster.mons:
-            if mon.name not in cluster.quorum_names and f"mon.{mon.name}" not in away:
+            if mon.name not in cluster.quorum_names and f"mon.{mon.name}" not in unreachable:
                 yield f"mon.{mon.name} is out of quorum"
         for request in decommissioning.host_requests(facts):
             if request.goal is HostGoal.MAINTENANCE:

@@ -37,7 +37,7 @@ def plan_setup(context: Context) -> tuple[DashboardSetup | None, tuple[Change, .
         return None, ()
     password_digest = secrets.digest(context, PASSWORD)
     keeps_existing_users = (
-        current.users and not password_digest and as_found.is_adopted(context.view)
+        bool(current.users) and not password_digest and as_found.is_adopted(context.view)
     )
     is_password_unreadable = unreadable_secrets.find(PASSWORD.name, context.view)
     user_changes = (
@@ -73,7 +73,7 @@ def _current_state(cluster: Cluster | None) -> DashboardState | None:
 
 def _certificate_changes(context: Context, current: DashboardState) -> Iterator[Change]:
     cluster = context.view.cluster
-    has_certificate_file = cluster and any(
+    has_certificate_file = cluster is not None and any(
         option.name == "mgr/dashboard/crt_file" for option in cluster.config
     )
     subject = Subject(Noun.PART, "dashboard certificate")
@@ -103,10 +103,16 @@ def _certificate_parts(context: Context) -> tuple[SecretKey, SecretKey]:
     return certificates.secret_keys(certificates.dashboard_secret_name(context.spec), context.view)
 
 
+def _chain_digest(context: Context) -> str:
+    """Return the digest of the certificate chain in the Secret, or "" if it is missing."""
+    chain, _ = _certificate_parts(context)
+    return secrets.digest(context, chain)
+
+
 def _secret_certificate_digest(context: Context) -> str:
     """Return the digest of the certificate in the Secret, or "" if the dashboard cannot use it."""
     is_usable = context.spec.dashboard.ssl and not any(certificate_blockers(context))
-    return secrets.digest(context, _certificate_parts(context)[0]) if is_usable else ""
+    return _chain_digest(context) if is_usable else ""
 
 
 def blockers(context: Context) -> Iterator[Reason]:
@@ -127,13 +133,9 @@ def certificate_blockers(context: Context) -> Iterator[Reason]:
     secret = certificates.dashboard_secret_name(context.spec)
     if errors := list(certificates.refusals(secret, "the dashboard", facts)):
         yield from errors
-    elif dashboard.ssl_certificate_ref and not secrets.digest(
-        context, _certificate_parts(context)[0]
-    ):
+    elif dashboard.ssl_certificate_ref and not _chain_digest(context):
         text = (
             f"spec.dashboard.sslCertificateRef needs the Secret {secret} with tls.crt and tls.key "
-        )
-        text += (
             f"in {facts.platform.place_of_secrets(facts.namespace)}; add it, or remove the field"
         )
         yield Reason(

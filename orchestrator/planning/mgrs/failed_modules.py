@@ -6,7 +6,7 @@ from orchestrator.model.derived import grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Reason
 
-PROVIDES = {
+FEATURE_BY_MODULE = {
     "balancer": "balancing of data",
     "crash": "crash reports",
     "dashboard": "the dashboard",
@@ -37,7 +37,9 @@ def notices(facts: Facts, wanted: Collection[str]) -> Iterator[Reason]:
     """Name the `wanted` modules that cannot load, in one notice for each cause."""
     failing = sorted(errors(facts).keys() & set(wanted))
     for error, modules in grouped(failing, errors(facts).get).items():
-        missing = ", ".join(PROVIDES[module] for module in modules if module in PROVIDES)
+        missing = ", ".join(
+            FEATURE_BY_MODULE[module] for module in modules if module in FEATURE_BY_MODULE
+        )
         text = f"the mgr cannot load {', '.join(modules)} ({error}). "
         text += f"So the cluster lacks: {missing}. " if missing else ""
         yield Reason(code="MgrModuleFailed", message=text + REMEDY)

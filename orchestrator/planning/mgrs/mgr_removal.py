@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from orchestrator.model.facts import Daemon
+from orchestrator.model.facts import Daemon, Host
 from orchestrator.model.phases import Phase
 from orchestrator.model.plan import AbsentStep, DataPolicy
 from orchestrator.planning.context import Context
@@ -25,9 +25,11 @@ def mgr_steps(context: Context) -> Iterator[AbsentStep]:
     by_priority = sorted(
         mgrs.existing(context), key=lambda placed: _keep_priority(context, placed[1])
     )
-    # A second mgr with the same name goes first. If it stayed, the count of names would be short.
-    first_with_id = {mgr.id: (host, mgr) for host, mgr in reversed(by_priority)}
-    by_priority.sort(key=lambda placed: placed != first_with_id[placed[1].id])
+    # A second mgr with the same name is removed first. If it stayed, too few names would be left.
+    first_by_id: dict[str, tuple[Host, Daemon]] = {}
+    for host, mgr in by_priority:
+        first_by_id.setdefault(mgr.id, (host, mgr))
+    by_priority.sort(key=lambda placed: placed not in first_by_id.values())
     # A host is `skipped` for the rest of this run if a task has failed there.
     surplus = [(host, mgr) for host, mgr in by_priority[count:] if not host.skipped]
     staying = {mgr.name for host, mgr in by_priority if (host, mgr) not in surplus}

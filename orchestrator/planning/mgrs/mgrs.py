@@ -1,7 +1,7 @@
 """Decides which hosts get mgrs, and creates, repairs and restarts them.
 
-A mgr's `record` is the hash of the configuration that we applied last, and is empty if we did not
-set the mgr up. `_target` returns the wanted state of a mgr, with the hash that it should have.
+A mgr's `config_hash` is the hash of the configuration that we applied last. It is empty if we did
+not set the mgr up. `_target` returns the wanted state of a mgr, with the hash that it should have.
 
 `view.directive(host, mgr)` says what an upgrade or a maintenance requires of a mgr. A mgr that is
 pinned to its version must not restart. A host is `skipped` if a task has failed there in this run.
@@ -64,7 +64,7 @@ def steps(context: Context) -> Iterator[MgrStep]:
     later would restart the new mgr.
     """
     changes = [*_new_mgrs(context), *_repairs(context)]
-    without_restart = [item for item in changes if not item.needs_own_step]
+    without_restart = [mgr_change for mgr_change in changes if not mgr_change.needs_own_step]
     module_changes = () if _has_active_mgr(context) else tuple(modules.modules_to_change(context))
     if without_restart or module_changes:
         yield _step(context, without_restart, module_changes)
@@ -73,10 +73,10 @@ def steps(context: Context) -> Iterator[MgrStep]:
     # In an upgrade, the active mgr restarts last, so that there is only one failover.
     if context.view.upgrade and context.view.cluster:
         active = context.view.cluster.mgr.active
-        changes.sort(key=lambda item: item.target.id == active)
-    for item in changes:
-        if item.needs_own_step:
-            yield _step(context, [item], ())
+        changes.sort(key=lambda mgr_change: mgr_change.target.id == active)
+    for mgr_change in changes:
+        if mgr_change.needs_own_step:
+            yield _step(context, [mgr_change], module_settings=())
 
 
 def delayed_restarts(context: Context) -> Iterator[Reason]:
@@ -90,7 +90,9 @@ def delayed_restarts(context: Context) -> Iterator[Reason]:
         lambda host, mgr: _target(context, mgr.id, host.name).config_hash,
     )
     failed = _failed_restarts(context)
-    waiting = [item.change.subject for item in _repairs(context) if item.needs_own_step]
+    waiting = [
+        mgr_change.change.subject for mgr_change in _repairs(context) if mgr_change.needs_own_step
+    ]
     if failed and waiting:
         host, mgr = failed[0]
         text = (
@@ -121,7 +123,7 @@ def module_and_dashboard_steps(context: Context, restarted: Collection[str]) -> 
     )
     setup, changes = dashboard.plan_setup(context)
     if module_changes or setup:
-        step = _step(context, [], module_changes)
+        step = _step(context, mgr_changes=[], module_settings=module_changes)
         yield replace(
             step, phase=Phase.MGR_MODULES, dashboard=setup, changes=(*step.changes, *changes)
         )
@@ -138,13 +140,13 @@ def _step(
     return MgrStep(
         phase=Phase.MGRS,
         changes=(
-            *merge_ceph_conf_changes([item.change for item in mgr_changes]),
+            *merge_ceph_conf_changes([mgr_change.change for mgr_change in mgr_changes]),
             *(modules.change(context, module) for module in module_settings),
         ),
         fsid=context.fsid,
         mons=context.mons,
         admin_host=context.admin_host,
-        targets=tuple(item.target for item in mgr_changes),
+        targets=tuple(mgr_change.target for mgr_change in mgr_changes),
         modules=module_settings,
     )
 
@@ -175,7 +177,7 @@ def existing(context: Context) -> tuple[tuple[Host, Daemon], ...]:
 
 def hosts_by_mgr_id(context: Context) -> dict[str, HostName]:
     """Return the host of each existing or planned mgr, by the mgr's id."""
-    planned = (work.target for work in _new_mgrs(context))
+    planned = (new_mgr.target for new_mgr in _new_mgrs(context))
     present = {mgr.id: host.name for host, mgr in existing(context)}
     return {**present, **{target.id: target.host for target in planned}}
 
@@ -201,7 +203,7 @@ def _exists(mgr: Daemon) -> bool:
 
 
 def _new_mgrs(context: Context) -> Iterator[MgrChange]:
-    existing = _existing_mgrs(context.view)
+    existing_mgrs = _existing_mgrs(context.view)
     new_hosts = host_choice.choose(
         _missing_count(context),
         tuple(host for host in candidates(context) if supervisor.can_run(host, "ceph-mgr")),
@@ -216,7 +218,7 @@ def _new_mgrs(context: Context) -> Iterator[MgrChange]:
     silent_ids = sorted(ids_on_unreachable_hosts(context) - _live_unreachable_mgrs(context.view))
     lost_texts = [f"Ceph does not hear mgr.{name} any more" for name in silent_ids]
     existing_text = ", ".join(
-        [f"{pluralize(len(existing), 'exists', 'exist')}", *eviction_texts, *lost_texts]
+        [f"{pluralize(len(existing_mgrs), 'exists', 'exist')}", *eviction_texts, *lost_texts]
     )
     for mgr_id, host in zip(new_ids, new_hosts, strict=True):
         yield MgrChange(
@@ -244,11 +246,13 @@ def evicted_mgrs(context: Context) -> dict[str, tuple[HostName, str]]:
 
     They are removed after other mgrs have replaced them.
     """
-    existing = (
+    mgrs_with_reason = (
         (host, mgr, rules(context).eviction_reason(host))
         for host, mgr in _existing_mgrs(context.view)
     )
-    return {mgr.id: (host.name, why) for host, mgr, why in existing if why and host.reachable}
+    return {
+        mgr.id: (host.name, why) for host, mgr, why in mgrs_with_reason if why and host.reachable
+    }
 
 
 def _existing_ids(facts: Facts) -> set[str]:
@@ -354,7 +358,7 @@ def notices(context: Context) -> Iterator[Reason]:
 
 
 def _too_few_mgrs_reasons(context: Context) -> Iterator[Reason]:
-    new_hosts = [work.target.host for work in _new_mgrs(context)]
+    new_hosts = [new_mgr.target.host for new_mgr in _new_mgrs(context)]
     unplaced_count = _missing_count(context) - len(new_hosts)
     if unplaced_count <= _mgrs_down_for_maintenance(context):
         return
@@ -391,9 +395,9 @@ def _excluded_host_reasons(context: Context, new_hosts: Sequence[HostName]) -> I
         for host, mgr in _existing_mgrs(context.view)
         if mgr.id not in evicted_mgrs(context)
     ]
-    taken = {*new_hosts, *staying}
+    hosts_with_mgr = {*new_hosts, *staying}
     hosts = context.view.hosts
-    free = [host for host in hosts.values() if host.name not in taken]
+    free = [host for host in hosts.values() if host.name not in hosts_with_mgr]
     yield from host_rules.excluded_host_reasons(
         rules(context), free, [hosts[name] for name in new_hosts]
     )

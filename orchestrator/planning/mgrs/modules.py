@@ -16,7 +16,7 @@ from orchestrator.planning.options import earlier_values, module_options
 from orchestrator.planning.placement import host_choice
 from orchestrator.shared.stored import ORCH_MODULE
 
-BUILT_IN_OF_ROOK = "rook"
+ROOK_MODULE_NAME = "rook"
 """Rook's own mgr module. It needs Rook's operator, and crashes the mgr of Ceph 20.2.2 to 20.2.4."""
 
 _OUR_BACKEND = f'the annotation {addon_requests.ORCH_BACKEND}: "true"'
@@ -36,10 +36,10 @@ ROOKS_MODULE_IGNORED = Reason(
 FIELDS: Mapping[str, str] = {"dashboard": "spec.dashboard", "prometheus": "spec.monitoring"}
 """Modules that have their own field in the manifest. `spec.mgr.modules` has no effect on them."""
 
-OF_RESOURCES = ("nfs", "mirroring", "snap_schedule")
+NEEDED_BY_RESOURCES = ("nfs", "mirroring", "snap_schedule")
 """A CephNFS or CephFilesystem may need these modules, so only `enabled: false` turns them off."""
 
-FAULTS = ("MGR_MODULE_DEPENDENCY", "MGR_MODULE_ERROR")
+MODULE_HEALTH_CHECKS = ("MGR_MODULE_DEPENDENCY", "MGR_MODULE_ERROR")
 """Ceph's health checks for mgr modules that cannot run until an admin fixes them."""
 
 
@@ -48,9 +48,10 @@ def desired_states(spec: CephClusterSpec) -> dict[str, bool]:
 
     The manifest says nothing about modules that are not in the map.
     """
-    named = {module.name: module.enabled for module in spec.mgr.modules}
+    listed_states = {module.name: module.enabled for module in spec.mgr.modules}
+    listed_states.pop(ROOK_MODULE_NAME, None)
     return {
-        **{name: on for name, on in named.items() if name != BUILT_IN_OF_ROOK},
+        **listed_states,
         "dashboard": spec.dashboard.enabled,
         "prometheus": not spec.monitoring.metrics_disabled,
     }
@@ -64,19 +65,19 @@ def modules_to_change(context: Context, restarted: Collection[str] = ()) -> Iter
     cluster = context.view.cluster
     if cluster and "mgr_modules" in cluster.failed_queries:
         return
-    known = cluster.mgr_modules if cluster else MgrModules()
-    for name, on in sorted(desired_states(context.spec).items()):
+    module_lists = cluster.mgr_modules if cluster else MgrModules()
+    for name, is_enabled in sorted(desired_states(context.spec).items()):
         # Skip a module that Ceph always runs, and one that should be on but cannot run.
-        if name in known.always_on or (on and not is_wanted(context, name)):
+        if name in module_lists.always_on or (is_enabled and not is_wanted(context, name)):
             continue
-        if on != (name in known.enabled):
-            yield ModuleSetting(name=name, enabled=on)
-        elif cluster and on and name not in restarted:
+        if is_enabled != (name in module_lists.enabled):
+            yield ModuleSetting(name=name, enabled=is_enabled)
+        elif cluster and is_enabled and name not in restarted:
             yield from _restart_if_url_differs(context, cluster, name)
-    yield from _dropped_modules(context, known)
+    yield from _dropped_modules(context, module_lists)
 
 
-def _dropped_modules(context: Context, known: MgrModules) -> Iterator[ModuleSetting]:
+def _dropped_modules(context: Context, module_lists: MgrModules) -> Iterator[ModuleSetting]:
     """Yield the modules that we turned on or off, and that the manifest no longer names.
 
     Each is `released`, that is, we stop managing it. A module that still has the state which we
@@ -85,15 +86,15 @@ def _dropped_modules(context: Context, known: MgrModules) -> Iterator[ModuleSett
     """
     # The mons store the state that each module had before we changed it. 1 stands for on.
     record = earlier_values.stored_values("mgr-modules", context.view.cluster)
-    states = dict.fromkeys(known.enabled, 1)
+    states = dict.fromkeys(module_lists.enabled, 1)
     dropped = earlier_values.dropped(record, desired_states(context.spec), states)
     for name in dropped.names:
-        is_on_now = name in known.enabled
-        unusable = name in known.failed or _is_not_installed(context.view, name)
+        is_on_now = name in module_lists.enabled
+        unusable = name in module_lists.failed or _is_not_installed(context.view, name)
         if name not in dropped.values_to_restore:
             enabled = is_on_now
         elif is_on_now:
-            enabled = name in OF_RESOURCES
+            enabled = name in NEEDED_BY_RESOURCES
         else:
             enabled = not unusable
         yield ModuleSetting(name=name, enabled=enabled, released=True)
@@ -119,7 +120,8 @@ def expected_endpoint(context: Context, cluster: Cluster, name: str) -> Service 
     option for this module, and the option is not from the manifest. An example for mgr `a`
     is `mgr/dashboard/a/server_port`.
     """
-    active, prefix = cluster.mgr.active, f"mgr/{name}/"
+    active = cluster.mgr.active
+    prefix = f"mgr/{name}/"
     options = {
         (setting.section, setting.name): setting.value
         for setting in config.manifest_settings(context)
@@ -153,9 +155,9 @@ def _is_not_installed(facts: Facts, name: str) -> bool:
     Normally, a running mgr reports which modules it has. If no mgr has run yet, look at the
     modules that are installed on the hosts.
     """
-    known = facts.cluster.mgr_modules if facts.cluster else MgrModules()
-    if known.available:
-        return name not in known.available
+    module_lists = facts.cluster.mgr_modules if facts.cluster else MgrModules()
+    if module_lists.available:
+        return name not in module_lists.available
     hosts = host_choice.eligible_hosts(facts, DaemonType.MGR)
     installed = {module for host in hosts if host.reachable for module in host.mgr_modules}
     return bool(installed) and name not in installed
@@ -175,8 +177,8 @@ def change(context: Context, module: ModuleSetting) -> Change:
         url = cluster.mgr.services.get(module.name, "")
         reason = f"it serves at {url}, and {field} wants {_format_endpoint(module.serves)}"
         return Change(action=Action.RESTART, subject=subject, reason=reason)
-    is_state_unchanged = cluster and module.enabled == (module.name in cluster.mgr_modules.enabled)
-    if module.released and is_state_unchanged:  # we only stop managing it
+    is_on_now = module.name in cluster.mgr_modules.enabled if cluster else None
+    if module.released and module.enabled == is_on_now:  # we only stop managing it
         return earlier_values.release(subject)
     manifest_text = f"{field} has it {'on' if module.enabled else 'off'}"
     # For a released module, the reason is `earlier_values.WHY`: "the manifest no longer sets it".
@@ -200,31 +202,29 @@ def notices(context: Context) -> Iterator[Reason]:
     Also report the module `rook` if it is on.
     """
     cluster = context.view.cluster
-    if cluster and BUILT_IN_OF_ROOK in cluster.mgr_modules.enabled:
+    enabled_now = cluster.mgr_modules.enabled if cluster else ()
+    if ROOK_MODULE_NAME in enabled_now:
         yield ROOKS_MODULE
-    elif _asks_for_rooks_module(context.spec) and not (
-        cluster and ORCH_MODULE in cluster.mgr_modules.enabled
-    ):
+    elif _asks_for_rooks_module(context.spec) and ORCH_MODULE not in enabled_now:
         yield ROOKS_MODULE_IGNORED
     always_on = cluster.mgr_modules.always_on if cluster else ()
     states = desired_states(context.spec)
-    enabled_now = cluster.mgr_modules.enabled if cluster else ()
     future_states = dict.fromkeys(enabled_now, True) | states
-    will_run = {name for name, on in future_states.items() if on}
+    will_run = {name for name, is_enabled in future_states.items() if is_enabled}
     yield from failed_modules.notices(context.view, {*always_on, *will_run})
     yield from _port_clashes(context.spec)
-    for name, on in sorted(states.items()):
+    for name, is_enabled in sorted(states.items()):
         if name in always_on:
-            if not on and name != module_options.BALANCER:
+            if not is_enabled and name != module_options.BALANCER:
                 text = f"spec.mgr.modules has {name} off, but Ceph always runs it"
                 yield Reason(code="MgrModuleAlwaysOn", message=text)
-        elif on and _is_not_installed(context.view, name):
+        elif is_enabled and _is_not_installed(context.view, name):
             text = f"the mgr has no module named {name}; its package may not be installed"
             yield Reason(code="UnknownMgrModule", message=text)
 
 
 def _asks_for_rooks_module(spec: CephClusterSpec) -> bool:
-    return any(module.enabled for module in spec.mgr.modules if module.name == BUILT_IN_OF_ROOK)
+    return any(module.enabled for module in spec.mgr.modules if module.name == ROOK_MODULE_NAME)
 
 
 def _port_clashes(spec: CephClusterSpec) -> Iterator[Reason]:
@@ -247,5 +247,5 @@ def health_error_text(cluster: Cluster) -> str:
     The result is empty if there are none.
     """
     checks = mapping_at(cluster.status, "health", "checks")
-    failing = (code for code in FAULTS if code in checks)
+    failing = (code for code in MODULE_HEALTH_CHECKS if code in checks)
     return "; ".join(text_at(checks, code, "summary", "message") or code for code in failing)

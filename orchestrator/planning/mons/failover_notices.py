@@ -39,13 +39,13 @@ It includes the 10 seconds that SSH waits for a dead host.
 """
 
 
-def notices(spec: CephClusterSpec, view: View, now: Mons) -> Iterator[Reason]:
+def notices(spec: CephClusterSpec, view: View, current: Mons) -> Iterator[Reason]:
     """Report what will happen if a mon stays out of quorum until its failover timeout ends.
 
-    `now` is the current plan for the mons. It has the mons that stay or are added (`existing`),
+    `current` is the present plan for the mons. It has the mons that stay or are added (`existing`),
     those that are `removed`, and the additions and removals in their order (`monmap_changes`).
     """
-    staying = {mon.name for mon in now.existing}
+    staying = {mon.name for mon in current.existing}
     seconds_left_by_mon = {
         name: seconds for name, seconds in _seconds_left(spec, view).items() if name in staying
     }
@@ -58,7 +58,7 @@ def notices(spec: CephClusterSpec, view: View, now: Mons) -> Iterator[Reason]:
     if any(mon.name in seconds_left_by_mon for mon in after_timeout.removed):
         moves = ", then ".join(map(_describe, after_timeout.monmap_changes))
         yield Reason(code="MonFailoverPending", message=f"{message_start}, a run will {moves}")
-    elif _lacks_a_host(after_timeout) and not _lacks_a_host(now):
+    elif _lacks_a_host(after_timeout) and not _lacks_a_host(current):
         drained = drained_nodes.names(view, DaemonType.MON)
         remedy = f"uncordon {drained}" if drained else "add a host"
         text = f"{message_start}, a new mon is needed, but no other host may hold one; {remedy}"

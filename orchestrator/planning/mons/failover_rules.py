@@ -81,11 +81,13 @@ class FailoverEvaluator:
 
     def _address_fault(self, mon: PlacedMon) -> str:
         family = self.spec.network.ip_family
-        if mon.address and not addresses.is_allowed_ip(mon.address, (), family):
+        if mon.address and not addresses.is_allowed_ip(mon.address, ranges=(), family=family):
             return f"its address {mon.address} is not of the family {family}"
         if mon.has_service_ip:  # it has the IP of a Kubernetes Service, not of its host
             return ""
-        if mon.address and not addresses.is_allowed_ip(mon.address, self.spec.public_ranges, None):
+        if mon.address and not addresses.is_allowed_ip(
+            mon.address, self.spec.public_ranges, family=None
+        ):
             ranges = ", ".join(self.spec.public_ranges)
             return f"its address {mon.address} is outside {ranges}"
         if mon.address and not addresses.is_reachable(mon.address):
@@ -122,7 +124,6 @@ class FailoverEvaluator:
         meanwhile.
         """
         mons = self.view.daemons(DaemonType.MON)
-        # It is None if it is not.
         suspensions = (self.view.directive(host, mon).suspension for host, mon in mons)
         return any(suspensions)
 
@@ -133,13 +134,13 @@ class FailoverEvaluator:
 
         Mons that already have another fault do not count, because they are replaced anyway.
         """
-        seen: set[str] = set()
+        hosts_with_mon: set[str] = set()
         for mon in mons:
             if self.spec.mon.allow_multiple_per_node or mon.host is None or faults[mon.name]:
                 continue
-            if mon.host in seen:
+            if mon.host in hosts_with_mon:
                 yield mon
-            seen.add(mon.host)
+            hosts_with_mon.add(mon.host)
 
 
 def timeout(spec: CephClusterSpec) -> float:

@@ -125,13 +125,8 @@ class Places:
         if self.facts.platform.assigns_addresses:
             return {}
         mons = (mon for _, mon in self.facts.daemons(DaemonType.MON))
-        return {
-            member.name: member.addr
-            for mon in mons
-            if mon.data
-            for member in mon.monmap
-            if member.addr
-        }
+        members = [member for mon in mons if mon.data for member in mon.monmap]
+        return {member.name: member.addr for member in members if member.addr}
 
     def may_keep(self, host: Host, address: str) -> bool:
         """Return whether `address` is still valid for a mon on this host.
@@ -185,28 +180,11 @@ class Places:
         fit_hosts.sort(key=self.networks.is_on_other_network)
         if only is not None:
             fit_hosts = [host for host in fit_hosts if host.name == only.name]
-        hosts_of_placed_mons, rules = (
-            [mon.host for mon in placed_mons],
-            self.rules(placed_mons, existing),
-        )
         staying = [mon for mon in placed_mons if mon.name not in leaving]
-        # Try zone after zone. In each, try first the hosts that have a free volume for the PVC.
-        choices = (
-            host_choice.choose(
-                1,
-                candidate_hosts,
-                load=lambda host: hosts_of_placed_mons.count(host.name),
-                per_host=None if self.spec.mon.allow_multiple_per_node else 1,
-                rules=self._rules_for(candidate_hosts[0], rules),
-            )
-            for zone_hosts in self._by_open_zone(fit_hosts, staying)
-            for candidate_hosts in (list(filter(self._has_free_volume, zone_hosts)), zone_hosts)
-            if candidate_hosts
-        )
-        chosen = next(filter(None, choices), ())
-        if not chosen:
+        rules = self.rules(placed_mons, existing)
+        host = self._choose_host(self._by_open_zone(fit_hosts, staying), placed_mons, rules)
+        if host is None:
             return None
-        host = chosen[0]
         address = self.address(host)
         if address is None:
             return None
@@ -225,6 +203,27 @@ class Places:
             claim=claim_templates.describe(template) if template else "",
         )
         return mon_spreading.with_zone(self.zones, self.facts, mon)
+
+    def _choose_host(
+        self, hosts_by_zone: Sequence[list[Host]], placed_mons: Sequence[PlacedMon], rules: Rules
+    ) -> Host | None:
+        """Try zone after zone. In each, try first the hosts that have a free volume for the PVC."""
+        hosts_of_placed_mons = [mon.host for mon in placed_mons]
+        for zone_hosts in hosts_by_zone:
+            with_free_volume = [host for host in zone_hosts if self._has_free_volume(host)]
+            for candidates in (with_free_volume, zone_hosts):
+                if not candidates:
+                    continue
+                chosen = host_choice.choose(
+                    1,
+                    candidates,
+                    load=lambda host: hosts_of_placed_mons.count(host.name),
+                    per_host=None if self.spec.mon.allow_multiple_per_node else 1,
+                    rules=self._rules_for(candidates[0], rules),
+                )
+                if chosen:
+                    return chosen[0]
+        return None
 
     def _has_free_volume(self, host: Host) -> bool:
         """Return whether the node has a free local volume for a mon's PersistentVolumeClaim.

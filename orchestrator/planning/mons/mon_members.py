@@ -14,7 +14,7 @@ from orchestrator.planning.network import addresses
 
 
 def members(facts: Facts) -> tuple[PlacedMon, ...]:
-    """Return the mons that clients are told of: ours, and the external ones that serve."""
+    """Return the mons that clients are to use: ours, and the external ones in quorum."""
     return (*own(facts), *published_external(facts))
 
 
@@ -45,7 +45,7 @@ def published_external(facts: Facts) -> tuple[PlacedMon, ...]:
 def _in_monmap(facts: Facts) -> tuple[PlacedMon, ...]:
     """Return the mons in the monmap, each with its host.
 
-    The host is None if it is unknown. `host.mon_services` says that mons get such IPs.
+    The host is None if it is unknown. With `host.mon_services`, new mons get the IP of a Service.
     """
     hosts_by_address = _hosts_by_address(facts)
     mons = _members_from_quorum(facts) if facts.cluster else _members_from_disks(facts)

@@ -21,12 +21,11 @@ def with_present_ports(facts: Facts, mons: Sequence[PlacedMon]) -> tuple[PlacedM
     field `PlacedMon.current_ports` then holds the mon's current ports.
     """
     members = facts.cluster.mons if facts.cluster else ()
-    known = {
-        member.name: endpoints.parse_ip_and_ports(member.addrs)[1]
-        for member in members
-        if member.addrs
-    }
-    v1_only = {name: ports for name, ports in known.items() if not ports.v2}
+    v1_only = {}
+    for member in members:
+        _, ports = endpoints.parse_ip_and_ports(member.addrs)
+        if member.addrs and not ports.v2:
+            v1_only[member.name] = ports
     return tuple(
         replace(mon, current_ports=v1_only[mon.name])
         if mon.name in v1_only and mon.ports.v2

@@ -67,10 +67,7 @@ class MonNetworks:
         """
         if not self.common_networks:
             return False
-        are_all_mons_inside = self._count_mons_in(self.mons, self.common_networks[0]) == len(
-            self.mons
-        )
-        if not are_all_mons_inside:
+        if self._count_mons_in(self.mons, self.common_networks[0]) != len(self.mons):
             return False
         return not any(
             _is_in_networks(address, self.common_networks)
@@ -81,7 +78,7 @@ class MonNetworks:
         """Return whether a mon with this address can find the other mons."""
         common_ranges = [str(network) for network in self.common_networks]
         is_in_spec = addresses.is_allowed_ip(address, self.ranges, self.family)
-        return is_in_spec and addresses.is_allowed_ip(address, common_ranges, None)
+        return is_in_spec and addresses.is_allowed_ip(address, common_ranges, family=None)
 
     @property
     def is_ambiguous(self) -> bool:
@@ -99,7 +96,7 @@ class MonNetworks:
         are broken by the mons of an interrupted creation, then by the hosts that Ansible reaches
         there, and then by the number of hosts.
         """
-        networks = tuple(sorted(self._networks, key=_order))
+        networks = tuple(sorted(self._networks, key=_sort_key))
         best = _highest_rated(networks, lambda network: self._count_mons_in(self.mons, network))
         if best:
             return best[:1]
@@ -240,9 +237,8 @@ class MonNetworks:
         return sum(1 for host in self.hosts if addresses.is_reached_on(host, network))
 
     def _count_mons_in(self, mons: Collection[str], network: Network) -> int:
-        return sum(
-            1 for mon_address in mons if addresses.is_allowed_ip(mon_address, (str(network),), None)
-        )
+        ranges = (str(network),)
+        return sum(1 for ip in mons if addresses.is_allowed_ip(ip, ranges, family=None))
 
 
 def _is_in_networks(interface: Interface, networks: Collection[Network]) -> bool:
@@ -254,7 +250,7 @@ def _enclosing_network(interface: Interface, length: int) -> Network:
     return ipaddress.ip_network(f"{interface.ip}/{length}", strict=False)
 
 
-def _order(network: Network) -> tuple[int, int, int]:
+def _sort_key(network: Network) -> tuple[int, int, int]:
     return network.version, int(network.network_address), network.prefixlen
 
 
@@ -267,8 +263,10 @@ def _highest_rated(
     """
     counts = [count(network) for network in networks]
     best = max(counts, default=0)
+    if not best:
+        return ()
     return tuple(
-        network for network, rating in zip(networks, counts, strict=True) if rating == best and best
+        network for network, rating in zip(networks, counts, strict=True) if rating == best
     )
 
 
