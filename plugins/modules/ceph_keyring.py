@@ -249,13 +249,18 @@ def _update_keyrings(
     return {"written": written, "rekeyed": rekeyed, "removed": removals, "diff": diff}
 
 
+def _with_host_paths(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Return the entries with their paths on the host, which differ for a daemon in a container."""
+    return [{**entry, "path": layout.to_host_path(entry["path"])} for entry in entries]
+
+
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     """Write and remove the keyrings.
 
     Each keyring of an application is processed separately, so that its failure affects no other.
     The keyrings of daemons are processed together, because they share their backup files.
     """
-    entries, check = module.params["keyrings"], module.check_mode
+    entries, check = _with_host_paths(module.params["keyrings"]), module.check_mode
     program.require(module.params["programs"])
     daemon_entries = [] if module.params["noted"] else entries
     application_entries = entries if module.params["noted"] else []
@@ -295,9 +300,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    entries = [
-        {**entry, "path": layout.to_host_path(entry["path"])} for entry in module.params["keyrings"]
-    ]
+    entries = _with_host_paths(module.params["keyrings"])
     empty = [entry["path"] for entry in entries if entry["state"] == "present" and not entry["key"]]
     if empty and not module.check_mode:
         module.fail_json(msg=f"no key given for {', '.join(empty)}")

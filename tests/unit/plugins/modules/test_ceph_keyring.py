@@ -27,9 +27,9 @@ def any_owner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(managed_file, "uid_and_gid", lambda *_: (status.st_uid, status.st_gid))
 
 
-def keyring_entry(folder: Path, **more: str) -> dict[str, str]:
+def keyring_entry(folder: Path, **overrides: str) -> dict[str, str]:
     """Return one of the module's `keyrings`: that of mgr.a under `folder`."""
-    return {"path": str(folder / "ceph-a" / "keyring"), "entity": "mgr.a", "key": KEY, **more}
+    return {"path": str(folder / "ceph-a" / "keyring"), "entity": "mgr.a", "key": KEY, **overrides}
 
 
 def test_the_second_run_changes_nothing(run_module, tmp_path: Path) -> None:
@@ -40,6 +40,18 @@ def test_the_second_run_changes_nothing(run_module, tmp_path: Path) -> None:
     assert path.stat().st_mode & 0o777 == 0o600
     assert path.parent.stat().st_mode & 0o777 == 0o750
     assert run_module(ceph_keyring, keyrings=[keyring_entry(tmp_path)])["changed"] is False
+
+
+def test_the_keyring_of_a_container_is_written_where_the_host_has_it(
+    run_module, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    on_host = tmp_path / "fsid" / "mgr.a" / "keyring"
+    monkeypatch.setattr(ceph_keyring.layout, "to_host_path", lambda _path: str(on_host))
+
+    result = run_module(ceph_keyring, keyrings=[keyring_entry(tmp_path)])
+
+    assert result["written"] == [str(on_host)]
+    assert list(tmp_path.rglob("keyring")) == [on_host]
 
 
 @pytest.fixture
@@ -70,17 +82,16 @@ def test_a_shared_file_loses_one_key_and_goes_with_the_last(
     run_module, tmp_path: Path, record
 ) -> None:
     path = tmp_path / "srv" / "keyring"
-    first, last = (
-        {"path": str(path), "entity": name, "key": KEY} for name in ("client.a", "client.b")
-    )
+    first = {"path": str(path), "entity": "client.a", "key": KEY}
+    last = {**first, "entity": "client.b"}
     run_module(ceph_keyring, noted=True, keyrings=[first, last])
     for entry, remaining_users in ((first, ["client.b"]), (last, [])):
-        gone = {**entry, "state": "absent"}
-        assert run_module(ceph_keyring, noted=True, keyrings=[gone])["changed"]
+        absent = {**entry, "state": "absent"}
+        assert run_module(ceph_keyring, noted=True, keyrings=[absent])["changed"]
         assert [list(reported_file["keys"]) for reported_file in client_keyrings.collect()] == [
             remaining_users
         ]
-        assert run_module(ceph_keyring, noted=True, keyrings=[gone])["changed"] is False
+        assert run_module(ceph_keyring, noted=True, keyrings=[absent])["changed"] is False
     assert not path.exists()
 
 
@@ -147,13 +158,11 @@ def crash_keyring_arguments(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> 
 def test_a_keyring_that_others_wrote_is_found_again_when_its_service_goes(
     run_module, crash_keyring_arguments: dict[str, str], key: str
 ) -> None:
-    theirs = "# mine\n" + keyring.render("client.crash", key)
+    foreign_text = "# mine\n" + keyring.render("client.crash", key)
     path = Path(crash_keyring_arguments["path"])
-    path.write_text(theirs)
-    present, absent = (
-        {**crash_keyring_arguments, "key": KEY},
-        {**crash_keyring_arguments, "state": "absent"},
-    )
+    path.write_text(foreign_text)
+    present = {**crash_keyring_arguments, "key": KEY}
+    absent = {**crash_keyring_arguments, "state": "absent"}
 
     assert "SYNTHETIC" not in str(run_module(ceph_keyring, keyrings=[present]))
     assert keyring.key_of(path.read_text(), "client.crash") == KEY
@@ -162,21 +171,19 @@ def test_a_keyring_that_others_wrote_is_found_again_when_its_service_goes(
     assert run_module(ceph_keyring, keyrings=[present])["changed"] is False
 
     assert "SYNTHETIC" not in str(run_module(ceph_keyring, keyrings=[absent]))
-    assert path.read_text() == theirs
+    assert path.read_text() == foreign_text
     # The service is removed after its keyring. If a run is interrupted between the two, the next
     # run removes the keyring again.
     assert run_module(ceph_keyring, keyrings=[absent])["changed"] is False
-    assert path.read_text() == theirs
+    assert path.read_text() == foreign_text
 
 
 def test_a_keyring_of_ours_goes_and_one_that_was_changed_since_stays(
     run_module, crash_keyring_arguments: dict[str, str]
 ) -> None:
     path = Path(crash_keyring_arguments["path"])
-    present, absent = (
-        {**crash_keyring_arguments, "key": KEY},
-        {**crash_keyring_arguments, "state": "absent"},
-    )
+    present = {**crash_keyring_arguments, "key": KEY}
+    absent = {**crash_keyring_arguments, "state": "absent"}
     run_module(ceph_keyring, keyrings=[present])
     assert crash_keyring_arguments["path"] in run_module(ceph_keyring, keyrings=[absent])["removed"]
     assert not path.exists()
