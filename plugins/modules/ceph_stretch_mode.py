@@ -60,7 +60,6 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.cluster import cluster
 from ..module_utils.cluster.pool import crush_text
-from ..module_utils.common.managed_file import HostError
 from ..module_utils.mon.monmap import location_of
 
 if TYPE_CHECKING:
@@ -131,7 +130,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             return {"changed": False, "tiebreaker": monmap["tiebreaker_mon"]}
         names = {params["tiebreaker"], *(mon["name"] for mon in monmap["mons"])}
         if missing := sorted(names - set(params["locations"])):
-            raise HostError(f"`locations` has no entry for mon.{', mon.'.join(missing)}")
+            module.fail_json(msg=f"`locations` has no entry for mon.{', mon.'.join(missing)}")
         if not module.check_mode:
             turn_on(client, monmap, params)
     diff = {"before": {"stretch_mode": False}, "after": {"stretch_mode": True}}
