@@ -30,7 +30,8 @@ _RESOURCE_LABELS = {"mds": "rook_file_system", "nfs": "ceph_nfs", "rgw": "rook_o
 """For each daemon type, the pod label that names its resource, such as its CephFilesystem."""
 _RULE_LABELS = {"prometheus": "rook-prometheus", "role": "alert-rules"}
 """The Prometheus of Rook's examples selects its rules by these labels."""
-_PROBE_MOUNT_PATH, _NOBODY_UID = "/etc/probe", 65534
+_PROBE_MOUNT_PATH = "/etc/probe"
+_NOBODY_UID = 65534
 
 
 def probe_targets(deployments: Sequence[Raw], services: Sequence[Raw]) -> Iterator[Target]:
@@ -44,7 +45,7 @@ def probe_targets(deployments: Sequence[Raw], services: Sequence[Raw]) -> Iterat
         yield Target(
             service=f"{daemon_type}.{text_at(labels, _RESOURCE_LABELS[daemon_type])}",
             daemon=f"{daemon_type}.{text_at(labels, 'ceph_daemon_id')}",
-            url=next(filter(None, urls), ""),
+            url=next((url for url in urls if url), ""),
         )
 
 
@@ -55,7 +56,8 @@ def _is_starting_or_leaving(deployment: Raw) -> bool:
     conditions = items_at(mapping_at(deployment, "status"), "conditions", dict)
     reasons = {condition.get("reason") for condition in conditions}
     has_settled = bool(reasons & {"NewReplicaSetAvailable", "ProgressDeadlineExceeded"})
-    return value_at(deployment, "metadata", "generation") == 1 and not has_settled
+    was_never_updated = value_at(deployment, "metadata", "generation") == 1
+    return was_never_updated and not has_settled
 
 
 def _selects(service: Raw, pod_labels: Raw) -> bool:
@@ -75,7 +77,8 @@ def _ports(service: Raw) -> Sequence[Raw]:
 
 
 def _address(service: Raw) -> str:
-    cluster_ip, metadata = text_at(service, "spec", "clusterIP"), mapping_at(service, "metadata")
+    cluster_ip = text_at(service, "spec", "clusterIP")
+    metadata = mapping_at(service, "metadata")
     is_headless = cluster_ip in {"", "None"}
     return f"{metadata['name']}.{metadata['namespace']}.svc" if is_headless else cluster_ip
 
@@ -94,7 +97,8 @@ def probe_objects(
 ) -> list[Object]:
     """Return the ConfigMap, the Deployment and the Service of the probe exporter."""
     targets = probe.targets_file(probe_targets(deployments, services), _mgr_urls(services))
-    files, labels = {**probe.program_files(), probe.TARGETS: targets}, {"app": PROBE}
+    files = {**probe.program_files(), probe.TARGETS: targets}
+    labels = {"app": PROBE}
     # A new pod gets new files at once, while a running one may see the old ones for minutes.
     annotations = {"ceph-orchestrator/files": config_hashes.config_hash(files=files)}
     template = {
@@ -150,7 +154,8 @@ def _probe_pod(cluster: CephCluster, image: str) -> Object:
 
 def service_monitors(cluster: CephCluster, operator_namespace: str) -> list[Object]:
     """Return the ServiceMonitors of the probe exporter and of the operator."""
-    namespace, user_labels = cluster.key.namespace, _monitoring_labels(cluster)
+    namespace = cluster.key.namespace
+    user_labels = _monitoring_labels(cluster)
     # A probe may take 6 seconds, and Prometheus ends a scrape when the next one is due.
     endpoint = kube_objects.metrics_endpoint(namespace, "metrics", "15s", user_labels)
     # The operator may have other clusters, which have their own ServiceMonitor.

@@ -41,7 +41,7 @@ PORTS = {EXPORTER: 9100, PROMETHEUS: 9095, ALERTMANAGER: 9093, PROBE: probe.PORT
 ROUTES = SecretKey(name="ceph-alertmanager", key="alertmanager.yaml")
 """The Secret and the key in which the user may supply Alertmanager's configuration file."""
 _GOSSIP_PORT = 9094
-_WITHOUT_COUNTERS = 18
+_FIRST_RELEASE_WITHOUT_COUNTERS = 18
 """From this Ceph release on, the mgr no longer exports the daemons' perf counters by default."""
 _MGR_JOB = "ceph-mgr"
 _ANY_MGR_UP_RULE = {
@@ -66,38 +66,49 @@ def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
         expiry_dates = certificates.expiries(
             facts, certificates.dashboard_secret_name(cluster.spec)
         )
-        yield Group(names=(EXPORTER,), addons=[_exporter(host, expiry_dates) for host in hosts])
+        yield Group(
+            names=(EXPORTER,), addons=[_node_exporter(host, expiry_dates) for host in hosts]
+        )
     if errors := tuple(_validation_errors(cluster, facts)):
         yield Group(names=(PROMETHEUS, ALERTMANAGER, PROBE), validation_errors=errors)
         return
-    servers = _prometheus_hosts(cluster, facts)
-    peers = _addresses(servers, ALERTMANAGER, facts)
-    if servers and (unreadable := unreadable_secrets.refusal(ROUTES.name, "Alertmanager", facts)):
+    prometheus_hosts = _prometheus_hosts(cluster, facts)
+    peers = _addresses(prometheus_hosts, ALERTMANAGER, facts)
+    if prometheus_hosts and (
+        unreadable := unreadable_secrets.refusal(ROUTES.name, "Alertmanager", facts)
+    ):
         yield Group(names=(ALERTMANAGER,), validation_errors=[unreadable])
     else:
-        yield Group(names=(ALERTMANAGER,), addons=[_alertmanager(host, peers) for host in servers])
-    yield Group(names=(PROBE,), addons=list(_probe_exporters(servers, objects, facts)))
+        yield Group(
+            names=(ALERTMANAGER,), addons=[_alertmanager(host, peers) for host in prometheus_hosts]
+        )
+    yield Group(names=(PROBE,), addons=list(_probe_exporters(prometheus_hosts, objects, facts)))
     yield Group(
         names=(PROMETHEUS,),
-        addons=[_prometheus(host, peers, cluster, facts) for host in servers],
+        addons=[_prometheus(host, peers, cluster, facts) for host in prometheus_hosts],
         notices=tuple(_redundancy_notices(cluster, facts)),
     )
 
 
 def mgr_options(cluster: CephCluster, facts: Facts) -> Iterator[tuple[str, str]]:
     """Yield the mgr options that the add-ons need, as (name, value)."""
-    running = [mon.version for _, mon in facts.daemons(DaemonType.MON)]
-    installed = (host.ceph_version for host in facts.hosts.values())
-    versions = map(releases.parse_version, running or installed)
     if (
         addon_requests.has_host_metrics(cluster.annotations)
-        and min(filter(None, versions), default=(0,))[0] >= _WITHOUT_COUNTERS
+        and _oldest_major_version(facts) >= _FIRST_RELEASE_WITHOUT_COUNTERS
     ):
         yield "mgr/prometheus/exclude_perf_counters", "false"
     if cluster.spec.dashboard.enabled and url(PROMETHEUS, cluster, facts):
         yield "mgr/dashboard/ALERTMANAGER_API_HOST", url(ALERTMANAGER, cluster, facts)
         if not cluster.spec.dashboard.prometheus_endpoint:
             yield "mgr/dashboard/PROMETHEUS_API_HOST", url(PROMETHEUS, cluster, facts)
+
+
+def _oldest_major_version(facts: Facts) -> int:
+    """Return the lowest major version of the mons, or else of the hosts. It is 0 if unknown."""
+    running = [mon.version for _, mon in facts.daemons(DaemonType.MON)]
+    installed = (host.ceph_version for host in facts.hosts.values())
+    versions = map(releases.parse_version, running or installed)
+    return min((version[0] for version in versions if version), default=0)
 
 
 def url(name: str, cluster: CephCluster, facts: Facts) -> str:
@@ -108,16 +119,18 @@ def url(name: str, cluster: CephCluster, facts: Facts) -> str:
 
 def targets(cluster: CephCluster, facts: Facts, job: str = "ceph") -> list[dict[str, Any]]:
     """Return a file for Prometheus' `file_sd_configs`. Ceph's rules expect these labels."""
-    hosts = _scraped(cluster, facts)
+    hosts = _scraped_addresses(cluster, facts)
     labels = {"cluster": str(facts.cluster.fsid if facts.cluster else "")}
-    port = module_options.ports(cluster.spec).get(PROMETHEUS, ("", 0))[1]
-    # A mgr that no reachable host has may be on any other, and become active when that returns.
+    # The port is 0 if the mgr's module `prometheus` is off.
+    _, port = module_options.ports(cluster.spec).get(PROMETHEUS, ("", 0))
+    # A mgr with an unknown host may be on any unreachable host, and may become active later.
     mgr_rows = [row for row in roster.rows(facts) if row.type is DaemonType.MGR]
-    may_hide_mgr = facts.cluster is None or any(row.host is None for row in mgr_rows)
+    has_unlocated_mgr = facts.cluster is None or any(row.host is None for row in mgr_rows)
     mgrs = []
     for name, address in hosts.items():
         host = facts.hosts[HostName(name)]
-        if port and (host.daemons_of(DaemonType.MGR) or (may_hide_mgr and not host.reachable)):
+        may_have_mgr = has_unlocated_mgr and not host.reachable
+        if port and (host.daemons_of(DaemonType.MGR) or may_have_mgr):
             mgrs.append(wanted.endpoint(address, port))
     nodes = (
         {
@@ -130,7 +143,7 @@ def targets(cluster: CephCluster, facts: Facts, job: str = "ceph") -> list[dict[
     return [{"targets": mgrs, "labels": {**labels, "job": job}}, *nodes]
 
 
-def _scraped(cluster: CephCluster, facts: Facts) -> dict[str, str]:
+def _scraped_addresses(cluster: CephCluster, facts: Facts) -> dict[str, str]:
     return _addresses(_monitored_hosts(cluster, facts), PROMETHEUS, facts)
 
 
@@ -204,7 +217,7 @@ def _validation_errors(cluster: CephCluster, facts: Facts) -> Iterator[Reason]:
         yield Reason(code="SecretMissing", message=text)
 
 
-def _server(name: str, host: Host, flags: Sequence[str]) -> Addon:
+def _base_addon(name: str, host: Host, flags: Sequence[str]) -> Addon:
     """Return the fields that node-exporter, Prometheus and Alertmanager have in common."""
     program = name if name == PROMETHEUS else f"prometheus-{name}"
     command = (f"/usr/bin/{program}", f"--web.listen-address=:{PORTS[name]}", *flags)
@@ -223,7 +236,7 @@ def _server(name: str, host: Host, flags: Sequence[str]) -> Addon:
     )
 
 
-def _exporter(host: Host, expiry_dates: dict[str, str]) -> Addon:
+def _node_exporter(host: Host, expiry_dates: dict[str, str]) -> Addon:
     folder = wanted.folder(EXPORTER)
     lines = (
         f"{certificates.METRIC}{prometheus.labels({'secret': name})} "
@@ -234,7 +247,7 @@ def _exporter(host: Host, expiry_dates: dict[str, str]) -> Addon:
     if host.packages.manager == "dnf":  # Debian's build reports the state of units by default
         flags.append("--collector.systemd")
     return replace(
-        _server(EXPORTER, host, flags),
+        _base_addon(EXPORTER, host, flags),
         files={
             f"{folder}/certificates.prom": f"# TYPE {certificates.METRIC} gauge\n{''.join(lines)}"
         },
@@ -247,14 +260,15 @@ def _alertmanager(host: Host, peers: Mapping[str, str]) -> Addon:
     gossip = {name: wanted.endpoint(address, _GOSSIP_PORT) for name, address in peers.items()}
     local_peer = gossip.pop(host.name, "")
     flags = (
-        *(f"--config.file={conf}", f"--storage.path=/var/lib/ceph-{ALERTMANAGER}"),
+        f"--config.file={conf}",
+        f"--storage.path=/var/lib/ceph-{ALERTMANAGER}",
         f"--cluster.listen-address={local_peer if gossip else ''}",
         *(f"--cluster.peer={peer}" for peer in gossip.values()),
     )
     config_without_receivers = {"route": {"receiver": "nobody"}, "receivers": [{"name": "nobody"}]}
     has_user_config = ROUTES.name in host.secrets
     return replace(
-        _server(ALERTMANAGER, host, flags),
+        _base_addon(ALERTMANAGER, host, flags),
         files={} if has_user_config else {conf: yaml.safe_dump(config_without_receivers)},
         given_files={conf: (ROUTES,)} if has_user_config else {},
         check=("amtool", "check-config", conf),
@@ -273,7 +287,8 @@ def _probe_exporters(hosts: Sequence[Host], objects: Objects, facts: Facts) -> I
     probed = probe_targets.find(objects, facts, stored_texts)
     # The first entry of `targets` lists the mgrs.
     mgr_urls = [f"http://{mgr}" for mgr in targets(objects.cluster, facts)[0]["targets"]]
-    folder, program = wanted.folder(PROBE), probe.program_files()
+    folder = wanted.folder(PROBE)
+    program = probe.program_files()
     files = {**program, probe.TARGETS: probe.targets_file(probed, mgr_urls)}
     # It reads its targets at each scrape. Only a new program changes the unit, and so restarts it.
     service = (
@@ -296,7 +311,7 @@ def _probe_exporters(hosts: Sequence[Host], objects: Objects, facts: Facts) -> I
         )
 
 
-def _own_targets(peers: Mapping[str, str], facts: Facts) -> Iterator[dict[str, Any]]:
+def _monitoring_targets(peers: Mapping[str, str], facts: Facts) -> Iterator[dict[str, Any]]:
     """Yield the scrape targets on the hosts with Prometheus, so that each watches the others."""
     fsid = str(facts.cluster.fsid if facts.cluster else "")
     for program in (PROMETHEUS, ALERTMANAGER, PROBE):
@@ -321,7 +336,8 @@ def _muted_checks(cluster: CephCluster) -> Iterator[dict[str, Any]]:
 def _prometheus(host: Host, peers: Mapping[str, str], cluster: CephCluster, facts: Facts) -> Addon:
     folder = wanted.folder(PROMETHEUS)
     alertmanagers = [wanted.endpoint(address, PORTS[ALERTMANAGER]) for address in peers.values()]
-    scraped, rules = targets(cluster, facts, _MGR_JOB), [*alerts.rules(), _ANY_MGR_UP_RULE]
+    scraped = targets(cluster, facts, _MGR_JOB)
+    rules = [*alerts.rules(), _ANY_MGR_UP_RULE]
     files = {
         "prometheus.yml": {
             "global": {"scrape_interval": "15s", "evaluation_interval": "15s"},
@@ -331,7 +347,7 @@ def _prometheus(host: Host, peers: Mapping[str, str], cluster: CephCluster, fact
                 {
                     "job_name": "ceph",
                     "honor_labels": True,
-                    "static_configs": [*scraped, *_own_targets(peers, facts)],
+                    "static_configs": [*scraped, *_monitoring_targets(peers, facts)],
                     "metric_relabel_configs": list(_muted_checks(cluster)),
                 }
             ],
@@ -343,7 +359,7 @@ def _prometheus(host: Host, peers: Mapping[str, str], cluster: CephCluster, fact
         f"--storage.tsdb.path=/var/lib/ceph-{PROMETHEUS}",
     )
     return replace(
-        _server(PROMETHEUS, host, flags),
+        _base_addon(PROMETHEUS, host, flags),
         packages=(PROMETHEUS, "ceph-prometheus-alerts"),
         files={f"{folder}/{name}": yaml.safe_dump(content) for name, content in files.items()},
         shown_settings={
@@ -351,5 +367,5 @@ def _prometheus(host: Host, peers: Mapping[str, str], cluster: CephCluster, fact
             "alertmanagers": " ".join(peers),
             "rules": config_hashes.config_hash(rules=rules)[:6],
         },
-        peers=_scraped(cluster, facts),
+        peers=_scraped_addresses(cluster, facts),
     )

@@ -5,7 +5,7 @@ hosts, daemons and disks that the module shows. In Kubernetes, the module is par
 """
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict, replace
 from typing import Any
 
@@ -39,7 +39,7 @@ def is_requested(annotations: Mapping[str, str]) -> bool:
     return annotations.get(addon_requests.ORCH_BACKEND) == "true"
 
 
-def _is_requested(cluster: CephCluster) -> bool:
+def _cluster_wants_module(cluster: CephCluster) -> bool:
     return is_requested(cluster.annotations)
 
 
@@ -51,7 +51,7 @@ def is_on(facts: Facts) -> bool:
     return bool(facts.cluster and ORCH_MODULE in facts.cluster.mgr_modules.enabled)
 
 
-def _backend(facts: Facts) -> str:
+def _selected_backend(facts: Facts) -> str:
     """Return the name of the mgr module that `ceph orch` uses, or "" if none is selected."""
     config = facts.cluster.config if facts.cluster else ()
     return next(
@@ -61,8 +61,8 @@ def _backend(facts: Facts) -> str:
 
 def _blockers(facts: Facts) -> Iterator[Reason]:
     yield from failed_modules.blocking_reasons(facts, "orchestrator", addon_requests.ORCH_BACKEND)
-    if _backend(facts) not in {"", ORCH_MODULE}:
-        text = f"`ceph orch` uses {_backend(facts)}; turn that off, "
+    if _selected_backend(facts) not in {"", ORCH_MODULE}:
+        text = f"`ceph orch` uses {_selected_backend(facts)}; turn that off, "
         text += f"or remove {addon_requests.ORCH_BACKEND}"
         yield Reason(code="OtherBackend", message=text)
 
@@ -73,9 +73,9 @@ def group(cluster: CephCluster, facts: Facts) -> Group:
     An add-on is a set of files or a program beside Ceph on one host. A group without add-ons
     removes the installed ones, unless it has `validation_errors` reasons.
     """
-    if not (_is_requested(cluster) or is_on(facts)):
+    if not (_cluster_wants_module(cluster) or is_on(facts)):
         return Group(names=(NAME,))
-    if _is_requested(cluster) and (refused := tuple(_blockers(facts))):
+    if _cluster_wants_module(cluster) and (refused := tuple(_blockers(facts))):
         return Group(names=(NAME,), validation_errors=refused)
     files = {
         f"{ORCH_MODULE_FOLDER}/module.py": module_source(),
@@ -105,8 +105,9 @@ def mgr_restart_role(addons: Sequence[Addon], facts: Facts) -> dict[str, Any]:
 
 def enable_or_disable_changes(cluster: CephCluster, facts: Facts) -> Iterator[Change]:
     """Yield the change that turns the module on or off, if that is needed."""
-    is_wanted = _is_requested(cluster)
-    is_enabled, is_selected = is_on(facts), _backend(facts) == ORCH_MODULE
+    is_wanted = _cluster_wants_module(cluster)
+    is_enabled = is_on(facts)
+    is_selected = _selected_backend(facts) == ORCH_MODULE
     if is_enabled == is_wanted and is_selected == is_wanted:
         return
     if is_wanted and any(_blockers(facts)):
@@ -120,13 +121,10 @@ def enable_or_disable_changes(cluster: CephCluster, facts: Facts) -> Iterator[Ch
 
 
 def steps(cluster: CephCluster, layout: Layout, facts: Facts) -> Iterator[AddonStep]:
-    is_known = facts.cluster and not facts.cluster.failed_queries
-    if (
-        layout.admin_host
-        and is_known
-        and (changes := tuple(enable_or_disable_changes(cluster, facts)))
-    ):
-        roles = {"orch_backend": {"orch_backend_enabled": _is_requested(cluster)}}
+    if not layout.admin_host or not facts.cluster or facts.cluster.failed_queries:
+        return
+    if changes := tuple(enable_or_disable_changes(cluster, facts)):
+        roles = {"orch_backend": {"orch_backend_enabled": _cluster_wants_module(cluster)}}
         yield AddonStep(
             changes=changes,
             fsid=layout.fsid,
@@ -138,7 +136,7 @@ def steps(cluster: CephCluster, layout: Layout, facts: Facts) -> Iterator[AddonS
 
 def propose_in_pods(cluster: CephCluster, layout: Layout, facts: Facts) -> Proposal:
     """Propose to turn the module on once all mgr pods have it, and off before they lose it."""
-    if not _is_requested(cluster):
+    if not _cluster_wants_module(cluster):
         disabling = (replace(step, phase=Phase.SETTINGS) for step in steps(cluster, layout, facts))
         return Proposal(steps=tuple(disabling))
     available = facts.cluster.mgr_modules.available if facts.cluster else ()
@@ -155,10 +153,10 @@ def propose_in_pods(cluster: CephCluster, layout: Layout, facts: Facts) -> Propo
     return Proposal(postponed=changes, blocked=waits if changes and facts.cluster else ())
 
 
-def snapshot(objects: Objects, facts: Facts, stamp: str) -> dict[str, Any]:
+def snapshot(objects: Objects, facts: Facts, timestamp: str) -> dict[str, Any]:
     """Return the entries for the mons' config-key store that `ceph orch` shows, by name.
 
-    `objects` are the manifest's resources, and `stamp` is the time that the entries show as `seen`.
+    `objects` are the manifest's resources, and `timestamp` is the entries' field `seen`.
     An unreachable host gets no new entry, so its previous entry remains.
     """
     # `survey` decides for each disk whether it becomes an OSD.
@@ -173,24 +171,13 @@ def snapshot(objects: Objects, facts: Facts, stamp: str) -> dict[str, Any]:
     decisions_by_host = grouped(devices, lambda decision: decision.host)
     hosts = {
         f"host/{host.name}": {
-            "seen": stamp,
+            "seen": timestamp,
             "hostname": host.hostname,
             "address": addresses.host_address(host),
             "labels": sorted(set(host.groups) - {"all", "ungrouped"}),
             "memory": host.memory_bytes,
             "processors": host.processors,
-            "daemons": [
-                {
-                    **asdict(row),
-                    "type": str(row.type),
-                    "ports": list(row.ports),
-                    "service": re.sub("^(haproxy|keepalived)", "ingress", row.service),
-                }
-                for row in rows_by_host.get(host.name, ())
-                if row.name
-                not in host.containers.unmanaged_names  # Ceph would need their full specs
-                if row.type != monitoring.PROBE  # Ceph refuses a type that it does not know
-            ],
+            "daemons": list(_daemon_entries(host, rows_by_host.get(host.name, ()))),
             "devices": [
                 _device(host, decision, facts) for decision in decisions_by_host.get(host.name, ())
             ],
@@ -199,7 +186,7 @@ def snapshot(objects: Objects, facts: Facts, stamp: str) -> dict[str, Any]:
         if host.reachable
     }
     cluster_entry = {
-        "seen": stamp,
+        "seen": timestamp,
         "hosts": list(map(str, facts.hosts)),
         "counts": dict(_counts(objects)),
         "virtual_ips": dict(_virtual_ips(facts)),
@@ -213,17 +200,34 @@ def snapshot(objects: Objects, facts: Facts, stamp: str) -> dict[str, Any]:
     return {**hosts, "cluster": cluster_entry}
 
 
+def _daemon_entries(host: Host, rows: Iterable[roster.Row]) -> Iterator[dict[str, Any]]:
+    """Yield the entries of a host for `ceph orch ps`."""
+    for row in rows:
+        if row.name in host.containers.unmanaged_names:
+            continue  # Ceph would need their full specs
+        if row.type == monitoring.PROBE:
+            continue  # Ceph refuses a type that it does not know
+        yield {
+            **asdict(row),
+            "type": str(row.type),
+            "ports": list(row.ports),
+            "service": re.sub("^(haproxy|keepalived)", "ingress", row.service),
+        }
+
+
 def _virtual_ips(facts: Facts) -> Iterator[tuple[str, str]]:
     """Yield each service that has a virtual IP, such as `nfs.files`, with that address."""
-    for addon in (addon for host in facts.hosts.values() for addon in host.addons):
-        program, _, service = addon.name.partition(".")
-        if program == "keepalived" and (address := addon.hashed_settings.get("address")):
-            yield service, address
+    for host in facts.hosts.values():
+        for addon in host.addons:
+            program, _, service = addon.name.partition(".")
+            if program == "keepalived" and (address := addon.hashed_settings.get("address")):
+                yield service, address
 
 
 def _counts(objects: Objects) -> Iterator[tuple[str, int]]:
     """Yield each service's name, such as `mds.myfs`, with its desired number of daemons."""
-    yield from (("mon", objects.cluster.spec.mon.count), ("mgr", objects.cluster.spec.mgr.count))
+    yield "mon", objects.cluster.spec.mon.count
+    yield "mgr", objects.cluster.spec.mgr.count
     for daemon_type in (DaemonType.MDS, DaemonType.RGW, DaemonType.NFS):
         resource_kind, count_in_spec = overview.SETS[daemon_type]
         yield from (
@@ -234,16 +238,17 @@ def _counts(objects: Objects) -> Iterator[tuple[str, int]]:
 
 def _device(host: Host, decision: Decision, facts: Facts) -> dict[str, Any]:
     """Return the entry for `ceph orch device ls`. `decision` is the plan for that disk."""
-    disk, tree = decision.disk, unusable_devices.Tree(host=host)
+    disk = decision.disk
+    tree = unusable_devices.Tree(host=host)
     fsid = facts.cluster.fsid if facts.cluster else None
     rejections = [text for _, text in unusable_devices.unusable_findings(disk, tree, fsid)]
+    if decision.state is State.OSD:
+        rejections = [f"is {decision.state_text}"]
     return {
         **{
             name: getattr(disk, name)
             for name in ("path", "size", "rotational", "vendor", "model", "serial")
         },
         "osds": list(tree.our_osd_ids(disk, fsid)),
-        "rejected": [f"is {decision.state_text}"]
-        if decision.state is State.OSD
-        else rejections[:2],
+        "rejected": rejections[:2],
     }

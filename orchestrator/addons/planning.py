@@ -30,7 +30,7 @@ from orchestrator.planning.proposals import NOTHING, Proposal
 
 AddonChange = tuple[Change, Addon | None]
 """A change, with the add-on that it sets up. The add-on is None for a removal."""
-_SOURCES = {
+_PACKAGE_REMEDIES = {
     "ceph-prometheus-alerts": "set ceph_package_repository in the inventory (such as: upstream)",
     **dict.fromkeys(("haproxy", "keepalived"), "enable AppStream on the host"),
 }
@@ -39,7 +39,8 @@ _SOURCES = {
 
 def with_mgr_options(objects: Objects, facts: Facts) -> Objects:
     """Add the mgr options that add-ons need. Options in the manifest take precedence."""
-    cluster, config = objects.cluster, objects.cluster.spec.ceph_config
+    cluster = objects.cluster
+    config = objects.cluster.spec.ceph_config
     if facts.platform.has_services:  # Kubernetes, where there are no add-ons
         return objects
     addon_options = dict(monitoring.mgr_options(cluster, facts))
@@ -52,18 +53,20 @@ def with_mgr_options(objects: Objects, facts: Facts) -> Objects:
 
 def propose(inputs: Inputs) -> Proposal:
     """Propose the steps for the add-ons, and announce those that new daemons will need."""
-    objects, layout = inputs.objects, inputs.layout
-    # `exclude` marks those that belong to another cluster as unreachable.
+    objects = inputs.objects
+    layout = inputs.layout
+    # `exclude` marks the hosts that belong to another cluster as unreachable.
     view, _ = foreign_hosts.exclude(inputs.views.all_in_service)
     ignored = tuple(_ignored_annotation_notices(objects, view))
     if layout.admin_host is None:
         return Proposal(notices=ignored)
-    if view.platform.has_services:
+    if view.platform.has_services:  # Kubernetes
         return replace(orch_backend.propose_in_pods(objects.cluster, layout, view), notices=ignored)
-    groups = list(_groups(objects, view)) if view.cluster else []
-    proposal = (
-        _proposal_for_current_daemons(layout, groups, objects, view) if view.cluster else NOTHING
-    )
+    groups: list[Group] = []
+    proposal = NOTHING
+    if view.cluster:
+        groups = list(_groups(objects, view))
+        proposal = _proposal_for_current_daemons(layout, groups, objects, view)
     proposal = replace(proposal, notices=(*ignored, *proposal.notices))
     # Add what the daemons that other planners will create, such as new RGWs, are going to need.
     if planned_daemons := new_daemons.with_own_ports(
@@ -103,16 +106,17 @@ def _with_later_work(
 ) -> Proposal:
     """Add the changes and blockers that a later plan will have. `view` has the new daemons."""
     groups = [group for group in _groups(objects, view) if group.names[0] not in invalid_names]
-    addon_changes = (
-        change for group in groups for part in _now_and_later(view, group) for change, _ in part
-    )
+    addon_changes: list[Change] = []
+    for group in groups:
+        now, later = _now_and_later(view, group)
+        addon_changes += [change for change, _ in (*now, *later)]
     # `orch_backend` is our mgr module. If the cluster exists, `proposal` has its changes already.
     module_changes = (
         () if view.cluster else orch_backend.enable_or_disable_changes(objects.cluster, view)
     )
     planned_changes = (change for step in proposal.steps for change in step.changes)
     listed = {(change.subject, change.host) for change in (*planned_changes, *proposal.postponed)}
-    later = (
+    unlisted = (
         change
         for change in (*addon_changes, *module_changes)
         if (change.subject, change.host) not in listed
@@ -121,7 +125,7 @@ def _with_later_work(
     notices = (notice for group in groups for notice in _notices(group))
     return replace(
         proposal,
-        postponed=(*proposal.postponed, *later),
+        postponed=(*proposal.postponed, *unlisted),
         blocked=(*proposal.blocked, *blocked),
         notices=(
             *proposal.notices,
@@ -140,7 +144,7 @@ def _proposal_for_current_daemons(
     return Proposal(
         steps=(*steps, *orch_backend.steps(objects.cluster, layout, view)),
         postponed=tuple(change for _, later in parts for change, _ in later),
-        package_queries=dict(_queries(groups, view)),
+        package_queries=dict(_package_queries(groups, view)),
         blocked=tuple(
             why for group in groups for why in group.validation_errors or _outages(view, group)
         ),
@@ -149,11 +153,16 @@ def _proposal_for_current_daemons(
 
 
 def _ignored_annotation_notices(objects: Objects, facts: Facts) -> Iterator[Reason]:
+    """Yield a notice for each add-on annotation that is on the wrong kind or platform."""
     children = ((child.key.kind, child.annotations) for child in objects.children)
     for kind, annotations in (("CephCluster", objects.cluster.annotations), *children):
-        for name in (name for name in annotations if name in addon_requests.KINDS):
-            place = "" if name == addon_requests.ORCH_BACKEND else " on hosts"
-            if (place and facts.platform.has_services) or kind not in addon_requests.KINDS[name]:
+        for name in annotations:
+            if name not in addon_requests.KINDS:
+                continue
+            is_only_for_hosts = name != addon_requests.ORCH_BACKEND
+            is_wrong_platform = is_only_for_hosts and facts.platform.has_services  # Kubernetes
+            if is_wrong_platform or kind not in addon_requests.KINDS[name]:
+                place = " on hosts" if is_only_for_hosts else ""
                 text = f"{name} has no effect on this {kind}; it is for a "
                 text += f"{' or '.join(addon_requests.KINDS[name])}{place}"
                 yield Reason(code="AnnotationIgnored", message=text)
@@ -177,9 +186,9 @@ def _with_port_conflicts(group: Group, reserved: Mapping[HostName, Sequence[Held
     conflicts = []
     for addon in group.addons:
         installed = _installed(addon)
-        own_ports = installed.ports if installed and installed.running else ()
+        addon_ports_in_use = installed.ports if installed and installed.running else ()
         for in_use in (*addon.host.held_ports, *reserved.get(addon.host.name, ())):
-            if in_use.port in addon.ports and in_use.port not in own_ports:
+            if in_use.port in addon.ports and in_use.port not in addon_ports_in_use:
                 field = _port_field(addon, in_use.port)
                 conflicts.append(ports.port_in_use_reason(addon.host, addon.name, in_use, field))
     return replace(group, addons=(), validation_errors=conflicts) if conflicts else group
@@ -196,7 +205,9 @@ def _port_field(addon: Addon, port: int) -> str:
     )
 
 
-def _queries(groups: Sequence[Group], view: View) -> Iterator[tuple[HostName, PackageRequest]]:
+def _package_queries(
+    groups: Sequence[Group], view: View
+) -> Iterator[tuple[HostName, PackageRequest]]:
     """Yield queries for whether the packages of new add-ons are available on RHEL-like hosts.
 
     Their default repositories lack most of these packages, while Debian and Ubuntu have all. During
@@ -228,15 +239,17 @@ def _with_missing_packages(group: Group) -> Group:
     missing = [
         Reason(code="PackageUnavailable", host=addon.host.name, message=text)
         for addon in group.addons
-        if (text := _missing_text(addon))
+        if (text := _missing_packages_text(addon))
     ]
     return replace(group, addons=(), validation_errors=missing) if missing else group
 
 
-def _missing_text(addon: Addon) -> str:
+def _missing_packages_text(addon: Addon) -> str:
     offers = addon.host.packages.offers
     names = [name for name in addon.packages if offers and name in offers.missing]
-    remedies = dict.fromkeys(_SOURCES.get(name, "enable EPEL on the host") for name in names)
+    remedies = dict.fromkeys(
+        _PACKAGE_REMEDIES.get(name, "enable EPEL on the host") for name in names
+    )
     text = f"no repository has {', '.join(names)} for {addon.name}; {', and '.join(remedies)}"
     return text if names else ""
 
@@ -248,7 +261,7 @@ def _now_and_later(view: View, group: Group) -> tuple[list[AddonChange], list[Ad
         for addon in group.addons
         if _is_usable(view, addon.host) and (change := _change(addon))
     ]
-    # Such an add-on waits until the other add-ons of its group need no more work.
+    # An add-on with `changes_last` waits until the others of its group need no more work.
     early: list[AddonChange] = [
         (change, addon) for change, addon in pending if not addon.changes_last
     ]
@@ -259,7 +272,8 @@ def _now_and_later(view: View, group: Group) -> tuple[list[AddonChange], list[Ad
 
 
 def _change(addon: Addon) -> Change | None:
-    installed, subject = _installed(addon), Subject(Noun.SERVICE, addon.name)
+    installed = _installed(addon)
+    subject = Subject(Noun.SERVICE, addon.name)
     change = Change(
         action=Action.CREATE, subject=subject, host=addon.host.name, reason=addon.reason
     )
@@ -293,7 +307,9 @@ def _notices(group: Group) -> Iterator[Reason]:
 
 def _outages(view: View, group: Group) -> Iterator[Reason]:
     yield from group.outages
-    for addon in (addon for addon in group.addons if _is_usable(view, addon.host)):
+    for addon in group.addons:
+        if not _is_usable(view, addon.host):
+            continue
         if (installed := _installed(addon)) and installed.not_serving:
             text = f"{addon.name} runs and does not serve: {installed.not_serving}"
             yield Reason(code="NotServing", host=addon.host.name, message=text, transient=True)
@@ -303,7 +319,9 @@ def _removals(groups: Sequence[Group], objects: Objects, view: View) -> Iterator
     protected_names = {name for group in groups if group.validation_errors for name in group.names}
     protected_names |= virtual_addresses.addons_of_unlisted_resources(objects, view)
     desired = {(addon.host.name, addon.name) for group in groups for addon in group.addons}
-    for host in (host for host in view.hosts.values() if _is_usable(view, host)):
+    for host in view.hosts.values():
+        if not _is_usable(view, host):
+            continue
         for installed in reversed(host.addons):  # by name, so keepalived is removed before haproxy
             if installed.name not in protected_names and (host.name, installed.name) not in desired:
                 subject = Subject(Noun.SERVICE, installed.name)

@@ -21,7 +21,8 @@ from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.objects import Objects
 
 PROBED_TYPES = (DaemonType.MDS, DaemonType.RGW, DaemonType.NFS)
-_USUAL_NFS_PORT, _USUAL_TLS_PORTS = 2049, (443, 8443)
+_USUAL_NFS_PORT = 2049
+_USUAL_TLS_PORTS = (443, 8443)
 
 
 def to_text(targets: Iterable[Target]) -> str:
@@ -35,8 +36,8 @@ def to_text(targets: Iterable[Target]) -> str:
 
 def find(objects: Objects, facts: Facts, stored_texts: Iterable[str]) -> list[Target]:
     """Return all targets. `stored_texts` has what `to_text` returned for the running exporters."""
-    words = (word.partition("=") for text in stored_texts for word in text.split())
-    earlier_urls = {daemon: url for daemon, _, url in words}
+    entries = (entry.partition("=") for text in stored_texts for entry in text.split())
+    earlier_urls = {daemon: url for daemon, _, url in entries}
     virtual_ips = list(_virtual_ips(objects, facts))
     # Behind a virtual IP, the NFS servers take turns, and a standby listens only on loopback.
     # So one target, `SERVICE.active`, replaces all servers of that service.
@@ -76,7 +77,8 @@ def _vanished_daemons(
     There are two cases. A resource may have no daemons left, such as after a drain. Or a daemon
     may be on an unreachable host: Ceph's list of users normally reveals it, but may be missing.
     """
-    names, services = {each.daemon for each in existing}, {each.service for each in existing}
+    names = {target.daemon for target in existing}
+    services = {target.service for target in existing}
     has_unreachable_host = not all(host.reachable for host in facts.hosts.values())
     users = [user.entity for user in facts.cluster.auth] if facts.cluster else []
     for daemon, url in earlier_urls.items():
@@ -119,9 +121,11 @@ def _daemon_url(row: roster.Row, host: Host, objects: Objects, earlier_url: str)
     # The best is a preferred port that listens, then any that listens, then one of the manifest.
     candidates = [port for port in preferred_ports if port in listeners]
     candidates += [*sorted(listeners), *scheme_by_port]
-    if not (port := next(iter(candidates), 0)):
+    port = candidates[0] if candidates else None
+    if not port:
         return ""
-    guessed_scheme = "nfs" if is_nfs else "https" if port in _USUAL_TLS_PORTS else "http"
+    http_scheme = "https" if port in _USUAL_TLS_PORTS else "http"
+    guessed_scheme = "nfs" if is_nfs else http_scheme
     address = listeners.get(port, "")
     # A virtual IP may move to another host, so the probe uses the host's own address instead.
     if not address or addon_requests.has_virtual_ip(host, address):
@@ -131,8 +135,9 @@ def _daemon_url(row: roster.Row, host: Host, objects: Objects, earlier_url: str)
 
 def _expected_ports(row: roster.Row, objects: Objects) -> dict[int, str]:
     """Return the ports that the manifest gives this daemon, each with its scheme."""
-    # `SETS[row.type][0]` is the kind of the resource that owns the daemon, such as CephNFS.
-    resources = objects.named(overview.SETS[row.type][0], row.service.partition(".")[2])
+    resource_kind, _ = overview.SETS[row.type]  # such as CephNFS
+    _, _, resource_name = row.service.partition(".")
+    resources = objects.named(resource_kind, resource_name)
     if not resources:
         return {}
     resource = resources[0]

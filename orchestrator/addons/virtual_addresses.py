@@ -27,22 +27,24 @@ from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Reason
 
-_KINDS = {"CephObjectStore": DaemonType.RGW, "CephNFS": DaemonType.NFS}
+_DAEMON_TYPE_BY_KIND = {"CephObjectStore": DaemonType.RGW, "CephNFS": DaemonType.NFS}
 _PROGRAMS = ("keepalived", "drain", "haproxy")
 _NFS_TIMEOUT = 8
 """How many seconds the address waits for a restarting NFS server. A crashed one takes longer."""
-_HTTP_PORTS = frozenset({80, 81, 443, 488, 8008, 8009, 8080, 8118, 8123, 8443, 9000})
+_SELINUX_HTTP_PORTS = frozenset({80, 81, 443, 488, 8008, 8009, 8080, 8118, 8123, 8443, 9000})
 """The ports that Red Hat's SELinux policy lets haproxy listen on and connect to."""
 # Entries for `shown_settings`, by which a later run recognizes how an installed add-on was set up.
-_CONFINED = {"selinux": "confined"}
-_PEERS_ONLY = {"VRRP from": "peers"}
+_CONFINED_SETTING = {"selinux": "confined"}
+_UNICAST_SETTING = {"VRRP from": "peers"}
 _SCRIPTS = "/usr/libexec/keepalived/ceph-orchestrator"
 """Under Red Hat's SELinux policy, only a script in keepalived's folder may restart a server."""
 
 
 def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
     """Yield the add-ons of each resource whose annotations ask for a virtual address."""
-    children = [child for kind in _KINDS for child in objects.of(kind) if not child.deleting]
+    children = [
+        child for kind in _DAEMON_TYPE_BY_KIND for child in objects.of(kind) if not child.deleting
+    ]
     requested_addresses = [
         _Address(child, facts) for child in children if addon_requests.address(child.annotations)
     ]
@@ -52,7 +54,7 @@ def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
         )
         addons = () if errors else tuple(address.addons())
         yield Group(
-            names=_names(address.service),
+            names=_addon_names(address.service),
             addons=addons,
             validation_errors=errors,
             outages=tuple(address.outages()),
@@ -65,16 +67,17 @@ def addons_of_unlisted_resources(objects: Objects, facts: Facts) -> set[str]:
     Such a resource keeps its daemons, so it must keep its address too. A daemon's id, up to its
     last dot, is the name of its resource.
     """
-    return {
-        name
-        for kind, daemon_type in _KINDS.items()
-        for _, daemon in facts.daemons(daemon_type)
-        if not objects.named(kind, daemon.id.rpartition(".")[0])
-        for name in _names(daemon.name.rpartition(".")[0])
-    }
+    names: set[str] = set()
+    for kind, daemon_type in _DAEMON_TYPE_BY_KIND.items():
+        for _, daemon in facts.daemons(daemon_type):
+            resource_name = daemon.id.rpartition(".")[0]
+            if not objects.named(kind, resource_name):
+                service = daemon.name.rpartition(".")[0]
+                names.update(_addon_names(service))
+    return names
 
 
-def _names(service: str) -> list[str]:
+def _addon_names(service: str) -> list[str]:
     return [f"{program}.{service}" for program in _PROGRAMS]
 
 
@@ -86,8 +89,10 @@ def _is_confined(host: Host, name: str) -> bool:
     server.
     """
     # `hashed_settings` has the settings with which the installed add-on was set up.
-    described = next((addon.hashed_settings for addon in host.addons if addon.name == name), None)
-    return "selinux" in described if described else host.system.selinux
+    installed_settings = next(
+        (addon.hashed_settings for addon in host.addons if addon.name == name), None
+    )
+    return "selinux" in installed_settings if installed_settings else host.system.selinux
 
 
 def _uses_multicast(host: Host, name: str) -> bool:
@@ -99,7 +104,7 @@ def _uses_multicast(host: Host, name: str) -> bool:
     return any(
         addon.name == name
         and len(addon.peers) == 1
-        and _PEERS_ONLY.keys() - addon.hashed_settings.keys()
+        and _UNICAST_SETTING.keys() - addon.hashed_settings.keys()
         for addon in host.addons
     )
 
@@ -113,11 +118,11 @@ class _Address:
 
     @property
     def is_store(self) -> bool:
-        return _KINDS[self.child.key.kind] is DaemonType.RGW
+        return _DAEMON_TYPE_BY_KIND[self.child.key.kind] is DaemonType.RGW
 
     @property
     def service(self) -> str:
-        return f"{_KINDS[self.child.key.kind]}.{self.child.key.name}"
+        return f"{_DAEMON_TYPE_BY_KIND[self.child.key.kind]}.{self.child.key.name}"
 
     @property
     def address(self) -> str:
@@ -161,7 +166,7 @@ class _Address:
         hosts_by_name = {host.name: host for host in (*self._keepalived_hosts, *daemon_hosts)}
         return list(hosts_by_name.values())
 
-    def _own_address(self, host: Host) -> str:
+    def _host_cidr(self, host: Host) -> str:
         """Return the host's own address in the network of the virtual one, with its prefix."""
         fixed = (text for text in host.addresses if text not in host.moving_addresses)
         return next(
@@ -170,8 +175,10 @@ class _Address:
 
     def _addresses(self, hosts: Iterable[Host], program: str) -> Mapping[str, str]:
         """Map each host's name to its own IP. Unreachable hosts that `program` knows are kept."""
-        own_addresses = ((host.name, self._own_address(host).partition("/")[0]) for host in hosts)
-        return wanted.with_unreachable_peers(own_addresses, f"{program}.{self.service}", self.facts)
+        host_addresses = ((host.name, self._host_cidr(host).partition("/")[0]) for host in hosts)
+        return wanted.with_unreachable_peers(
+            host_addresses, f"{program}.{self.service}", self.facts
+        )
 
     @cached_property
     def _keepalived_addresses(self) -> Mapping[str, str]:
@@ -205,7 +212,8 @@ class _Address:
     @property
     def _ports(self) -> dict[str, int]:
         """The two ports of haproxy, and the two of the RGWs (`gateway_...`). 0 means unused."""
-        spec, (plain, secure) = self.child.spec, addon_requests.ports(self.child.annotations)
+        spec = self.child.spec
+        plain, secure = addon_requests.ports(self.child.annotations)
         has_https = options.has_https_on_hosts(spec)
         return {
             "port": plain,
@@ -242,31 +250,39 @@ class _Address:
             )
 
     def _validation_errors(self, others: Sequence["_Address"]) -> Iterator[str]:
-        for other in (other for other in others if other.router_id == self.router_id):
-            yield f"{other.service} has {other.address}; each needs one with another last byte"
-        for host in (host for host in self._hosts_with_address if not self._is_set_up(host)):
-            yield f"{host.name} has it already; choose a free address"
+        for other in others:
+            if other.router_id == self.router_id:
+                yield f"{other.service} has {other.address}; each needs one with another last byte"
+        for host in self._hosts_with_address:
+            if not self._is_set_up(host):
+                yield f"{host.name} has it already; choose a free address"
         for name in decommissioning.unknown_hosts(self._requested_host_names, self.facts):
             yield f"{addon_requests.HOSTS} has {name}, which the inventory lacks"
+        yield from self._network_errors()
+        if self.child.annotations.get(adoption.DAEMONS):
+            yield "adopted RGWs keep their own settings; remove it, and keep your proxy"
+        yield from self._port_errors()
+
+    def _network_errors(self) -> Iterator[str]:
         candidates = self._hosts or list(self.facts.hosts.values())
-        outside = [host for host in candidates if not self._own_address(host)]
+        outside = [host for host in candidates if not self._host_cidr(host)]
         if outside and (self._daemons_with_hosts or outside == candidates):
             host_addresses = ", ".join(outside[0].addresses)
             yield f"it is in no network of {outside[0].name} ({host_addresses}); choose one that is"
-        networks = {
-            ip_interface(cidr).network for cidr in map(self._own_address, candidates) if cidr
-        }
+        networks = {ip_interface(cidr).network for cidr in map(self._host_cidr, candidates) if cidr}
         if any(ip_address(self.address) in {network[0], network[-1]} for network in networks):
             yield "that is the first or last address of its network; choose another"
-        if self.child.annotations.get(adoption.DAEMONS):
-            yield "adopted RGWs keep their own settings; remove it, and keep your proxy"
+
+    def _port_errors(self) -> Iterator[str]:
         used_ports = [port for port in self._ports.values() if port] if self.is_store else []
         if duplicates := [port for port in used_ports if used_ports.count(port) > 1]:
             yield (
                 f"haproxy and RGWs share hosts, and both want port {duplicates[0]}; change it in "
                 f"spec.gateway, or set {addon_requests.PORT} and {addon_requests.SECURE_PORT}"
             )
-        yield from self._selinux_errors([port for port in used_ports if port not in _HTTP_PORTS])
+        yield from self._selinux_errors(
+            [port for port in used_ports if port not in _SELINUX_HTTP_PORTS]
+        )
 
     def _selinux_errors(self, ports: Sequence[int]) -> Iterator[str]:
         if not ports:
@@ -295,13 +311,13 @@ class _Address:
         address.
         """
         is_new = not any(map(self._is_set_up, self.facts.hosts.values()))
+        must_be_unused = self.address if is_new else ""
         daemons = {host.name: daemon for host, daemon in self._daemons_with_hosts}
         for index, host in enumerate(self._hosts):
             if is_new:
-                changes_last, must_be_unused = index > 0, self.address
+                changes_last = index > 0
             else:
-                joins = host.name in self._keepalived_addresses and not self._is_set_up(host)
-                changes_last, must_be_unused = joins, ""
+                changes_last = host.name in self._keepalived_addresses and not self._is_set_up(host)
             for addon in self._addons_on_host(host, daemons.get(host.name)):
                 yield replace(addon, changes_last=changes_last, free_address=must_be_unused)
 
@@ -327,12 +343,16 @@ class _Address:
         return f"/run/ceph-haproxy-{self.child.key.name}/socket"
 
     def _haproxy(self, host: Host) -> Addon:
-        name, ports, spec = f"haproxy.{self.service}", self._ports, self.child.spec
-        conf, pem = (f"{wanted.folder(name)}/{file}" for file in ("haproxy.cfg", "certificate.pem"))
+        name = f"haproxy.{self.service}"
+        ports = self._ports
+        spec = self.child.spec
+        conf = f"{wanted.folder(name)}/haproxy.cfg"
+        pem = f"{wanted.folder(name)}/certificate.pem"
         secret_keys = dict.fromkeys(
             certificates.secret_keys(spec.gateway.ssl_certificate_ref, self.facts)
         )
-        tls = dict(word.partition("=")[::2] for word in options.tls_settings(spec).split())
+        tls_pairs = (setting.partition("=") for setting in options.tls_settings(spec).split())
+        tls = {key: value for key, _, value in tls_pairs}
         text = wanted.render(
             "haproxy.cfg",
             **ports,
@@ -346,7 +366,9 @@ class _Address:
             suites=tls.get("ssl_ciphersuites"),
         )
         service = (
-            *("Type=notify", "KillMode=mixed", "SuccessExitStatus=143"),
+            "Type=notify",
+            "KillMode=mixed",
+            "SuccessExitStatus=143",
             f"RuntimeDirectory={self._socket.split('/')[2]}",
             "ExecReload=/bin/kill -USR2 $MAINPID",
         )
@@ -356,7 +378,11 @@ class _Address:
             name=name,
             host=host,
             reason=f"it spreads the requests to {self.address} over the RGWs",
-            shown_settings={"address": self.address, **ports, **(_CONFINED if confined else {})},
+            shown_settings={
+                "address": self.address,
+                **ports,
+                **(_CONFINED_SETTING if confined else {}),
+            },
             packages=("haproxy",),
             unit=wanted.render(
                 "unit",
@@ -407,9 +433,12 @@ class _Address:
         )
 
     def _keepalived(self, host: Host, watched_unit: str, runtime_dir: str) -> Addon:
-        name, cidr = f"keepalived.{self.service}", self._own_address(host)
-        conf, runtime_name = f"{wanted.folder(name)}/keepalived.conf", f"ceph-{name}"
-        reason, files = f"one host of {self.service} has the address {self.address}", {}
+        name = f"keepalived.{self.service}"
+        cidr = self._host_cidr(host)
+        conf = f"{wanted.folder(name)}/keepalived.conf"
+        runtime_name = f"ceph-{name}"
+        reason = f"one host of {self.service} has the address {self.address}"
+        files: dict[str, str] = {}
         confined = _is_confined(host, name)
         # Only for NFS: keepalived runs `follow` to make the server active, or let it stand by.
         follow = probe = ""
@@ -443,8 +472,12 @@ class _Address:
             order=(f"After={watched_unit}",),
             confined=confined,
             command=(
-                *("/usr/sbin/keepalived", "--dont-fork", "--vrrp", f"--use-file={conf}"),
-                *(f"--pid=/run/{runtime_name}/main", f"--vrrp_pid=/run/{runtime_name}/vrrp"),
+                "/usr/sbin/keepalived",
+                "--dont-fork",
+                "--vrrp",
+                f"--use-file={conf}",
+                f"--pid=/run/{runtime_name}/main",
+                f"--vrrp_pid=/run/{runtime_name}/vrrp",
             ),
             service=(
                 f"RuntimeDirectory={runtime_name}",
@@ -459,8 +492,8 @@ class _Address:
             reason=reason,
             shown_settings={
                 "address": self.address,
-                **({} if multicast else _PEERS_ONLY),
-                **(_CONFINED if confined else {}),
+                **({} if multicast else _UNICAST_SETTING),
+                **(_CONFINED_SETTING if confined else {}),
             },
             packages=("keepalived",),
             unit=unit,

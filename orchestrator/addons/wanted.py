@@ -72,11 +72,11 @@ class Addon:
     @property
     def module_input(self) -> dict[str, Any]:
         """The add-on as an item of the module's option `addons`."""
-        plain = ("unit", "files", "owner", "probe", "protocol", "peers")
+        unconverted_fields = ("unit", "files", "owner", "probe", "protocol", "peers")
         return {
             "name": self.name,
             "record": self.config_hash,
-            **{name: getattr(self, name) for name in (*plain, "free_address")},
+            **{name: getattr(self, name) for name in (*unconverted_fields, "free_address")},
             **{name: list(getattr(self, name)) for name in ("packages", "check", "ports")},
             "given_files": {
                 path: list(map(asdict, parts)) for path, parts in self.given_files.items()
@@ -112,7 +112,9 @@ def source(name: str) -> str:
 
 def render(template: str, **values: object) -> str:
     head = "# Written by ceph-orchestrator: what is changed here by hand is undone.\n"
-    return head + str(_template(template).render(values, endpoint=endpoint, command_line=_command))
+    return head + str(
+        _template(template).render(values, endpoint=endpoint, command_line=_command_line)
+    )
 
 
 @cache
@@ -129,11 +131,14 @@ def _template(name: str) -> Any:  # noqa: ANN401 - a class of Jinja, which most 
     )
 
 
-def _command(words: Iterable[str]) -> str:
-    return " ".join(arguments.in_unit_command(word, always_quoted=False) for word in words)
+def _command_line(command: Iterable[str]) -> str:
+    return " ".join(
+        arguments.in_unit_command(argument, always_quoted=False) for argument in command
+    )
 
 
 def endpoint(address: str, port: int) -> str:
+    """Return `ADDRESS:PORT`, with brackets around an IPv6 address."""
     return addresses.url("", address, port).removeprefix("://")
 
 
@@ -145,13 +150,9 @@ def with_unreachable_peers(
     An unreachable host remains in the configuration files, because it may return at any time.
     """
     unreachable = {host.name for host in facts.hosts.values() if not host.reachable}
-    installed = (
-        addon for host in facts.hosts.values() for addon in host.addons if addon.name == name
-    )
-    unreachable_peers = [
-        (host, address)
-        for addon in installed
-        for host, address in addon.peers.items()
-        if host in unreachable
-    ]
+    addons = (addon for host in facts.hosts.values() for addon in host.addons)
+    installed_peers = (addon.peers for addon in addons if addon.name == name)
+    unreachable_peers: list[tuple[str, str]] = []
+    for by_host in installed_peers:
+        unreachable_peers += [(host, by_host[host]) for host in by_host if host in unreachable]
     return {str(host): address for host, address in sorted((*unreachable_peers, *peers))}
