@@ -36,22 +36,25 @@ def describe(
     `variables` has the names of all variables in the Ansible inventory. With `take_options`,
     options from the hosts' ceph.conf are written into the CephCluster's `cephConfig`.
     """
-    facts, cluster = cluster_hosts.drop_unrelated_hosts(gathered), gathered.cluster
-    refused = tuple(blockers.find_blockers(facts, take_options=take_options))
-    if refused or cluster is None:
-        return Description(blockers=refused)
+    facts = cluster_hosts.drop_unrelated_hosts(gathered)
+    cluster = gathered.cluster
+    reasons = tuple(blockers.find_blockers(facts, take_options=take_options))
+    if reasons or cluster is None:
+        return Description(blockers=reasons)
     spec = cluster_spec.build_spec(facts, cluster, take_options=take_options)
-    main = Document(
+    cluster_document = Document(
         kind="CephCluster", name=name, spec=spec, annotations=addons.cluster_annotations(facts)
     )
     others = resources.describe_resources(facts, cluster)
     if cluster.cephadm:
-        main = running.with_placements(main, facts, cluster.cephadm)
+        cluster_document = running.with_placements(cluster_document, facts, cluster.cephadm)
         others = [running.with_placements(other, facts, cluster.cephadm) for other in others]
-    if refused := tuple(trial.cluster_blockers(main, gathered)):
-        return Description(blockers=refused)
-    exact, left_out = trial.keep_exact_resources(main, others, facts)
+    if reasons := tuple(trial.cluster_blockers(cluster_document, gathered)):
+        return Description(blockers=reasons)
+    matching_resources, left_out = trial.keep_exact_resources(cluster_document, others, facts)
     return Description(
-        manifests=as_yaml(main, *exact),
-        notes=notes.as_markdown(facts, cluster, (main, *exact), left_out, variables),
+        manifests=as_yaml(cluster_document, *matching_resources),
+        notes=notes.as_markdown(
+            facts, cluster, (cluster_document, *matching_resources), left_out, variables
+        ),
     )

@@ -58,7 +58,7 @@ def find_blockers(facts: Facts, *, take_options: bool) -> Iterator[Reason]:
         yield from map(reason, _cluster_problems(facts.cluster))
         for host in facts.hosts.values():
             yield from (reason(text, host.name) for text in _host_problems(host))
-        # Hosts get such a copy only in a cluster that another tool built (`is_adopted`).
+        # Hosts get a backup of ceph.conf only in a cluster that another tool built (`is_adopted`).
         if take_options and not as_found.is_adopted(facts):
             yield reason("the hosts have no copy of ceph.conf to go back to; omit --take-options")
 
@@ -85,8 +85,8 @@ def _other_tools(host: Host, cluster: Cluster | None) -> Iterator[Reason]:
 def _cluster_problems(cluster: Cluster) -> Iterator[str]:
     running_versions = sorted(cluster_spec.running_versions(cluster))
     has_lists = cluster.pools is not None and cluster.filesystems is not None
-    has_all_answers = not cluster.failed_queries and has_lists and cluster.auth and running_versions
-    if not has_all_answers:
+    has_all_answers = bool(has_lists and cluster.auth and running_versions)
+    if cluster.failed_queries or not has_all_answers:
         yield f"Ceph did not answer all questions ({'; '.join(cluster.errors)}); try again"
     if len(running_versions) > 1:
         yield f"daemons run Ceph {' and '.join(running_versions)}; finish the upgrade first"

@@ -31,8 +31,8 @@ def build_spec(facts: Facts, cluster: Cluster, *, take_options: bool) -> Fields:
     spec = without_empty(
         cephVersion={"image": _image(facts, min(running_versions(cluster)))},
         dataDirHostPath="/var/lib/rook",
-        mon=_count(facts, DaemonType.MON, len(cluster.mons)),
-        mgr=_count(facts, DaemonType.MGR, 1 + len(cluster.mgr.standbys))
+        mon=_count_fields(facts, DaemonType.MON, len(cluster.mons)),
+        mgr=_count_fields(facts, DaemonType.MGR, 1 + len(cluster.mgr.standbys))
         | without_empty(modules=list(_modules(cluster, options))),
         network=_network(facts, cluster),
         dashboard=_dashboard(cluster, options),
@@ -114,7 +114,7 @@ def _options_to_preserve(
             yield section, name, value
 
 
-def _count(facts: Facts, kind: DaemonType, count: int) -> Fields:
+def _count_fields(facts: Facts, kind: DaemonType, count: int) -> Fields:
     hosts = [host.name for host, daemon in facts.daemons(kind) if daemon.running]
     return without_empty(count=count, allowMultiplePerNode=len(hosts) > len(set(hosts)))
 
@@ -126,7 +126,8 @@ def _modules(cluster: Cluster, options: Mapping[str, str]) -> Iterator[Fields]:
     for name in sorted(set(mgr_modules.enabled) - not_listed):
         if name in mgr_modules.available:
             yield {"name": name, "enabled": True}
-    mode, active = options["mgr/balancer/mode"], _is_true(options["mgr/balancer/active"])
+    mode = options["mgr/balancer/mode"]
+    active = _is_true(options["mgr/balancer/active"])
     if mode != "none":
         yield {"name": "balancer", "enabled": active, "settings": {"balancerMode": mode}}
 
@@ -135,7 +136,8 @@ def _dashboard(cluster: Cluster, options: Mapping[str, str]) -> Fields:
     if "dashboard" not in cluster.mgr_modules.enabled:
         return {"enabled": False}
     ssl = _is_true(options["mgr/dashboard/ssl"])
-    port = _number(options[f"mgr/dashboard/{'ssl_' if ssl else ''}server_port"])
+    port_option = "mgr/dashboard/ssl_server_port" if ssl else "mgr/dashboard/server_port"
+    port = _number(options[port_option])
     prefix = options.get("mgr/dashboard/url_prefix")
     return {"enabled": True, "ssl": ssl, **without_empty(port=port, urlPrefix=prefix)}
 
@@ -152,17 +154,16 @@ def _monitoring(cluster: Cluster, options: Mapping[str, str]) -> Fields:
 
 
 def _crash_collector(facts: Facts, options: Mapping[str, str]) -> Fields:
-    services = (
-        service for host in facts.hosts.values() if host.daemons for service in host.services
-    )
-    is_enabled = any(
+    ceph_hosts = [host for host in facts.hosts.values() if host.daemons]
+    services = (service for host in ceph_hosts for service in host.services)
+    has_our_collector = any(
         service.name == "crash" and (service.enabled or service.running) for service in services
     )
-    # A collector that we did not set up counts too.
-    is_enabled |= any(map(supervisor.has_foreign_collector, facts.hosts.values()))
+    has_foreign_collector = any(map(supervisor.has_foreign_collector, facts.hosts.values()))
+    is_enabled = has_our_collector or has_foreign_collector
     # `daysToRetain` takes only whole days, so it is left out for any other interval.
-    days, rest = divmod(_number(options.get("mgr/crash/retain_interval", "")), DAY_SECONDS)
-    return {"disable": not is_enabled, **without_empty(daysToRetain=0 if rest else days)}
+    days, extra_seconds = divmod(_number(options.get("mgr/crash/retain_interval", "")), DAY_SECONDS)
+    return {"disable": not is_enabled, **without_empty(daysToRetain=0 if extra_seconds else days)}
 
 
 def _network(facts: Facts, cluster: Cluster) -> Fields:
@@ -173,15 +174,17 @@ def _network(facts: Facts, cluster: Cluster) -> Fields:
         network: re.findall(r"[^,;\s]+", value(f"{network}_network"))
         for network in ("public", "cluster")
     }
-    ipv4, ipv6 = _is_true(value("ms_bind_ipv4") or "true"), _is_true(value("ms_bind_ipv6"))
+    ipv4 = _is_true(value("ms_bind_ipv4") or "true")
+    ipv6 = _is_true(value("ms_bind_ipv6"))
     secure = all(value(f"ms_{role}_mode") == "secure" for role in ("client", "cluster", "service"))
     connections = without_empty(
         requireMsgr2=True,
         encryption=without_empty(enabled=secure),
         compression=without_empty(enabled=value("ms_osd_compress_mode") == "force"),
     )
-    # `requireMsgr2` would take the v1 port from the mons, so `connections` needs all without one.
-    has_v1 = any(endpoints.parse_ip_and_ports(mon.addrs)[1].v1 for mon in cluster.mons)
+    # `requireMsgr2` would close the mons' v1 ports, so `connections` is omitted if a mon has one.
+    mon_endpoints = (endpoints.parse_ip_and_ports(mon.addrs) for mon in cluster.mons)
+    has_v1 = any(ports.v1 for _, ports in mon_endpoints)
     return without_empty(
         addressRanges=without_empty(**ranges),
         ipFamily="IPv6" if ipv6 and not ipv4 else "",

@@ -65,7 +65,7 @@ def _unmanaged(facts: Facts, documents: Sequence[Document]) -> Iterator[str]:
 def _crush(facts: Facts, cluster: Cluster) -> Iterator[str]:
     buckets_by_location: dict[str, list[str]] = {}
     for bucket, parents in cluster.crush_hosts.items():
-        if parents.keys() - {"root"}:
+        if any(level != "root" for level in parents):
             location = " ".join(f"{level}={name}" for level, name in parents.items())
             buckets_by_location.setdefault(location, []).append(bucket)
     for location, buckets in buckets_by_location.items():
@@ -74,8 +74,9 @@ def _crush(facts: Facts, cluster: Cluster) -> Iterator[str]:
         hosts = [
             host.name for host in facts.hosts.values() if file_options.values_by_section(host, name)
         ]
-        if where := [*hosts, *(entry.who for entry in cluster.config if entry.name == name)]:
-            yield f"`{name}` is set for {join_limited(where)}"
+        sections = [entry.who for entry in cluster.config if entry.name == name]
+        if hosts or sections:
+            yield f"`{name}` is set for {join_limited([*hosts, *sections])}"
     yield "weights of OSDs, CRUSH rules, erasure code profiles and numbers of placement groups"
 
 

@@ -77,14 +77,7 @@ def _pool(pool: Pool, cluster: Cluster) -> Fields:
 def _filesystems(facts: Facts, cluster: Cluster) -> Iterator[Document]:
     pools = {pool.name: {"name": pool.name, **_pool(pool, cluster)} for pool in cluster.pools or ()}
     for filesystem in cluster.filesystems or ():
-        # The MDS daemons to adopt. Those that we deployed have a config hash (`config_hash`) and an
-        # id that is derived from the filesystem's name, so they need not be listed.
-        daemons = tuple(
-            daemon.name
-            for host, daemon in facts.daemons(DaemonType.MDS)
-            if daemon.running and _filesystem_of(host, daemon, cluster) == filesystem.name
-            if not (daemon.config_hash and mds.belongs_to_filesystem(filesystem.name, daemon.id))
-        )
+        daemons = tuple(_mds_names_to_adopt(filesystem.name, facts, cluster))
         spec = {
             "preservePoolNames": True,
             "preserveFilesystemOnDelete": _must_preserve_pools([filesystem.metadata_pool], cluster),
@@ -96,6 +89,16 @@ def _filesystems(facts: Facts, cluster: Cluster) -> Iterator[Document]:
             },
         }
         yield Document(kind="CephFilesystem", name=filesystem.name, spec=spec, daemons=daemons)
+
+
+def _mds_names_to_adopt(filesystem_name: str, facts: Facts, cluster: Cluster) -> Iterator[str]:
+    """Yield the running MDS daemons of a filesystem, except those that we deployed."""
+    for host, daemon in facts.daemons(DaemonType.MDS):
+        if not daemon.running or _filesystem_of(host, daemon, cluster) != filesystem_name:
+            continue
+        # Our daemons have a config hash, and an id that is derived from the filesystem's name.
+        if not (daemon.config_hash and mds.belongs_to_filesystem(filesystem_name, daemon.id)):
+            yield daemon.name
 
 
 def _must_preserve_pools(names: Collection[str], cluster: Cluster) -> bool:
@@ -124,48 +127,55 @@ def _filesystem_of(host: Host, daemon: Daemon, cluster: Cluster) -> str:
 def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
     """Yield a CephObjectStore for each RGW zone that has running gateways.
 
-    Each CephObjectStore gets the name of its zone. A foreign gateway is one that we did not create.
+    Each CephObjectStore gets the name of its zone.
     """
-    pools = {pool.name: pool for pool in cluster.pools or ()}
     zones: dict[str, list[foreign_gateways.ForeignGateway]] = {}
     for host, daemon in facts.daemons(DaemonType.RGW):
         gateway = foreign_gateways.read_gateway(host, daemon, cluster)
         if gateway.zone and gateway.daemon.running:
             zones.setdefault(gateway.zone, []).append(gateway)
     for zone, zone_gateways in zones.items():
-        *metadata_names, data_name = zone_pools.pool_names(zone)
-        metadata = [_pool(pools[name], cluster) for name in metadata_names if name in pools]
-        has_uniform_metadata = metadata and all(pool == metadata[0] for pool in metadata)
-        foreign = [
-            gateway
-            for gateway in zone_gateways
-            if not foreign_gateways.was_created_by_us(gateway.daemon)
-        ]
-        daemons = tuple(gateway.daemon.name for gateway in foreign)
-        # `hashed_settings` has the settings with which we deployed a gateway. Foreign gateways lack
-        # it. Its key `OF_GATEWAY` names the Secret with the TLS certificate.
-        deployed_with = {} if foreign else zone_gateways[0].daemon.hashed_settings
-        our_daemons = (daemon.name for _, daemon in gateways.existing_gateways(zone, facts))
-        options = _common_options(foreign) if foreign else _options_without_realm(zone_gateways)
-        spec = without_empty(
-            preservePoolsOnDelete=_must_preserve_pools(metadata_names, cluster),
-            metadataPool=metadata[0] if has_uniform_metadata else {},
-            dataPool=_pool(pools[data_name], cluster) if data_name in pools else {},
-            gateway=without_empty(
-                port=(foreign or zone_gateways)[0].ports[0],
-                securePort=int(deployed_with.get("securePort", 0)),
-                sslCertificateRef=deployed_with.get(certificates.OF_GATEWAY),
-                instances=len({*daemons, *our_daemons}),
-                rgwConfig=options,
-            ),
-        )
-        yield Document(
-            kind="CephObjectStore",
-            name=zone,
-            spec=spec,
-            daemons=daemons,
-            annotations=addons.store_annotations(zone, facts),  # for the store's virtual IP address
-        )
+        yield _object_store(zone, zone_gateways, facts, cluster)
+
+
+def _object_store(
+    zone: str, zone_gateways: list[foreign_gateways.ForeignGateway], facts: Facts, cluster: Cluster
+) -> Document:
+    """Describe one RGW zone. A foreign gateway is one that we did not create."""
+    pools = {pool.name: pool for pool in cluster.pools or ()}
+    *metadata_names, data_name = zone_pools.pool_names(zone)
+    metadata = [_pool(pools[name], cluster) for name in metadata_names if name in pools]
+    has_uniform_metadata = bool(metadata) and all(pool == metadata[0] for pool in metadata)
+    foreign = [
+        gateway
+        for gateway in zone_gateways
+        if not foreign_gateways.was_created_by_us(gateway.daemon)
+    ]
+    daemons = tuple(gateway.daemon.name for gateway in foreign)
+    # `hashed_settings` has the settings with which we deployed a gateway. Foreign gateways lack
+    # it. Its key `OF_GATEWAY` names the Secret with the TLS certificate.
+    deployed_with = {} if foreign else zone_gateways[0].daemon.hashed_settings
+    our_daemons = (daemon.name for _, daemon in gateways.existing_gateways(zone, facts))
+    options = _common_options(foreign) if foreign else _options_without_realm(zone_gateways)
+    spec = without_empty(
+        preservePoolsOnDelete=_must_preserve_pools(metadata_names, cluster),
+        metadataPool=metadata[0] if has_uniform_metadata else {},
+        dataPool=_pool(pools[data_name], cluster) if data_name in pools else {},
+        gateway=without_empty(
+            port=(foreign or zone_gateways)[0].ports[0],
+            securePort=int(deployed_with.get("securePort", 0)),
+            sslCertificateRef=deployed_with.get(certificates.OF_GATEWAY),
+            instances=len({*daemons, *our_daemons}),
+            rgwConfig=options,
+        ),
+    )
+    return Document(
+        kind="CephObjectStore",
+        name=zone,
+        spec=spec,
+        daemons=daemons,
+        annotations=addons.store_annotations(zone, facts),  # for the store's virtual IP address
+    )
 
 
 def _options_without_realm(zone_gateways: list[foreign_gateways.ForeignGateway]) -> dict[str, str]:

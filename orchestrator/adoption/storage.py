@@ -19,8 +19,8 @@ def build_storage(facts: Facts, cluster: Cluster) -> Fields:
         if (devices := _devices(host, cluster))
     ]
     roots = {cluster.crush_hosts.get(osd.host, {}).get("root", "default") for osd in cluster.osds}
-    root = roots.pop() if len(roots) == 1 and "default" not in roots else ""
-    config = without_empty(crushRoot=root)
+    has_single_custom_root = len(roots) == 1 and "default" not in roots
+    config = without_empty(crushRoot=roots.pop() if has_single_custom_root else "")
     return {
         "useAllNodes": False,
         "useAllDevices": False,
@@ -42,13 +42,13 @@ def _devices(host: Host, cluster: Cluster) -> list[Fields]:
 def _osds(host: Host, cluster: Cluster) -> Iterator[tuple[str, Fields]]:
     """Yield the device and the settings of each OSD on a host."""
     # Each OSD is popped from this when it is yielded, so that none is listed twice.
-    classes = {osd.uuid: osd.device_class for osd in cluster.osds}
+    device_class_by_uuid = {osd.uuid: osd.device_class for osd in cluster.osds}
     for osd in host.osds_lvm:
-        if osd.uuid in classes:
+        if osd.uuid in device_class_by_uuid:
             database = _device_for_manifest(host, osd.db, osd.db_devices)
             wal = _device_for_manifest(host, osd.wal, osd.wal_devices)
             config = without_empty(
-                deviceClass=classes.pop(osd.uuid),
+                deviceClass=device_class_by_uuid.pop(osd.uuid),
                 metadataDevice=database,
                 walDevice="" if wal == database else wal,
                 encryptedDevice="true" if osd.encrypted else "",
@@ -57,8 +57,13 @@ def _osds(host: Host, cluster: Cluster) -> Iterator[tuple[str, Fields]]:
             disks = osd.devices if len(osd.devices) == 1 else ()
             yield _device_for_manifest(host, osd.path, disks), config
     for disk in host.devices:
-        if disk.osd and disk.osd.id >= 0 and disk.osd.uuid in classes and not disk.multipath_member:
-            yield disk.stable_path, without_empty(deviceClass=classes.pop(disk.osd.uuid))
+        if not disk.osd or disk.multipath_member:
+            continue
+        if disk.osd.id >= 0 and disk.osd.uuid in device_class_by_uuid:
+            yield (
+                disk.stable_path,
+                without_empty(deviceClass=device_class_by_uuid.pop(disk.osd.uuid)),
+            )
 
 
 def _device_for_manifest(host: Host, volume: str, disks: Sequence[str]) -> str:

@@ -116,7 +116,9 @@ class _Draft:
 
         For an OSD service this only adds notes on its hosts: `drive_groups` translates its disks.
         """
-        kind, placement, untranslated = service.service_type, service.placement, service.settings()
+        kind = service.service_type
+        placement = service.placement
+        untranslated = service.settings()
         hosts = placement.select_hosts(self.hosts)
         if unknown := [name for name in placement.host_names if name not in hosts]:
             self.notes.append(f"{service.name}: {', '.join(unknown)} is not among the usable hosts")
@@ -124,18 +126,8 @@ class _Draft:
             self.notes.append(f"{service.name}: left out, as no host fits its placement")
         if not hosts or kind == "osd":
             return
-        if placement.count:
-            count = placement.count
-        elif placement.restricts_hosts:  # it names hosts, a label or a pattern
-            count = len(hosts)
-        else:
-            count = _DEFAULT_COUNTS.get(kind, 1)
-        if (count > len(hosts) and placement.count) or placement.count_per_host > 1:
-            self.notes.append(f"{service.name}: a host gets at most one daemon")
-        count, node_placement = min(count, len(hosts)), self._affinity(hosts)
-        if kind == "ingress" and not placement.restricts_hosts:
-            # The ingress may run anywhere. Pass no hosts, so that it uses the gateways' hosts.
-            count = 0
+        count = self._daemon_count(service, hosts)
+        node_placement = self._affinity(hosts)
         if resource := _resource(service, count, node_placement, untranslated):
             self.resources[service.name] = resource
         else:
@@ -146,6 +138,21 @@ class _Draft:
                 self.notes.append(f"{service.name}: left out, as nothing here stands for it")
                 return
         self._note_untranslated(service.name, list(untranslated))
+
+    def _daemon_count(self, service: Service, hosts: Sequence[str]) -> int:
+        """Return how many of the hosts get a daemon. Add a note if the spec asks for more."""
+        placement = service.placement
+        if placement.count:
+            count = placement.count
+        elif placement.restricts_hosts:  # it names hosts, a label or a pattern
+            count = len(hosts)
+        else:
+            count = _DEFAULT_COUNTS.get(service.service_type, 1)
+        if (count > len(hosts) and placement.count) or placement.count_per_host > 1:
+            self.notes.append(f"{service.name}: a host gets at most one daemon")
+        if service.service_type == "ingress" and not placement.restricts_hosts:
+            return 0  # an ingress without hosts of its own uses those of the gateways
+        return min(count, len(hosts))
 
     def _add_to_existing_resource(
         self, kind: str, hosts: Sequence[str], node_placement: Fields, untranslated: Fields
@@ -186,7 +193,8 @@ class _Draft:
         if "virtual_ip" not in untranslated:
             self.notes.append(f"{name}: it gets no address; of virtual_ips_list, choose one")
             return True
-        backend, port = self.resources[name], untranslated.pop("frontend_port", None)
+        backend = self.resources[name]
+        port = untranslated.pop("frontend_port", None)
         annotations = {addon_requests.ADDRESS: str(untranslated.pop("virtual_ip"))}
         daemon_spec = backend.spec["server" if name.startswith("nfs.") else "gateway"]
         if name.startswith("nfs."):
@@ -242,11 +250,12 @@ def _resource(
 ) -> Document | None:
     """Return the resource for a service, or None if its type has no resource of its own."""
     name = service.service_id or service.service_type
-    placed = without_empty(placement=node_placement)
+    placement_field = without_empty(placement=node_placement)
     spec: Fields
     match service.service_type:
         case "mds":
-            kind, server = "CephFilesystem", {"activeCount": 1, **placed}
+            kind = "CephFilesystem"
+            server = {"activeCount": 1, **placement_field}
             spec = {
                 "metadataPool": _pool(),
                 "dataPools": [_pool()],
@@ -255,7 +264,7 @@ def _resource(
             }
         case "rgw":
             kind = "CephObjectStore"
-            gateway = {**_ports(name, untranslated), "instances": count, **placed}
+            gateway = {**_ports(name, untranslated), "instances": count, **placement_field}
             spec = {
                 "metadataPool": _pool(),
                 "dataPool": _pool(),
@@ -263,12 +272,13 @@ def _resource(
                 "preservePoolsOnDelete": True,
             }
         case "nfs":
-            kind, port = "CephNFS", untranslated.pop("port", 0)
-            spec = {"server": without_empty(active=count, port=port, **placed)}
+            kind = "CephNFS"
+            port = untranslated.pop("port", 0)
+            spec = {"server": without_empty(active=count, port=port, **placement_field)}
         case "rbd-mirror":
-            kind, spec = "CephRBDMirror", {"count": count, **placed}
+            kind, spec = "CephRBDMirror", {"count": count, **placement_field}
         case "cephfs-mirror":
-            kind, spec = "CephFilesystemMirror", placed
+            kind, spec = "CephFilesystemMirror", placement_field
         case _:
             return None
     return Document(kind=kind, name=name, spec=spec)

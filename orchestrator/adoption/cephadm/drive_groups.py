@@ -14,8 +14,8 @@ from orchestrator.adoption.cephadm.specs import Host, Service
 from orchestrator.adoption.documents import Fields, without_empty
 from orchestrator.model.spec.storage import FILTERS, filter_key
 
-_CONFIG = {"osds_per_device": "osdsPerDevice", "crush_device_class": "deviceClass"}
-_SIZES = {"block_db_size": "databaseSizeMB", "block_wal_size": "walSizeMB"}
+_ROOK_CONFIG_KEYS = {"osds_per_device": "osdsPerDevice", "crush_device_class": "deviceClass"}
+_ROOK_SIZE_KEYS = {"block_db_size": "databaseSizeMB", "block_wal_size": "walSizeMB"}
 _DB_AND_WAL_DEVICES = {"db_devices": "metadata", "wal_devices": "wal"}
 _IGNORED_VALUES = {
     "filter_logic": ("AND",),
@@ -81,7 +81,7 @@ def _merge_selections(selections: Sequence[Fields]) -> Fields:
         dict(selection.get("config", {})) for selection in selections if "devices" not in selection
     ]
     rotational_values = [config.pop("rotational", "") for config in configs]
-    non_filter_keys = {"wholeDisks", "encryptedDevice", *_CONFIG.values()}
+    non_filter_keys = {"wholeDisks", "encryptedDevice", *_ROOK_CONFIG_KEYS.values()}
     is_hdd_and_ssd_pair = len(others) == 1 and sorted(rotational_values) == ["0", "1"]
     if is_hdd_and_ssd_pair and configs[0] == configs[1] and configs[0].keys() <= non_filter_keys:
         return {**first, "config": configs[0]}
@@ -93,18 +93,20 @@ def _selection(service: Service) -> Fields:
     # Refuse a placement that lets cephadm pick `count` hosts, or has no hosts, label or pattern.
     if service.placement.count or not service.placement.restricts_hosts:
         raise _NoCounterpartError(f"the placement of {service.name}")
-    given = service.settings().items()
     untranslated = {
         key: value
-        for key, value in given
+        for key, value in service.settings().items()
         if value not in _IGNORED_VALUES.get(key, ()) and key not in _NOT_ABOUT_DISKS
     }
-    config, data_devices = _pop_osd_config(untranslated), untranslated.pop("data_devices", None)
-    entries, filters = _device_entries(data_devices), _filters(data_devices)
+    config = _pop_osd_config(untranslated)
+    data_devices = untranslated.pop("data_devices", None)
+    entries = _device_entries(data_devices)
+    filters = _filters(data_devices)
     # One config for each data device that is listed by path, or a single one for a filter.
     configs = [config | entry.get("config", {}) for entry in entries] or [config]
     db_and_wal_filters = _translate_db_and_wal_devices(untranslated, configs)
-    if untranslated or (not entries and filters is None):
+    has_data_devices = bool(entries) or filters is not None
+    if untranslated or not has_data_devices:
         raise _NoCounterpartError(f"{', '.join(untranslated) or 'data_devices'} in {service.name}")
     if entries:
         devices = [
@@ -144,12 +146,12 @@ def _pop_osd_config(untranslated: Fields) -> dict[str, str]:
     """Pop the OSD settings and return them as Rook's `config`. An unparsable size is not popped."""
     config = {
         rook_key: str(untranslated.pop(key))
-        for key, rook_key in _CONFIG.items()
+        for key, rook_key in _ROOK_CONFIG_KEYS.items()
         if key in untranslated
     }
     if untranslated.pop("encrypted", False):
         config["encryptedDevice"] = "true"
-    for key, rook_key in _SIZES.items():
+    for key, rook_key in _ROOK_SIZE_KEYS.items():
         if size := drive_sizes.megabytes(untranslated.get(key)):
             config[rook_key] = str(size)
             del untranslated[key]
@@ -189,7 +191,7 @@ def _filters(selection: object) -> dict[str, str] | None:
     if (rotational := selection.get("rotational")) is not None:
         if rotational not in (0, 1, "1", *_TRUE):
             return None
-        texts["rotational"] = str(int(bool(rotational)))
+        texts["rotational"] = "1" if rotational else "0"
     if "size" in texts:
         if not (size := drive_sizes.translate_filter(texts["size"])):
             return None

@@ -12,53 +12,54 @@ from orchestrator.model.facts import Cluster, Facts
 from orchestrator.planning.handover import from_cephadm
 
 _DAEMON_FIELD_BY_KIND = {"CephFilesystem": "metadataServer", "CephObjectStore": "gateway"}
+_MANAGED_TYPES = frozenset({"mon", "mgr", "mds", "rgw", "crash"})
 _CONTAINER_SETTINGS = ("custom_configs", "extra_container_args", "extra_entrypoint_args")
 _READ_FROM_DAEMONS = ("rgw_", "config")
 """Prefixes of settings that are not lost, because the adoption reads them from the daemons."""
 
 
-def hosts(facts: Facts, state: Cephadm) -> dict[str, Fields]:
+def hosts(facts: Facts, cephadm: Cephadm) -> dict[str, Fields]:
     """Return the inventory's variables for each of cephadm's hosts."""
     variables = {}
-    for name, host in state.hosts.items():
+    for name, host in cephadm.hosts.items():
         inventory_host = from_cephadm.find_host(name, facts)
         spec = specs.Host(hostname=name, addr=host.address, labels=host.labels)
         variables[str(inventory_host.name) if inventory_host else name] = spec.variables()
     return variables
 
 
-def with_placements(document: Document, facts: Facts, state: Cephadm) -> Document:
+def with_placements(document: Document, facts: Facts, cephadm: Cephadm) -> Document:
     """Return the manifest with the placements of cephadm's specs."""
     if document.kind == "CephCluster":
-        placements = {kind: _placement({kind}, facts, state) for kind in ("mon", "mgr")}
+        placements = {kind: _placement({kind}, facts, cephadm) for kind in ("mon", "mgr")}
         placement_field = without_empty(placement=without_empty(**placements))
         return replace(document, spec={**document.spec, **placement_field})
     if not (key := _DAEMON_FIELD_BY_KIND.get(document.kind)):
         return document
-    # Pairs of a daemon's name and the name of its cephadm service.
-    daemon_services = (
-        pair for host in facts.hosts.values() for pair in host.containers.services.items()
-    )
-    services = {service for name, service in daemon_services if name in document.daemons}
+    services: set[str] = set()
+    for host in facts.hosts.values():
+        for daemon_name, service in host.containers.services.items():
+            if daemon_name in document.daemons:
+                services.add(service)
     daemon_spec = {
         **document.spec[key],
-        **without_empty(placement=_placement(services, facts, state)),
+        **without_empty(placement=_placement(services, facts, cephadm)),
     }
     return replace(document, spec={**document.spec, key: daemon_spec})
 
 
-def _placement(services: Collection[str], facts: Facts, state: Cephadm) -> Fields:
+def _placement(services: Collection[str], facts: Facts, cephadm: Cephadm) -> Fields:
     """Return a placement for the hosts that the specs select or that already run the daemons.
 
     It uses the spec's label if that selects exactly these hosts, and else lists the hosts. It is
     empty if a spec is missing, is invalid, or does not restrict the hosts.
     """
     cephadm_hosts = [
-        specs.Host(hostname=name, labels=host.labels) for name, host in state.hosts.items()
+        specs.Host(hostname=name, labels=host.labels) for name, host in cephadm.hosts.items()
     ]
     try:
         placements = [
-            specs.Placement.model_validate(state.services[name].placement) for name in services
+            specs.Placement.model_validate(cephadm.services[name].placement) for name in services
         ]
     except (KeyError, ValidationError):
         return {}
@@ -73,7 +74,7 @@ def _placement(services: Collection[str], facts: Facts, state: Cephadm) -> Field
     hosts_with_daemons = {
         str(host.name)
         for host in facts.hosts.values()
-        if {*services} & {*host.containers.services.values()}
+        if any(service in services for service in host.containers.services.values())
     }
     label = placements[0].label
     labelled = {host.name for host in facts.hosts.values() if label in host.labels}
@@ -82,15 +83,15 @@ def _placement(services: Collection[str], facts: Facts, state: Cephadm) -> Field
     return specs.on_hosts(sorted(selected_hosts | hosts_with_daemons))
 
 
-def notes(cluster: Cluster, state: Cephadm) -> Iterator[str]:
+def notes(cluster: Cluster, cephadm: Cephadm) -> Iterator[str]:
     """Yield notes on the cephadm features that the manifests do not cover."""
-    for name, service in sorted(state.services.items()):
+    for name, service in sorted(cephadm.services.items()):
         kind = name.partition(".")[0]
         if kind == "osd":
             yield f"{name}: no new disk becomes an OSD by itself; add it to `spec.storage`"
-        elif kind not in {"mon", "mgr", "mds", "rgw", "crash"}:
+        elif kind not in _MANAGED_TYPES:
             yield f"{name}: keeps running, and is neither moved, reconfigured nor upgraded"
-        is_in_manifests = kind in {"mon", "mgr", "mds", "rgw", "crash"}
+        is_in_manifests = kind in _MANAGED_TYPES
         lost_settings = (
             setting
             for setting in service.settings
@@ -99,12 +100,12 @@ def notes(cluster: Cluster, state: Cephadm) -> Iterator[str]:
         )
         if names := ", ".join(lost_settings):
             yield f"{name}: its daemons keep {names}, and new ones do not get that"
-    for name, host in state.hosts.items():
+    for name, host in cephadm.hosts.items():
         labels = [label for label in host.labels if label != "_admin"]
         # `untranslated` lists the labels that the inventory cannot express.
         if names := ", ".join(specs.Host(hostname=name, labels=labels).untranslated()):
             yield f"{name}: the inventory cannot have the label {names}"
-    if admins := ", ".join(name for name, host in state.hosts.items() if "_admin" in host.labels):
+    if admins := ", ".join(name for name, host in cephadm.hosts.items() if "_admin" in host.labels):
         yield f"{admins}: the admin's keyring stays; the label _admin gives it to no further host"
     if any(
         (entry.name, entry.value) == ("osd_memory_target_autotune", "true")

@@ -17,7 +17,7 @@ from orchestrator.model.spec import patterns
 from orchestrator.shared.well_known import HOSTNAME_LABEL
 
 _REMEDY = "give the output of `ceph orch ls --export` and of `ceph orch host ls --format yaml`"
-_LABEL = re.compile(r"[A-Za-z0-9](?:[A-Za-z0-9._-]{0,61}[A-Za-z0-9])?")
+_VALID_LABEL = re.compile(r"[A-Za-z0-9](?:[A-Za-z0-9._-]{0,61}[A-Za-z0-9])?")
 _IGNORED_KEYS = ("spec", "service_name", "status", "events")
 
 
@@ -33,7 +33,7 @@ class Host(_Model):
 
     def variables(self) -> Fields:
         """Return the host's variables for the Ansible inventory."""
-        labels = {label: "true" for label in self.labels if _LABEL.fullmatch(label)}
+        labels = {label: "true" for label in self.labels if _VALID_LABEL.fullmatch(label)}
         topology_labels = {
             TOPOLOGY_LABELS[key]: name
             for key, name in self.location.items()
@@ -46,8 +46,9 @@ class Host(_Model):
 
     def untranslated(self) -> list[str]:
         """Return the labels and CRUSH location keys that the inventory cannot express."""
-        labels = {label for label in self.labels if not _LABEL.fullmatch(label)}
-        return sorted({*labels, *self.location} - {*TOPOLOGY_LABELS, "_no_schedule"})
+        invalid_labels = {label for label in self.labels if not _VALID_LABEL.fullmatch(label)}
+        translated = {*TOPOLOGY_LABELS, "_no_schedule"}
+        return sorted(invalid_labels.union(self.location) - translated)
 
 
 def affinity(expression: Fields) -> Fields:
@@ -112,12 +113,11 @@ class Placement(_Model):
         usable = [host for host in hosts if "_no_schedule" not in host.labels]
         if self.hosts:
             return [host.hostname for host in usable if host.hostname in self.host_names]
-        return [
-            host.hostname
-            for host in usable
-            if not self.label or self.label in host.labels
-            if not self.host_pattern or self.host_pattern.matches(host.hostname)
-        ]
+        if self.label:
+            usable = [host for host in usable if self.label in host.labels]
+        if self.host_pattern:
+            usable = [host for host in usable if self.host_pattern.matches(host.hostname)]
+        return [host.hostname for host in usable]
 
 
 class Service(_Model):
@@ -141,7 +141,8 @@ def read(files: Mapping[str, str]) -> tuple[list[Host], list[Service]]:
     As with `ceph orch apply`, a later spec of the same name wins.
     """
     parsed, problems = documents.read(files)
-    hosts, services = dict[str, Host](), dict[str, Service]()
+    hosts: dict[str, Host] = {}
+    services: dict[str, Service] = {}
     for document in parsed:
         raw = without_nulls({**document.raw, **mapping_at(document.raw, "spec")})
         fields = {key: value for key, value in raw.items() if key not in _IGNORED_KEYS}
