@@ -23,8 +23,8 @@ LARGEST_RESULT = 50_000_000
 The default of ansible-runner is 700,000, which is too low for a large cluster.
 """
 
-MOST_RETRIES = 1
-MOST_SECONDS = 30
+MAX_RETRIES = 1
+MAX_CONNECT_SECONDS = 30
 """The longest time that Ansible waits for a connection while it gathers facts from all hosts.
 
 A longer wait would not help. If a host is off, it does not come back within seconds.
@@ -48,11 +48,11 @@ because sshd itself answers the keepalive probes.
 
 _DEFAULT_COLLECTION_PATHS = ("~/.ansible/collections", "/usr/share/ansible/collections")
 
-_ATTEMPTS = re.compile(r"ConnectionAttempts", re.IGNORECASE)
+_ATTEMPTS_OPTION = re.compile(r"ConnectionAttempts", re.IGNORECASE)
 _LOCALES = ("C.UTF-8", "C.utf8", "en_US.UTF-8")
 _LOCALE_VARIABLES = ("LC_ALL", "LC_CTYPE", "LANG")
 
-OURS = {
+FORCED_VARIABLES = {
     "ANSIBLE_PIPELINING": "True",
     "ANSIBLE_RETRY_FILES_ENABLED": "False",
     "ANSIBLE_NOCOLOR": "True",
@@ -131,7 +131,7 @@ class AnsibleEnvironment:
             # If this variable is missing, ansible-runner sets it to False.
             logins.HOST_KEY_CHECKING: str(logins.host_key_checking(self.config) is not False),
             **_locale_override(tuple(os.environ.get(name) for name in _LOCALE_VARIABLES)),
-            **OURS,
+            **FORCED_VARIABLES,
             "PATH": f"{Path(sys.executable).parent}{os.pathsep}{path}",
             "ANSIBLE_FORKS": str(forks),
             # The user's own ssh options win. Our options come last on the command line, and ssh
@@ -157,7 +157,7 @@ class AnsibleEnvironment:
         retries = self.config.number(
             "ANSIBLE_SSH_RETRIES", ("connection", "retries"), (_SSH_SECTION, "retries")
         )
-        limits = {"ANSIBLE_SSH_RETRIES": str(MOST_RETRIES)} if retries > MOST_RETRIES else {}
+        limits = {"ANSIBLE_SSH_RETRIES": str(MAX_RETRIES)} if retries > MAX_RETRIES else {}
         ssh_args = self.config.get("ANSIBLE_SSH_ARGS", (_SSH_SECTION, "ssh_args"))
         limit_options = self._ssh_limit_options(ssh_args)
         if limit_options:  # they come first, because ssh takes the first value of an option
@@ -169,15 +169,14 @@ class AnsibleEnvironment:
         common = self.config.get("ANSIBLE_SSH_COMMON_ARGS", (_SSH_SECTION, "ssh_common_args"))
         extra = self.config.get("ANSIBLE_SSH_EXTRA_ARGS", (_SSH_SECTION, "ssh_extra_args"))
         seconds = self.config.number("ANSIBLE_TIMEOUT", ("defaults", "timeout"))
-        attempts = _ATTEMPTS.search(f"{ssh_args} {common} {extra}")
-        return "".join(
-            (
-                "-o ConnectionAttempts=1 " if attempts else "",
-                f"-o ConnectTimeout={MOST_SECONDS} " if seconds > MOST_SECONDS else "",
-            )
-        )
+        options = ""
+        if _ATTEMPTS_OPTION.search(f"{ssh_args} {common} {extra}"):
+            options += "-o ConnectionAttempts=1 "
+        if seconds > MAX_CONNECT_SECONDS:
+            options += f"-o ConnectTimeout={MAX_CONNECT_SECONDS} "
+        return options
 
-    def collections(self, own_directory: Path) -> str:
+    def collections(self, our_directory: Path) -> str:
         """Return Ansible's search path for collections, with our own directory first."""
         variable = "ANSIBLE_COLLECTIONS_PATH"
         configured = self.config.get(variable, ("defaults", "collections_path"))
@@ -186,7 +185,7 @@ class AnsibleEnvironment:
             str(base_directory / config_file.expand_path(path)) for path in configured.split(":")
         ]
         return ":".join(
-            (str(own_directory), *(user_paths if configured else _DEFAULT_COLLECTION_PATHS))
+            (str(our_directory), *(user_paths if configured else _DEFAULT_COLLECTION_PATHS))
         )
 
 
@@ -207,7 +206,7 @@ def _locale_override(_variables: tuple[str | None, ...]) -> dict[str, str]:
     """
     before = locale.setlocale(locale.LC_ALL)
     try:
-        if _is_utf8_locale(""):
+        if _is_utf8_locale(""):  # "" is the locale that the environment selects
             return {}
         return next(({"LC_ALL": name} for name in _LOCALES if _is_utf8_locale(name)), {})
     finally:

@@ -14,7 +14,7 @@ from pathlib import Path
 from orchestrator.ansible.inventories import InventoryError
 
 NAME = "ansible.cfg"
-YES = frozenset({"1", "on", "t", "true", "y", "yes"})
+TRUE_VALUES = frozenset({"1", "on", "t", "true", "y", "yes"})
 
 Key = tuple[str, str]
 """Identifies one option in ansible.cfg, as the pair (section, option name)."""
@@ -43,7 +43,7 @@ class Config:
 
     def boolean(self, variable: str, *keys: Key) -> bool:
         """Return a setting as a boolean."""
-        return self.get(variable, *keys).strip().strip("'\"").lower() in YES
+        return self.get(variable, *keys).strip().strip("'\"").lower() in TRUE_VALUES
 
     def number(self, variable: str, *keys: Key) -> int:
         """Return a setting as an integer, or 0 if it is missing or no number."""
@@ -79,7 +79,8 @@ def expand_path(text: str) -> Path:
 def _candidate_paths(environment: Mapping[str, str], working_dir: Path) -> tuple[Path, ...]:
     configured = environment.get("ANSIBLE_CONFIG")
     # Like Ansible, ignore a world-writable folder: anybody could plant a config file there.
-    in_working_dir = () if working_dir.stat().st_mode & stat.S_IWOTH else (working_dir / NAME,)
+    is_world_writable = bool(working_dir.stat().st_mode & stat.S_IWOTH)
+    in_working_dir = () if is_world_writable else (working_dir / NAME,)
     default_paths = (*in_working_dir, expand_path(f"~/.{NAME}"), Path("/etc/ansible") / NAME)
     if not configured:
         return default_paths
@@ -88,14 +89,16 @@ def _candidate_paths(environment: Mapping[str, str], working_dir: Path) -> tuple
 
 
 def _read_options(path: Path, working_dir: Path) -> dict[Key, str]:
-    shown = path.relative_to(working_dir) if path.is_relative_to(working_dir) else path
+    display_path = path.relative_to(working_dir) if path.is_relative_to(working_dir) else path
     parser = configparser.RawConfigParser(inline_comment_prefixes=(";",))
     try:
         parser.read_string(path.read_text(encoding="utf-8"))
     except UnicodeDecodeError as error:
-        raise ConfigError(f"{shown}: is no text in UTF-8; remedy: save it in UTF-8") from error
+        raise ConfigError(
+            f"{display_path}: is no text in UTF-8; remedy: save it in UTF-8"
+        ) from error
     except configparser.Error as error:
-        raise ConfigError(f"{shown}:{_describe_parse_error(error)}") from error
+        raise ConfigError(f"{display_path}:{_describe_parse_error(error)}") from error
     return {(name, key): value for name in parser.sections() for key, value in parser.items(name)}
 
 

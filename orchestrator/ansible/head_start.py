@@ -56,7 +56,8 @@ class HeadStart(Launch):
         with self._lock:
             for event in self._early_events:
                 on_event(event)
-            self._on_event, self._canceled = on_event, canceled
+            self._on_event = on_event
+            self._canceled = canceled
         holding.release(self.folder)
         status, code = self._result.result()
         return status, code

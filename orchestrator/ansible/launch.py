@@ -100,12 +100,12 @@ class Setup:
     repaired_ssh_keys: Mapping[str, str] = field(default_factory=dict, repr=False)
 
     @classmethod
-    def load(cls, inventories: Sequence[Path], **more: Any) -> Self:  # noqa: ANN401 - the other fields
+    def load(cls, inventories: Sequence[Path], **other_fields: Any) -> Self:  # noqa: ANN401
         """Read the user's ansible.cfg. Raises ConfigError if it is broken."""
         return cls(
             inventories=tuple(str(path.resolve()) for path in inventories),
             ansible_environment=ansible_environment.load_environment(os.environ),
-            **more,
+            **other_fields,
         )
 
 
@@ -168,7 +168,9 @@ class Launch:
 
         Returns the arguments for ansible-runner.
         """
-        setup, request, folder = self.setup, self.request, self.folder
+        setup = self.setup
+        request = self.request
+        folder = self.folder
         # `descriptions` maps each config hash in the variables to the settings behind it. The hosts
         # store them, so that a later plan can show what has changed.
         # The variables contain text from users, which Ansible must not render as templates, so
@@ -200,7 +202,8 @@ class Launch:
         }
 
     def _environment(self) -> dict[str, str]:
-        ansible_env, request = self.setup.ansible_environment, self.request
+        ansible_env = self.setup.ansible_environment
+        request = self.request
         collections = content.link_collection(self.folder / "collections")
         environment = {
             **ansible_env.environment(request.forks),
@@ -223,11 +226,11 @@ class Launch:
 def list_inventory(setup: Setup) -> Listing:
     """Start `ansible-inventory --list` by itself. Raises OSError."""
     with private.directory() as folder:
-        done = subprocess.run(
+        process = subprocess.run(
             [*_program_command(INVENTORY), *_listing_options(setup, folder)],
             env={
                 **os.environ,
-                **setup.ansible_environment.environment(1),
+                **setup.ansible_environment.environment(forks=1),
                 **ansible_environment.LISTING,
                 "ANSIBLE_LOCAL_TEMP": str(folder / "tmp"),
             },
@@ -237,7 +240,7 @@ def list_inventory(setup: Setup) -> Listing:
             check=False,
             start_new_session=True,  # only we get Ctrl-C, so we can exit cleanly
         )
-    return Listing(done.returncode, done.stdout, done.stderr)
+    return Listing(process.returncode, process.stdout, process.stderr)
 
 
 def has_launcher(name: str = PLAYBOOK) -> bool:
@@ -246,8 +249,10 @@ def has_launcher(name: str = PLAYBOOK) -> bool:
 
 
 def _listing_options(setup: Setup, folder: Path) -> list[str]:
-    sources = (word for path in setup.inventories for word in ("-i", path))
-    return ["--list", *sources, *setup.passwords.for_inventory(folder)]
+    options = ["--list"]
+    for path in setup.inventories:
+        options += ["-i", path]
+    return [*options, *setup.passwords.for_inventory(folder)]
 
 
 def _program_command(name: str) -> list[str]:

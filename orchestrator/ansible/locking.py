@@ -37,7 +37,9 @@ def hosts_to_lock(variables: Variables, facts: Facts) -> tuple[HostName, ...]:
     admin = HostName(variables.extra["ceph_admin_host"])
     # Without the variable `mon_targets`, all hosts that the step works on count as mon hosts.
     mon_hosts = map(HostName, variables.extra.get("mon_targets", variables.targets))
-    return tuple(dict.fromkeys((admin, *(mon_hosts if needs_mon_hosts else ()))))
+    if not needs_mon_hosts:
+        return (admin,)
+    return tuple(dict.fromkeys((admin, *mon_hosts)))
 
 
 def add_lock_variables(

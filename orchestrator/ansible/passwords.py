@@ -37,8 +37,11 @@ class Passwords:
 
     def for_inventory(self, folder: Path) -> list[str]:
         """Return the password options for a program that only reads the inventory."""
-        files = (word for path in self.vault_files for word in ("--vault-password-file", str(path)))
-        return [*files, *_option("--vault-password-file", self.vault, None, folder)]
+        name = "--vault-password-file"
+        options: list[str] = []
+        for path in self.vault_files:
+            options += [name, str(path)]
+        return [*options, *_option(name, self.vault, password_file=None, folder=folder)]
 
 
 NONE = Passwords()
@@ -47,6 +50,7 @@ NONE = Passwords()
 def _option(
     name: str, typed_password: str, password_file: Path | None, folder: Path
 ) -> Iterator[str]:
+    """Yield the option `name` and its file, if there is a password. A typed password wins."""
     path = password_file
     if typed_password:
         path = folder / name.removeprefix("--")

@@ -26,7 +26,7 @@ from orchestrator.stores import AccessError
 
 TOKEN = "CEPH_ORCHESTRATOR_RUN"  # noqa: S105 - a name, and no secret
 PROC = Path("/proc")
-BOOT = PROC / "sys" / "kernel" / "random" / "boot_id"
+BOOT_ID_FILE = PROC / "sys" / "kernel" / "random" / "boot_id"
 END_SECONDS = 5.0
 PRIVATE = "ceph-orchestrator-"
 """The name prefix of a "private directory": a temporary directory that belongs to one run."""
@@ -177,10 +177,10 @@ class Run:
         main = self._main_process()
         if main and find_process(main.pid) == main:
             yield main.pid
-        wanted = f"{TOKEN}={self.token}".encode()
+        token_entry = f"{TOKEN}={self.token}".encode()
         for path in PROC.glob("[0-9]*/environ"):
             pid = int(path.parent.name)
-            if pid != os.getpid() and wanted in _read_bytes_or_empty(path).split(b"\0"):
+            if pid != os.getpid() and token_entry in _read_bytes_or_empty(path).split(b"\0"):
                 yield pid
 
     def _main_process(self) -> Process | None:
@@ -213,8 +213,9 @@ def find_process(pid: int) -> Process | None:
     """Return the process that has this pid now, or None if there is none or it has ended."""
     text = _read_bytes_or_empty(PROC / str(pid) / "stat").decode(errors="replace")
     # The state follows the process name, which is in parentheses. "Z" is a zombie.
-    state = text.rpartition(")")[2].split()[:1]
-    return None if state == ["Z"] else _parse_proc_stat(text)
+    fields = text.rpartition(")")[2].split()
+    is_zombie = bool(fields) and fields[0] == "Z"
+    return None if is_zombie else _parse_proc_stat(text)
 
 
 def _parse_proc_stat(text: str) -> Process | None:
@@ -233,7 +234,7 @@ def _kill(pid: int) -> None:
 
 
 def _boot_id() -> str:
-    return _read_bytes_or_empty(BOOT).decode().strip()
+    return _read_bytes_or_empty(BOOT_ID_FILE).decode().strip()
 
 
 def _read_json_object(path: Path) -> Mapping[str, Any]:

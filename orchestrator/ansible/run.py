@@ -118,7 +118,7 @@ class Runner:
             ) from error
         self._listing = result
         if result.code != 0:
-            raise InventoryError(error_messages.inventory_error_message(result.errors, _lines))
+            raise InventoryError(error_messages.inventory_error_message(result.errors, _read_lines))
         listing = json.loads(result.output)
         variables = listing.get("_meta", {}).get("hostvars", {})
         self.variables = variables
@@ -242,7 +242,7 @@ class Runner:
     def _run_on_step_hosts(
         self, variables: Variables, callbacks: Callbacks, *, check: bool = False
     ) -> Outcome:
-        """Run a step's playbook. The hosts in `if_listed` count only if the inventory has them."""
+        """Run a step's playbook. Its `optional_hosts` count only if the inventory has them."""
         request = PlaybookRequest(
             playbook=variables.playbook,
             extra=variables.extra,
@@ -304,9 +304,10 @@ class Runner:
             extra={**request.extra, **self._overrides},
             overlay=variable_files.add_host_defaults(self._restored_defaults, request.overlay),
         )
-        early, self._head_start = self._head_start, None
-        if early and (early.setup, early.request) == (self._setup, request):
-            return early
+        prestarted = self._head_start
+        self._head_start = None
+        if prestarted and (prestarted.setup, prestarted.request) == (self._setup, request):
+            return prestarted
         return Launch(self._setup, request)
 
     def _run_playbook(
@@ -343,7 +344,7 @@ def fork_count(variables: Variables) -> int:
     return max(FEWEST_FORKS, min(MOST_FORKS, len(variables.hosts)))
 
 
-def _lines(path: str) -> list[str]:
+def _read_lines(path: str) -> list[str]:
     """Return the lines of an inventory file, or no lines if the file can't be read."""
     try:
         return Path(path).read_text(encoding="utf-8").splitlines()

@@ -42,7 +42,7 @@ def runtime(variables: Mapping[str, Any]) -> Runtime:
     if "ceph_runtime" not in variables:
         return Runtime.UNSET
     value = variables["ceph_runtime"]
-    if value not in [runtime for runtime in Runtime if runtime is not Runtime.UNSET]:
+    if value not in [member for member in Runtime if member is not Runtime.UNSET]:
         raise VariableError(f"ceph_runtime: {value!r}; remedy: write packages, podman or docker")
     return Runtime(value)
 
@@ -52,7 +52,7 @@ def _check_repository(repository: object) -> None:
     if not repository:
         return
     values = repository if isinstance(repository, Mapping) else {"url": repository}
-    for name, value in {"url": "", **values}.items():
+    for name, value in {"url": "", **values}.items():  # a missing URL is refused like an empty one
         if re.search(r"://[^/]*@", str(value)):
             raise VariableError(
                 f"{REPOSITORY}.{name}: a password in a URL would reach the logs; remedy: "
@@ -71,9 +71,9 @@ def _remedy(name: str, value: object) -> str:
         return "" if isinstance(value, bool) else "write true or false"
     if name not in _FIELDS:
         return f"remove it; the fields are {', '.join(_FIELDS)} and trusted"
-    pattern, form = _FIELDS[name]
-    good = isinstance(value, str) and ("{{" in value or re.fullmatch(pattern, value))
-    return "" if good else f"write {form}"
+    pattern, expected_form = _FIELDS[name]
+    is_valid = isinstance(value, str) and bool("{{" in value or re.fullmatch(pattern, value))
+    return "" if is_valid else f"write {expected_form}"
 
 
 def installation(request: PackageRequest) -> dict[str, Any]:

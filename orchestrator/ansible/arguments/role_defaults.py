@@ -13,7 +13,7 @@ import yaml
 
 from orchestrator.ansible import content
 
-USERS = frozenset({"daemon_supervisor"})
+USER_SETTABLE_VARIABLES = frozenset({"daemon_supervisor"})
 
 
 def defaults_to_restore(inventory_variables: Mapping[str, Any]) -> dict[str, Any]:
@@ -22,20 +22,23 @@ def defaults_to_restore(inventory_variables: Mapping[str, Any]) -> dict[str, Any
     In Ansible, an inventory variable overrides a role default of the same name. Users may
     override timeouts and `daemon_supervisor` on purpose, so these are left out of the result.
     """
+    # The name of a role's variable begins with the name of the role.
     roles = {name.partition("_")[0] for name in inventory_variables}
-    known = {name: value for role in roles for name, value in _defaults(role).items()}
+    defaults = {name: value for role in roles for name, value in _defaults(role).items()}
     return {
-        name: known[name]
+        name: defaults[name]
         for name in inventory_variables
-        if name in known and not _is_user_settable(name)
+        if name in defaults and not _is_user_settable(name)
     }
 
 
 def _is_user_settable(name: str) -> bool:
-    return name in USERS or name.endswith("_timeout")
+    return name in USER_SETTABLE_VARIABLES or name.endswith("_timeout")
 
 
 @cache
 def _defaults(role: str) -> dict[str, Any]:
     path = content.root() / "roles" / role / "defaults" / "main.yml"
-    return (yaml.safe_load(path.read_text()) or {}) if role and path.is_file() else {}
+    if not role or not path.is_file():
+        return {}
+    return yaml.safe_load(path.read_text()) or {}

@@ -73,15 +73,19 @@ def _variables_after_last_mon_or_mgr(step: Step, facts: Facts) -> dict[str, Any]
         return {}
     mgrs = _outdated(DaemonType.MGR, version, facts) if kind is DaemonType.MON else ()
     osds = _outdated(DaemonType.OSD, version, facts)
+    first_osds = osds[:ASKED_AT_ONCE]  # the limit for one ok-to-stop query
     return {
-        "facts_restarting_osds": sorted(int(osd.id) for _, osd in osds[:ASKED_AT_ONCE]),
+        "facts_restarting_osds": sorted(int(osd.id) for _, osd in first_osds),
         "upgrade_respawning_mgrs": [
-            {"name": mgr.name, "host": str(host.name)}
-            for host, mgr in mgrs
-            if not mgr.image  # a container keeps its libraries
-            if host.reachable and host.ceph_version.split(".")[0] != mgr.version.split(".")[0]
+            {"name": mgr.name, "host": str(host.name)} for host, mgr in mgrs if _respawns(mgr, host)
         ],
     }
+
+
+def _respawns(mgr: Daemon, host: Host) -> bool:
+    if mgr.image:  # a container keeps its libraries
+        return False
+    return host.reachable and host.ceph_version.split(".")[0] != mgr.version.split(".")[0]
 
 
 def _outdated(kind: DaemonType, version: str, facts: Facts) -> list[tuple[Host, Daemon]]:

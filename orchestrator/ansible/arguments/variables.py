@@ -89,7 +89,7 @@ def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:
     targets = _targets(step)
     service_variables = {host.host: _service_variables(host.services) for host in step.services}
     reporting_host_variables = _ceph_reporting_host(step, facts)
-    fact_hosts = reporting_host_variables or _mon_hosts(step, facts)
+    fact_hosts = tuple(reporting_host_variables) or _mon_hosts(step, facts)
     all_hosts = dict.fromkeys((*targets, *service_variables, *fact_hosts))
     by_host = host_variables.variables_by_host(step, facts)
     by_host = _merge_host_variables(by_host, service_variables)
@@ -248,10 +248,10 @@ def _ceph_reporting_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[s
     # A RestartStep is an ObjectStep too. The restart of a mon may change the leader.
     if isinstance(step, RestartStep) and step.changes[0].subject.noun is DaemonType.MON:
         return {}
-    leading = (host for host, mon in facts.daemons(DaemonType.MON) if mon.mon_state == LEADER)
+    leader_hosts = (host for host, mon in facts.daemons(DaemonType.MON) if mon.mon_state == LEADER)
     return {
         host.name: {"facts_speaks": True}
-        for host in leading
+        for host in leader_hosts
         if host.reachable and host.platform.runs_tasks_on_hosts
     }
 
@@ -262,10 +262,12 @@ def _mon_hosts(step: PlainStep, facts: Facts) -> tuple[HostName, ...]:
     We gather facts from all of them, because any mon may be the leader. Only the leader's host
     reports Ceph's state.
     """
-    placed = {mon.host for mon in step.mons if mon.host}
-    with_mon = {host.name for host, _ in facts.daemons(DaemonType.MON)}
+    planned_mon_hosts = {mon.host for mon in step.mons if mon.host}
+    current_mon_hosts = {host.name for host, _ in facts.daemons(DaemonType.MON)}
     return tuple(
-        name for name, host in facts.hosts.items() if host.reachable and name in placed | with_mon
+        name
+        for name, host in facts.hosts.items()
+        if host.reachable and name in planned_mon_hosts | current_mon_hosts
     )
 
 

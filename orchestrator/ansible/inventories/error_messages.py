@@ -13,17 +13,19 @@ from orchestrator.ansible.logins import failures
 from orchestrator.model.manifest.text import traces
 from orchestrator.model.outcome import Explanation
 
-_FAILED = re.compile(r"Completely failed to parse inventory source (?P<path>.+)")
-_REASON = re.compile(
+_PARSE_FAILURE = re.compile(r"Completely failed to parse inventory source (?P<path>.+)")
+_PLUGIN_ERROR = re.compile(
     r"\[WARNING\]:\s+(?:\* )?Failed to parse (?:inventory|\S+) with '?(?P<plugin>\w+)'? plugin: "
     r"(?P<reason>.+)"
 )
 _ORIGIN = re.compile(r"^Origin: (?P<path>[^<>\n]+):(?P<line>\d+):\d+$", re.MULTILINE)
-_SKIPPED = re.compile(r"Skipping\s+unexpected\s+key\s+\((.{1,255}?)\)\s+in\s+group\s+\(([^()]+)\)")
+_SKIPPED_KEY = re.compile(
+    r"Skipping\s+unexpected\s+key\s+\((.{1,255}?)\)\s+in\s+group\s+\(([^()]+)\)"
+)
 _ERROR_PREFIX = re.compile(r"^(?:\[ERROR\]: |ERROR! )")
 _SSH_ERROR_PREFIX = re.compile(r"(?i)^Data could not be sent .{1,400} over ssh: (?=\S)")
 _VAULT = re.compile(r"\bvault\b", re.IGNORECASE)
-_YAML = (".yml", ".yaml", ".json")
+_YAML_SUFFIXES = (".yml", ".yaml", ".json")
 _NO_PLUGIN = "no root 'plugin' key"
 _VAULT_REMEDY = (
     "give its password with --ask-vault-pass, or name a file with it: --vault-password-file or "
@@ -44,10 +46,10 @@ _REMEDIES = {
 }
 """Maps a phrase in an Ansible error message to the advice that we add to that message."""
 
-_SHOWN_LINES = 3
+_MAX_ERROR_LINES = 3
 
 
-Lines = Callable[[str], list[str]]
+ReadLines = Callable[[str], list[str]]
 
 
 def with_remedy(text: str) -> Explanation:
@@ -62,23 +64,23 @@ def with_remedy(text: str) -> Explanation:
     if login_failure := failures.explain(text):
         return login_failure
     text = text.removeprefix("Task failed: ")
-    remedy = next((remedy for words, remedy in _REMEDIES.items() if words in text), "")
+    remedy = next((remedy for phrase, remedy in _REMEDIES.items() if phrase in text), "")
     if remedy:
         return Explanation(text.rstrip("."), remedy)
     return Explanation(_SSH_ERROR_PREFIX.sub("", text), "")
 
 
-def inventory_error_message(stderr: str, lines_of: Lines = lambda _: []) -> str:
+def inventory_error_message(stderr: str, lines_of: ReadLines = lambda _: []) -> str:
     """Turn the stderr of a failed `ansible-inventory` into an error message for the user.
 
     The callback `lines_of` returns the lines of a file.
     """
-    if failed := _FAILED.search(stderr):
+    if failed := _PARSE_FAILURE.search(stderr):
         return _parse_failure_message(failed["path"].strip(), stderr, lines_of)
     lines = [line.strip() for line in stderr.splitlines() if line.strip()]
     first_error = next((index for index, line in enumerate(lines) if _ERROR_PREFIX.match(line)), 0)
     error_lines = lines[first_error:]
-    text = _ERROR_PREFIX.sub("", " ".join(error_lines[-_SHOWN_LINES:]))
+    text = _ERROR_PREFIX.sub("", " ".join(error_lines[-_MAX_ERROR_LINES:]))
     if not text:
         return "ansible-inventory failed without a message"
     remedy = f"; remedy: {_VAULT_REMEDY}" if _VAULT.search(text) else ""
@@ -93,7 +95,7 @@ def skipped_keys_message(stderr: str) -> str:
     For example, Ansible skips all hosts below a misspelled `hosts`. Without this message, the plan
     would act as if the user had removed these hosts.
     """
-    skipped = [f"{key} in group {group}" for key, group in _SKIPPED.findall(stderr)]
+    skipped = [f"{key} in group {group}" for key, group in _SKIPPED_KEY.findall(stderr)]
     if not skipped:
         return ""
     return (
@@ -102,14 +104,16 @@ def skipped_keys_message(stderr: str) -> str:
     )
 
 
-def _parse_failure_message(path: str, stderr: str, lines_of: Lines) -> str:
+def _parse_failure_message(path: str, stderr: str, lines_of: ReadLines) -> str:
     reason = _relevant_plugin_error(path, stderr)
     if not reason:
         return f"{path}: holds no inventory; remedy: write one, or give another path with -i"
-    if path.lower().endswith(_YAML) and not path.endswith(_YAML):
+    if path.lower().endswith(_YAML_SUFFIXES) and not path.endswith(_YAML_SUFFIXES):
         cause = "Ansible reads a file as YAML only if its ending is in lower case"
         return f"{path}: {cause}; remedy: let its name end in .{path.rpartition('.')[2].lower()}"
-    if not path.endswith(_YAML) and "".join(lines_of(path)[:1]).startswith("\N{BYTE ORDER MARK}"):
+    if not path.endswith(_YAML_SUFFIXES) and "".join(lines_of(path)[:1]).startswith(
+        "\N{BYTE ORDER MARK}"
+    ):
         return f"{path}:1: begins with a byte order mark; remedy: save it as UTF-8 without BOM"
     line_numbers = (origin["line"] for origin in _ORIGIN.finditer(stderr) if origin["path"] == path)
     line_number = next(line_numbers, "")
@@ -135,10 +139,10 @@ def _relevant_plugin_error(path: str, stderr: str) -> str:
     auto_plugin_error = reasons.pop("auto", "")
     if auto_plugin_error and _NO_PLUGIN not in auto_plugin_error:
         return auto_plugin_error
-    format_error = reasons.get("yaml" if path.endswith(_YAML) else "ini", "")
+    format_error = reasons.get("yaml" if path.endswith(_YAML_SUFFIXES) else "ini", "")
     return format_error or next(iter(reasons.values()), "")
 
 
 def _plugin_errors(stderr: str) -> Iterator[tuple[str, str]]:
-    for match in _REASON.finditer(stderr):
+    for match in _PLUGIN_ERROR.finditer(stderr):
         yield match["plugin"], match["reason"].strip()

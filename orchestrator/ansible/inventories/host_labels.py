@@ -34,14 +34,15 @@ def labels(variables: Mapping[str, Any]) -> dict[str, str]:
 
     For example, YAML's true becomes "true", as in Kubernetes.
     """
-    given = variables.get("ceph_labels") or {}
-    if not isinstance(given, Mapping):
+    raw_labels = variables.get("ceph_labels") or {}
+    if not isinstance(raw_labels, Mapping):
         raise LabelError(
-            f"ceph_labels is {given!r}; write a mapping of plain values, such as {{disk: fast}}"
+            f"ceph_labels is {raw_labels!r}; "
+            "write a mapping of plain values, such as {disk: fast}"
         )
     return {
         _validate_key("ceph_labels", key): _validate_value("ceph_labels", value)
-        for key, value in given.items()
+        for key, value in raw_labels.items()
     }
 
 
@@ -51,12 +52,12 @@ def taints(variables: Mapping[str, Any]) -> tuple[Taint, ...]:
     Each taint is either a mapping or a string in kubectl's format, such as
     `key=value:effect`.
     """
-    given = variables.get("ceph_taints") or ()
-    if not isinstance(given, list | tuple):
+    raw_taints = variables.get("ceph_taints") or ()
+    if not isinstance(raw_taints, list | tuple):
         raise LabelError(
-            f"ceph_taints is {given!r}; write a list, such as [dedicated=db:NoSchedule]"
+            f"ceph_taints is {raw_taints!r}; write a list, such as [dedicated=db:NoSchedule]"
         )
-    return tuple(_parse_taint(taint) for taint in given)
+    return tuple(_parse_taint(taint) for taint in raw_taints)
 
 
 def _parse_taint(raw_taint: object) -> Taint:

@@ -27,12 +27,12 @@ Playbooks get this name in a variable.
 """
 
 
-_ADDRESSES = ("monitor_address", "ansible_host", "ansible_ssh_host")
+_ADDRESS_VARIABLES = ("monitor_address", "ansible_host", "ansible_ssh_host")
 """The inventory variables that may hold a host's address.
 
 `monitor_address` comes from ceph-ansible, and its value may be 0.0.0.0.
 """
-_VARIABLE = re.compile(r"\s*\{\{\s*([A-Za-z_]\w*)\s*\}\}\s*")
+_VARIABLE_REFERENCE = re.compile(r"\s*\{\{\s*([A-Za-z_]\w*)\s*\}\}\s*")
 _MAX_REFERENCE_DEPTH = 5
 
 NO_HOST = (
@@ -120,14 +120,14 @@ def _groups_of(
     return (*host_groups, *(alias(kind, group_names[kind]) for kind in renamed_kinds))
 
 
-def _hosts(listing: Mapping[str, Any], group: str, seen: set[str]) -> set[str]:
-    if group in seen:
+def _hosts(listing: Mapping[str, Any], group: str, visited_groups: set[str]) -> set[str]:
+    if group in visited_groups:
         return set()
-    seen.add(group)
+    visited_groups.add(group)
     entry = listing.get(group, {})
     hosts = set(entry.get("hosts", ()))
     for child in entry.get("children", ()):
-        hosts |= _hosts(listing, child, seen)
+        hosts |= _hosts(listing, child, visited_groups)
     return hosts
 
 
@@ -160,9 +160,9 @@ def _reject_ciphertext(host: str, variables: Mapping[str, Any]) -> None:
 
 
 def _reject_case_duplicates(names: Iterable[str]) -> None:
-    seen: dict[str, str] = {}
+    by_lower_case: dict[str, str] = {}
     for name in sorted(names):
-        twin = seen.setdefault(name.lower(), name)
+        twin = by_lower_case.setdefault(name.lower(), name)
         if twin != name:
             raise InventoryError(
                 f"the inventory names both {twin} and {name}, which differ only in case; "
@@ -172,7 +172,9 @@ def _reject_case_duplicates(names: Iterable[str]) -> None:
 
 def _address(name: str, variables: Mapping[str, Any]) -> str:
     """Return the IP address that the inventory gives for a host, or "" if it gives none."""
-    configured = [_resolve_template(variables.get(key, ""), variables) for key in _ADDRESSES]
+    configured = [
+        _resolve_template(variables.get(key, ""), variables) for key in _ADDRESS_VARIABLES
+    ]
     for text in (*configured, name):
         with contextlib.suppress(ValueError):
             address = ipaddress.ip_address(text)
@@ -187,7 +189,7 @@ def _resolve_template(value: object, variables: Mapping[str, Any]) -> str:
     `ansible-inventory` doesn't replace such templates.
     """
     for _ in range(_MAX_REFERENCE_DEPTH):
-        match = _VARIABLE.fullmatch(str(value))
+        match = _VARIABLE_REFERENCE.fullmatch(str(value))
         if match is None:
             break
         value = variables.get(match[1], "")
@@ -199,6 +201,7 @@ def _is_true(value: object) -> bool:
 
 
 def _natural_sort_key(name: str) -> list[tuple[int, str]]:
+    """Return a key that compares runs of digits as numbers, and the rest as text."""
     return [(int(part), "") if part.isdigit() else (-1, part) for part in re.split(r"(\d+)", name)]
 
 

@@ -14,7 +14,9 @@ from pathlib import Path
 from typing import Any
 
 VARIABLES = ("ansible_ssh_private_key_file", "ansible_private_key_file")
-_BEGIN, _MAGIC = "-----BEGIN ", b"openssh-key-v1\0"
+_PEM_HEADER = "-----BEGIN "
+_MAGIC = b"openssh-key-v1\0"
+_LENGTH_BYTES = 4
 _GROUP_AND_OTHER_BITS = 0o077
 
 
@@ -75,23 +77,23 @@ def _key_path(host_variables: Mapping[str, Any], folder: Path) -> Path | None:
 def _repaired_key(path: Path, environment: Mapping[str, str]) -> str:
     """Return the corrected text of a key file, or "" if ssh accepts the file as it is."""
     try:
-        before = path.read_bytes().decode()
+        original = path.read_bytes().decode()
     except (OSError, UnicodeDecodeError):
         return ""
-    if _BEGIN not in before:
+    if _PEM_HEADER not in original:
         return ""
-    if _has_passphrase(before):
+    if _has_passphrase(original):
         if not environment.get("SSH_AUTH_SOCK"):
             raise KeyRefusedError(
                 f"{path}: the key is protected by a passphrase; load it into ssh-agent, "
                 "or name a key without one"
             )
         return ""
-    after = before.replace("\r\n", "\n").rstrip("\n") + "\n"
-    open_to_others = (
+    repaired = original.replace("\r\n", "\n").rstrip("\n") + "\n"
+    open_to_others = bool(
         path.stat().st_mode & _GROUP_AND_OTHER_BITS and path.stat().st_uid == os.getuid()
     )
-    return after if after != before or open_to_others else ""
+    return repaired if repaired != original or open_to_others else ""
 
 
 def _has_passphrase(text: str) -> bool:
@@ -104,7 +106,9 @@ def _has_passphrase(text: str) -> bool:
         raw = base64.b64decode(body, validate=True)
     except (ValueError, binascii.Error):
         return False
-    if not raw.startswith(_MAGIC) or len(raw) < len(_MAGIC) + 4:
+    if not raw.startswith(_MAGIC) or len(raw) < len(_MAGIC) + _LENGTH_BYTES:
         return False
     (length,) = struct.unpack_from(">I", raw, len(_MAGIC))
-    return raw[len(_MAGIC) + 4 :][:length] != b"none"
+    start = len(_MAGIC) + _LENGTH_BYTES
+    cipher = raw[start : start + length]
+    return cipher != b"none"

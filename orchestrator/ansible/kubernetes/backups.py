@@ -28,8 +28,10 @@ def call_backup_program(kubeconfig: Path | None, **parameters: object) -> Mappin
 
 def operators_pod(api: Api) -> dict[str, str]:
     """Return the namespace, pod and container of a running operator, or raise StoreError."""
-    for pod in filter(is_running, api.pods(f"app={OPERATOR}")):
-        return {"namespace": api.namespace, "pod": pod["metadata"]["name"], "container": OPERATOR}
+    for pod in api.pods(f"app={OPERATOR}"):
+        if is_running(pod):
+            name = pod["metadata"]["name"]
+            return {"namespace": api.namespace, "pod": name, "container": OPERATOR}
     raise StoreError(
         f"the operator's pod makes the backup, and none runs in the namespace {api.namespace}; "
         "start it, or name its namespace with --operator-namespace"

@@ -19,7 +19,8 @@ class CacheRenewal:
     """Renews the cache in `folder` from a thread, for as long as there is one."""
 
     def __init__(self, reader: FactsReader, folder: Path) -> None:
-        self.folder, self._reader = folder, reader
+        self.folder = folder
+        self._reader = reader
         self._running = threading.Lock()
 
     def start_if_needed(self, namespace: str) -> None:
@@ -36,7 +37,7 @@ class CacheRenewal:
                 if not self._has_cache():  # the folder is removed together with the runner
                     return
                 with suppress(OSError):  # the next gathering of facts reports what is wrong
-                    self._reader.look(query)
+                    self._reader.look(query)  # the query renews the cache as a side effect
         finally:
             self._running.release()
 

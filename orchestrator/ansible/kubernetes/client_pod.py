@@ -21,7 +21,7 @@ _HOME = "/tmp"  # noqa: S108 - a volume of this pod alone
 _CEPH_UID = 2016
 # The Job uses the entries `cmd-reporter` of manifest sections such as `resources`. It also gets the
 # tolerations of the placements in `tolerations_from`.
-_PURPOSE = jobs.JobType(
+_JOB_TYPE = jobs.JobType(
     name_template=f"{NAME}-{{}}",
     labels={"app": NAME},
     manifest_key="cmd-reporter",
@@ -41,7 +41,8 @@ class ClientPod:
         if running := _running_pod_name(self._api.pods(_SELECTOR)):
             return running
         watch = self._start(cluster, image)
-        deadline, had_pod = time.monotonic() + START_SECONDS, False
+        deadline = time.monotonic() + START_SECONDS
+        had_pod = False
         while time.monotonic() < deadline and not self._canceled():
             time.sleep(PAUSE_SECONDS)
             pods = job_pods.by_owner(self._api.pods(_SELECTOR))[watch.uid]
@@ -50,7 +51,7 @@ class ClientPod:
             if why := watch.why_stuck(pods):
                 _delete_job(self._api)
                 raise StoreError(f"Ceph cannot be asked, because {why}")
-            has_pod = not all(map(is_being_deleted, pods))
+            has_pod = any(not is_being_deleted(pod) for pod in pods)
             if had_pod and not has_pod:  # the pod's node was lost, and the Job does not retry
                 watch = self._start(cluster, image)
             had_pod = has_pod
@@ -61,9 +62,9 @@ class ClientPod:
         )
 
     def _start(self, cluster: Raw, image: str) -> job_pods.JobWatch:
-        """Replace the Job. Do not wait for the deletion of the old one (a timeout of 0)."""
+        """Replace the Job. Do not wait for the deletion of the old one."""
         _delete_job(self._api)
-        return job_pods.JobWatch(self._api, self._api.create_job(job(cluster, image), 0))
+        return job_pods.JobWatch(self._api, self._api.create_job(job(cluster, image), seconds=0))
 
 
 def _running_pod_name(pods: Iterable[Raw]) -> str:
@@ -72,9 +73,7 @@ def _running_pod_name(pods: Iterable[Raw]) -> str:
 
 def job(cluster: Raw, image: str) -> Object:
     """Build the pod's Job. It is like a disk scan Job, but runs on any node without host access."""
-    body = jobs.job(
-        cluster, "any", _PURPOSE
-    )  # "any" is a dummy node; its selector is deleted below
+    body = jobs.job(cluster, "any", _JOB_TYPE)  # "any" is a dummy node; its selector is deleted
     body["metadata"]["name"] = NAME
     pod = body["spec"]["template"]["spec"]
     del pod["nodeSelector"], pod["containers"][0]["envFrom"]

@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 from orchestrator import planning
 from orchestrator.ansible.kubernetes import disk_selection, jobs, nodes
 from orchestrator.ansible.kubernetes.discovery import Discovered
-from orchestrator.ansible.results import facts as answers
+from orchestrator.ansible.results import facts as fact_results
 from orchestrator.model.facts import DaemonType, Host
 from orchestrator.model.formats.raw import Raw
 from orchestrator.model.manifest import parse_object
@@ -102,7 +102,7 @@ def possible_osd_nodes(
         return []
     if not deleting and not ceph_has_answered:
         return []
-    facts = answers.build_facts(tuple(node.member for node in all_nodes), outcome)
+    facts = fact_results.build_facts(tuple(node.member for node in all_nodes), outcome)
     if deleting:
         scanned_nodes = scanned()
         return [
@@ -137,7 +137,7 @@ def first_mons(
     """
     if "deletionTimestamp" in cluster["metadata"]:
         return ()
-    facts = answers.build_facts(tuple(node.member for node in all_nodes), outcome)
+    facts = fact_results.build_facts(tuple(node.member for node in all_nodes), outcome)
     if facts.cluster or any(mon.data for _, mon in facts.daemons(DaemonType.MON)):
         return ()  # each later mon checks its own data directory
     return planning.first_mons(_spec(cluster), facts)
@@ -155,11 +155,10 @@ def hosts_to_rescan(
     cached_scans: Mapping[HostName, CachedScan],
 ) -> list[HostName]:
     """Return the reachable hosts whose cached disk scan is missing or outdated."""
-    return [
-        host.name
-        for host in hosts
-        if host.reachable
-        and cached_scans.get(host.name, NO_SCAN).node_state.requires_rescan(
-            current_states.get(host.name, NodeState())
-        )
-    ]
+    names = []
+    for host in hosts:
+        scanned_state = cached_scans.get(host.name, NO_SCAN).node_state
+        current_state = current_states.get(host.name, NodeState())
+        if host.reachable and scanned_state.requires_rescan(current_state):
+            names.append(host.name)
+    return names

@@ -11,13 +11,13 @@ from typing import Any
 from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import HostName
 
-SELECTION = ("useAllDevices", "deviceFilter", "devicePathFilter")
+SELECTION_FIELDS = ("useAllDevices", "deviceFilter", "devicePathFilter")
 """The fields of `storage` and `storage.nodes` that decide which disks are used.
 
 This list leaves out `devices` and `config`, because separate code handles these two fields.
 """
 
-OF_CEPH = frozenset({"crushRoot", "deviceClass", "initialWeight", "primaryAffinity"})
+CEPH_ONLY_KEYS = frozenset({"crushRoot", "deviceClass", "initialWeight", "primaryAffinity"})
 """The keys of the storage `config` that only change settings in Ceph, not the disk itself."""
 
 
@@ -40,14 +40,16 @@ def _matches_node(entry: Raw, node: HostName) -> bool:
 
     Upper and lower case don't matter, and a short name matches its full name.
     """
-    names = (str(entry.get("name") or ""), str(node))
-    first, second = (name.lower().partition(".")[0] for name in names)
-    return first == second
+    return _short_name(str(entry.get("name") or "")) == _short_name(str(node))
+
+
+def _short_name(name: str) -> str:
+    return name.lower().partition(".")[0]
 
 
 def _selection(section: Raw) -> dict[str, Any]:
     return {
-        **{name: section[name] for name in SELECTION if section.get(name) is not None},
+        **{name: section[name] for name in SELECTION_FIELDS if section.get(name) is not None},
         "config": _config(section),
         "devices": [
             {
@@ -62,4 +64,4 @@ def _selection(section: Raw) -> dict[str, Any]:
 
 def _config(section: Raw) -> dict[str, str]:
     config = section.get("config") or {}
-    return {key: value for key, value in config.items() if key not in OF_CEPH}
+    return {key: value for key, value in config.items() if key not in CEPH_ONLY_KEYS}

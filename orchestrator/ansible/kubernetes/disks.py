@@ -65,7 +65,9 @@ class Disks:
         settings: OperatorSettings = nodes.USUAL,
         discovery: Callable[[], Api] | None = None,
     ) -> None:
-        self._api, self._cluster, self._canceled = api, cluster, canceled
+        self._api = api
+        self._cluster = cluster
+        self._canceled = canceled
         self._discovery = discovery or api
         self._settings = settings
         self._keeps_pods = False
@@ -93,7 +95,7 @@ class Disks:
         Normally the pods are deleted afterwards. Inside `with keeping_pods():`, they keep running,
         so that the next step can reuse them.
         """
-        pods = dict[HostName, str]()
+        pods: dict[HostName, str] = {}
         try:
             pods = self._reuse_or_start_pods(list(dict.fromkeys(node_names)), job_type)
             yield pods
@@ -240,9 +242,8 @@ class Disks:
         scans = {}
         for config_map in self._api().config_maps(f"app={DISK_SCAN_APP},cluster={self._namespace}"):
             data = config_map.get("data") or {}
-            if config_map["metadata"]["name"] != kube_names.object_name(
-                SCAN_CONFIG_MAP, data.get("node", "")
-            ):
+            expected_name = kube_names.object_name(SCAN_CONFIG_MAP, data.get("node", ""))
+            if config_map["metadata"]["name"] != expected_name:
                 continue  # the discovery pod of any node could forge a ConfigMap with these labels
             try:
                 report = json.loads(data["report"])
@@ -299,9 +300,11 @@ class Disks:
 
         Their reports stay, because a user's command cannot scan, and would see no disks at all.
         """
-        for node, scan in self.notes().items() if names else ():
+        if not names:
+            return
+        for node, scan in self.notes().items():
             if node in names:
-                self.cache_scan(node, NodeState(), scan.report)
+                self.cache_scan(node, NodeState(), scan.report)  # no node has this empty state
 
     def discovery_reports(self) -> dict[str, Discovered]:
         """Return the discovery daemon's report for each node.

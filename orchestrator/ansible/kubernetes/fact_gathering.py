@@ -80,9 +80,10 @@ class FactsServer:
 
     def _end_idle_server(self) -> None:
         with self._lock:
-            idle, self._running = self._running, None
-        if idle:
-            idle.finish()
+            idle_server = self._running
+            self._running = None
+        if idle_server:
+            idle_server.finish()
 
 
 class _RunningServer:
@@ -138,7 +139,8 @@ class FactsReader:
         """
         seconds = 3 * float(parameters.get("timeout") or 10.0) + GRACE_SECONDS
         # With `stored`, the query brings the mons' addresses and a key along, and asks only Ceph.
-        server = self._server or (_SERVER_FOR_MONS if "stored" in parameters else _SERVER)
+        shared_server = _SERVER_FOR_MONS if "stored" in parameters else _SERVER
+        server = self._server or shared_server
         parent_end, child_end = Pipe()
         with parent_end:
             with child_end:

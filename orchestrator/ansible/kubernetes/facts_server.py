@@ -16,6 +16,7 @@ from importlib import import_module
 from multiprocessing.connection import Connection
 
 EXIT_SECONDS = 10
+STDIN = 0
 
 
 def main() -> None:
@@ -24,12 +25,12 @@ def main() -> None:
     for name in (module, *libraries):
         with suppress(Exception):  # a query that needs it reports the error
             import_module(name)
-    gc.freeze()
-    signal.signal(signal.SIGCHLD, signal.SIG_IGN)
-    with socket.socket(fileno=os.dup(0)) as requests:
-        os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
+    gc.freeze()  # so that the children share these objects and do not copy them
+    signal.signal(signal.SIGCHLD, signal.SIG_IGN)  # the kernel then reaps the children
+    with socket.socket(fileno=os.dup(STDIN)) as requests:
+        os.dup2(os.open(os.devnull, os.O_RDONLY), STDIN)
         while True:
-            _, descriptors, _, _ = socket.recv_fds(requests, 1, 1)
+            _, descriptors, _, _ = socket.recv_fds(requests, bufsize=1, maxfds=1)
             if not descriptors:  # the socket was closed
                 return
             with Connection(descriptors[0]) as caller:

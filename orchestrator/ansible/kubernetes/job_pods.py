@@ -35,18 +35,21 @@ class JobWatch:
     def uid(self) -> str:
         return str(self.job["metadata"]["uid"])
 
-    def why_stuck(self, own_pods: Sequence[Raw]) -> str:
+    def why_stuck(self, pods_of_job: Sequence[Raw]) -> str:
         """Return Kubernetes' reason once the Job has made no progress for some seconds, or ""."""
-        why = next(filter(None, map(_why_not_starting, own_pods)), "")
-        if own_pods and not why:
+        reasons = (_why_not_starting(pod) for pod in pods_of_job)
+        why = next((reason for reason in reasons if reason), "")
+        if pods_of_job and not why:
             self._progressed_at = time.monotonic()
         if time.monotonic() - self._progressed_at < pending_pods.GRACE_SECONDS:
             return ""
-        if not own_pods:  # a Job reports the refusal of its pod only in Events
-            why = self._refusal = self._refusal or self.api.pod_refusal(self.job)
+        if not pods_of_job:  # a Job reports the refusal of its pod only in Events
+            self._refusal = self._refusal or self.api.pod_refusal(self.job)
+            why = self._refusal
         if not why:
             self._progressed_at = time.monotonic()
-        return why and f"the pod of Job {self.job['metadata']['name']} does not start: {why}"
+            return ""
+        return f"the pod of Job {self.job['metadata']['name']} does not start: {why}"
 
 
 def _why_not_starting(pod: Raw) -> str:

@@ -65,7 +65,7 @@ LAST_SCAN = replace(PREPARE, tolerations_from=(*CLEANUP.tolerations_from, CLEANU
 It has all tolerations of the cleanup Job, because both Jobs must reach the same nodes.
 """
 
-APPS = ",".join(purpose.labels["app"] for purpose in (PREPARE, CLEANUP))
+APPS = ",".join(job_type.labels["app"] for job_type in (PREPARE, CLEANUP))
 DEADLINE_SECONDS = 1800
 """The time after which Kubernetes ends the Job's pod.
 
@@ -75,7 +75,7 @@ This removes the pod even if the operator was killed.
 OVERWRITE_SECONDS = 30 * 24 * 3600
 """The time limit for a pod that overwrites whole disks. On a large disk, one pass takes days."""
 
-WAITING = (
+SLEEP_SCRIPT = (
     "install -d -o ceph -g ceph -m 0770 /run/ceph; "
     "chown ceph:ceph /var/log/ceph /var/lib/ceph/crash; "
     "trap 'exit 0' TERM; sleep {} & wait"
@@ -86,33 +86,34 @@ On a bare host, the Ceph packages create these directories.
 """
 
 
-_DATA = "rook-data"  # the name of the volume for the node's dataDirHostPath
+_DATA_VOLUME = "rook-data"  # the name of the volume for the node's dataDirHostPath
 
 Object = dict[str, Any]
 
 
-def job(cluster: Mapping[str, Any], node: str, purpose: JobType = PREPARE) -> Object:
+def job(cluster: Mapping[str, Any], node: str, job_type: JobType = PREPARE) -> Object:
     """Build a Job whose pod lets Ansible work on the disks of one node.
 
     `cluster` is the CephCluster object. The caller must add the operator's settings to it, under
     the key `operator`.
     """
-    metadata, spec = cluster["metadata"], cluster.get("spec") or {}
-    required_labels = {**purpose.labels, "rook_cluster": metadata["namespace"]}
-    labels = {**_metadata_from_spec(spec, "labels", purpose), **required_labels}
-    annotations = _metadata_from_spec(spec, "annotations", purpose)
+    metadata = cluster["metadata"]
+    spec = cluster.get("spec") or {}
+    required_labels = {**job_type.labels, "rook_cluster": metadata["namespace"]}
+    labels = {**_metadata_from_spec(spec, "labels", job_type), **required_labels}
+    annotations = _metadata_from_spec(spec, "annotations", job_type)
     return {
         "apiVersion": "batch/v1",
         "kind": "Job",
         "metadata": {
-            "name": kube_names.job_name(purpose.name_template, node),
+            "name": kube_names.job_name(job_type.name_template, node),
             "namespace": metadata["namespace"],
             "labels": labels,
             "ownerReferences": [ownership.reference(metadata)] if "uid" in metadata else [],
         },
         "spec": {
             "backoffLimit": 0,
-            "activeDeadlineSeconds": _deadline_seconds(spec, purpose),
+            "activeDeadlineSeconds": _deadline_seconds(spec, job_type),
             "ttlSecondsAfterFinished": 60,
             "template": {
                 "metadata": {
@@ -120,7 +121,7 @@ def job(cluster: Mapping[str, Any], node: str, purpose: JobType = PREPARE) -> Ob
                     **({"annotations": annotations} if annotations else {}),
                 },
                 "spec": {
-                    **_pod(metadata, spec, purpose, privileged=_needs_privileges(cluster)),
+                    **_pod(metadata, spec, job_type, privileged=_needs_privileges(cluster)),
                     "nodeSelector": {_hostname_label(cluster): node},
                 },
             },
@@ -128,15 +129,15 @@ def job(cluster: Mapping[str, Any], node: str, purpose: JobType = PREPARE) -> Ob
     }
 
 
-def _deadline_seconds(spec: Mapping[str, Any], purpose: JobType) -> int:
+def _deadline_seconds(spec: Mapping[str, Any], job_type: JobType) -> int:
     sanitize = (spec.get("cleanupPolicy") or {}).get("sanitizeDisks") or {}
-    overwrites = purpose is CLEANUP and sanitize.get("method") == "complete"
+    overwrites = job_type is CLEANUP and sanitize.get("method") == "complete"
     return OVERWRITE_SECONDS if overwrites else DEADLINE_SECONDS
 
 
-def _metadata_from_spec(spec: Mapping[str, Any], section: str, purpose: JobType) -> dict[str, str]:
+def _metadata_from_spec(spec: Mapping[str, Any], section: str, job_type: JobType) -> dict[str, str]:
     by_key = spec.get(section) or {}
-    return {**(by_key.get("all") or {}), **(by_key.get(purpose.manifest_key) or {})}
+    return {**(by_key.get("all") or {}), **(by_key.get(job_type.manifest_key) or {})}
 
 
 def _hostname_label(cluster: Mapping[str, Any]) -> str:
@@ -148,7 +149,7 @@ def _needs_privileges(cluster: Mapping[str, Any]) -> bool:
 
 
 def _pod(
-    metadata: Mapping[str, Any], spec: Mapping[str, Any], purpose: JobType, *, privileged: bool
+    metadata: Mapping[str, Any], spec: Mapping[str, Any], job_type: JobType, *, privileged: bool
 ) -> Object:
     """Build the Job's pod spec. `privileged` only affects the init container.
 
@@ -160,36 +161,36 @@ def _pod(
     network = spec.get("network") or {}
     uses_host_network = network.get("provider") == "host" or bool(network.get("hostNetwork"))
     priority_classes = spec.get("priorityClassNames") or {}
-    priority = priority_classes.get(purpose.manifest_key) or priority_classes.get("all")
+    priority = priority_classes.get(job_type.manifest_key) or priority_classes.get("all")
     volumes = {  # the path in the container: (the volume's name, the path on the node)
         "/dev": ("devices", "/dev"),
         "/run/udev": ("udev", "/run/udev"),
         "/var/lib/ceph-orchestrator": ("records", f"{cluster_dir}/orchestrator"),
         "/var/log/ceph": ("rook-ceph-log", f"{cluster_dir}/log"),
         "/var/lib/ceph/crash": ("rook-ceph-crash", f"{cluster_dir}/crash"),
-        mon_folders.PLACE: (_DATA, host_data_dir),
+        mon_folders.PLACE: (_DATA_VOLUME, host_data_dir),
     }
     optional: Object = {}
     if priority:
         optional["priorityClassName"] = priority
     if uses_host_network:
         optional |= {"hostNetwork": True, "dnsPolicy": "ClusterFirstWithHostNet"}
-    if purpose.searches_mon_data:
-        optional["initContainers"] = [_mon_search_container(spec, purpose, privileged=privileged)]
+    if job_type.searches_mon_data:
+        optional["initContainers"] = [_mon_search_container(spec, job_type, privileged=privileged)]
     return {
         "restartPolicy": "Never",
         "terminationGracePeriodSeconds": 5,
         "serviceAccountName": "rook-ceph-osd",
-        "tolerations": tolerations(spec, purpose),
+        "tolerations": tolerations(spec, job_type),
         **optional,
         "containers": [
             {
                 "name": CONTAINER,
                 **_image(spec),
-                **({"envFrom": [OSD_ENVIRONMENT]} if purpose is not CLEANUP else {}),
-                "command": ["sh", "-c", WAITING.format(_deadline_seconds(spec, purpose))],
+                **({"envFrom": [OSD_ENVIRONMENT]} if job_type is not CLEANUP else {}),
+                "command": ["sh", "-c", SLEEP_SCRIPT.format(_deadline_seconds(spec, job_type))],
                 "securityContext": {"privileged": True, "runAsUser": 0},
-                "resources": _resources(spec, purpose),
+                "resources": _resources(spec, job_type),
                 "volumeMounts": [
                     {"name": volume, "mountPath": path} for path, (volume, _) in volumes.items()
                 ],
@@ -215,33 +216,35 @@ def _image(spec: Mapping[str, Any]) -> Object:
     }
 
 
-def _resources(spec: Mapping[str, Any], purpose: JobType) -> Object:
-    return (spec.get("resources") or {}).get(purpose.manifest_key) or {}
+def _resources(spec: Mapping[str, Any], job_type: JobType) -> Object:
+    return (spec.get("resources") or {}).get(job_type.manifest_key) or {}
 
 
-def _mon_search_container(spec: Mapping[str, Any], purpose: JobType, *, privileged: bool) -> Object:
+def _mon_search_container(
+    spec: Mapping[str, Any], job_type: JobType, *, privileged: bool
+) -> Object:
     """Build the init container that searches the node for mon data, on a read-only mount."""
     return {
         "name": mon_folders.STEP,
         **_image(spec),
         "command": ["sh", "-c", mon_folders.SCRIPT],
         "securityContext": {"runAsUser": 0, **({"privileged": True} if privileged else {})},
-        "resources": _resources(spec, purpose),
-        "volumeMounts": [{"name": _DATA, "mountPath": mon_folders.PLACE, "readOnly": True}],
+        "resources": _resources(spec, job_type),
+        "volumeMounts": [{"name": _DATA_VOLUME, "mountPath": mon_folders.PLACE, "readOnly": True}],
     }
 
 
-def tolerations(spec: Mapping[str, Any], purpose: JobType) -> list[Object]:
+def tolerations(spec: Mapping[str, Any], job_type: JobType) -> list[Object]:
     """Return the Job's tolerations.
 
     The Job must be able to run on the same nodes as the daemons it works on, such as OSDs.
     So it also gets their tolerations.
     """
     placement = spec.get("placement") or {}
-    sets = (spec.get("storage") or {}).get("storageClassDeviceSets") or ()
+    device_sets = (spec.get("storage") or {}).get("storageClassDeviceSets") or ()
     placements = (
-        *(placement.get(kind) for kind in (*purpose.tolerations_from, purpose.manifest_key)),
-        *(device_set.get("placement") for device_set in sets),
+        *(placement.get(kind) for kind in (*job_type.tolerations_from, job_type.manifest_key)),
+        *(device_set.get("placement") for device_set in device_sets),
     )
     return [
         dict(toleration)

@@ -40,13 +40,12 @@ def read(spec: Raw, secret: Callable[[str], Raw | None], more: Iterable[str] = (
     encoded_data_by_secret = {
         name: (secret(name) or {}).get("data") or {} for name in (*names(spec), *sorted(more))
     }
-    return {
-        name: {
-            str(key): text for key, raw in data.items() if (text := _decode_text(raw)) is not None
-        }
-        for name, data in encoded_data_by_secret.items()
-        if data
-    }
+    return {name: _decode_values(data) for name, data in encoded_data_by_secret.items() if data}
+
+
+def _decode_values(data: Raw) -> dict[str, str]:
+    texts = {str(key): _decode_text(raw) for key, raw in data.items()}
+    return {key: text for key, text in texts.items() if text is not None}
 
 
 def _decode_text(raw: object) -> str | None:

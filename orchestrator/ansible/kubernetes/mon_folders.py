@@ -65,7 +65,9 @@ def parse_pod_report(pod: Raw) -> tuple[Folder, ...] | None:
     """Return the mon data directories that a pod reported. None if its search did not finish."""
     statuses = (pod.get("status") or {}).get("initContainerStatuses") or ()
     messages = [_termination_message(status) for status in statuses if status.get("name") == STEP]
-    *lines, last_line = (messages[0] if messages else "").split("\n")
+    if not messages:
+        return None
+    *lines, last_line = messages[0].split("\n")
     if last_line != "done":
         return None
     matches = (_LINE.fullmatch(line) for line in lines)
@@ -91,16 +93,21 @@ def from_other_clusters(
     then left out. An interrupted attempt to create our cluster can leave these directories behind.
     """
     fsid, key = _own_fsid_and_key_digest(secret)
+
+    def is_ours(folder: Folder) -> bool:
+        return bool(fsid and fsid == folder.fsid) or bool(key and key == folder.key)
+
     return [
         {"id": folder.mon, "fsid": folder.fsid, "path": f"{data_dir}/mon-{folder.mon}"}
         for folder in folders
-        if not (fsid and fsid == folder.fsid) and not (key and key == folder.key)
+        if not is_ours(folder)
     ]
 
 
 def _own_fsid_and_key_digest(secret: Raw | None) -> tuple[str, str]:
     data = (secret or {}).get("data") or {}
-    fsid, key = (_decode_base64(data.get(name)) for name in ("fsid", "mon-secret"))
+    fsid = _decode_base64(data.get("fsid"))
+    key = _decode_base64(data.get("mon-secret"))
     key_digest = hashlib.sha256(key).hexdigest() if key else ""
     return fsid.decode("utf-8", "replace"), key_digest
 

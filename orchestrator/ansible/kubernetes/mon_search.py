@@ -55,9 +55,10 @@ class MonSearch:
         if not names:
             return outcome
         mon_data = earlier if earlier.keys() == set(names) else self._search(names)
-        secret, folder = self.api.secret(MON_SECRET), jobs.data_dir(self.cluster["spec"])
+        secret = self.api.secret(MON_SECRET)
+        data_dir = jobs.data_dir(self.cluster["spec"])
         foreign_mons_by_node = {
-            name: mon_folders.from_other_clusters(folders, secret, folder)
+            name: mon_folders.from_other_clusters(folders, secret, data_dir)
             for name, folders in mon_data.items()
         }
         # `why_stuck` explains why a node's search pod did not start.

@@ -8,6 +8,7 @@ from orchestrator.model.formats.raw import Raw, text_at
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, POD, Connection
 
+_ALL_NAMESPACES = ""
 _FSID_ARGUMENT = re.compile(r"--fsid=([0-9a-f-]{36})")
 
 
@@ -18,11 +19,11 @@ def list_fsids(connection: Connection, own_namespace: str) -> list[str] | None:
     also list CephClusters, and so sees a cluster whose pods are all stopped.
     """
     try:
-        objects = list(connection.list(POD, "", labels="app=rook-ceph-mon"))
+        objects = list(connection.list(POD, _ALL_NAMESPACES, labels="app=rook-ceph-mon"))
     except StoreError:
         return None
     with suppress(StoreError):
-        objects += connection.list(CEPH_CLUSTER, "")
+        objects += connection.list(CEPH_CLUSTER, _ALL_NAMESPACES)
     others = (raw for raw in objects if raw["metadata"]["namespace"] != own_namespace)
     return sorted({fsid for raw in others for fsid in _fsids_in(raw) if fsid})
 

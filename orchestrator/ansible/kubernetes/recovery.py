@@ -98,7 +98,8 @@ class NodeRecoveryRunner:
             daemon["node"]
             for daemon in (*self.mons_in_endpoints.values(), *self.recorded_cluster["osds"])
         }
-        if not self.mons_in_endpoints or "" in daemon_nodes:
+        has_unpinned_daemon = "" in daemon_nodes
+        if not self.mons_in_endpoints or has_unpinned_daemon:
             daemon_nodes = set(self._nodes)
         nodes_to_scan = [node for name, node in self._nodes.items() if name in daemon_nodes]
         tolerate_all_taints = {"placement": {"all": {"tolerations": [{"operator": "Exists"}]}}}
@@ -198,9 +199,8 @@ class NodeRecoveryRunner:
             "several_ranks": inputs.several_ranks,
         }
         mon = {"mon": plan.mon, "addrs": self.recorded_cluster["addrs"][plan.mon]}
-        notes = self._run_on_node(plan.node, task="build", copy=copy_folder, given=options, **mon)[
-            "notes"
-        ]
+        report = self._run_on_node(plan.node, task="build", copy=copy_folder, given=options, **mon)
+        notes = report["notes"]
         stores = {
             store["mon"]: store for store in self._run_on_node(plan.node, task="look")["stores"]
         }
@@ -208,7 +208,8 @@ class NodeRecoveryRunner:
 
     def missing_objects(self, predicate: Callable[[Raw], bool]) -> list[Raw]:
         """Return the backup's objects that match `predicate` and do not exist in the namespace."""
-        get, namespace = self.api.connection.get, self.api.namespace
+        get = self.api.connection.get
+        namespace = self.api.namespace
         return [
             body
             for body in filter(predicate, self.backup_objects)
@@ -327,17 +328,17 @@ class NodeRecoveryRunner:
     def _object_in_backup(self, name: str) -> Raw:
         return next((body for body in self.backup_objects if body["metadata"]["name"] == name), {})
 
-    def _run_on_node(self, node: str, **given: object) -> Raw:
+    def _run_on_node(self, node: str, **arguments: object) -> Raw:
         """Run a task of the program in the node's scan pod, and return its result."""
         container = {"namespace": self.api.namespace, "container": inventory.CONTAINER}
         try:
-            return self._call(pod={**container, "pod": self._pod_names[node]}, given=given)
+            return self._call(pod={**container, "pod": self._pod_names[node]}, given=arguments)
         except FactsError as error:
-            raise FactsError(f"{node}, in the step `{given['task']}`: {error}") from error
+            raise FactsError(f"{node}, in the step `{arguments['task']}`: {error}") from error
 
-    def _run_in_namespace(self, name: str, given: Raw) -> Raw:
+    def _run_in_namespace(self, name: str, arguments: Raw) -> Raw:
         """Run a step of the program on the namespace's objects, and return its result."""
-        return self._call(cluster=self.cluster, step=name, given=given)
+        return self._call(cluster=self.cluster, step=name, given=arguments)
 
     def _call(self, **parameters: object) -> Raw:
         return fact_gathering.call(

@@ -45,7 +45,7 @@ from orchestrator.ansible.kubernetes.versions import ImageDetector
 from orchestrator.ansible.kubernetes.visits import Visit, VisitorApi
 from orchestrator.ansible.launch import PlaybookRequest
 from orchestrator.ansible.processes import Processes
-from orchestrator.ansible.results import facts as answers
+from orchestrator.ansible.results import facts as fact_results
 from orchestrator.ansible.results.facts import Member
 from orchestrator.ansible.run import (
     Callbacks,
@@ -79,7 +79,7 @@ SLOW_SCAN_SECONDS = 20.0
 After a slow scan, the state of the pods and of Ceph is read again.
 """
 
-NEED_DISKS: Mapping[str, JobType] = {
+JOB_TYPE_BY_PLAYBOOK: Mapping[str, JobType] = {
     "osd.yml": jobs.PREPARE,
     "wipe.yml": jobs.PREPARE,
     "cleanup.yml": jobs.CLEANUP,
@@ -93,6 +93,10 @@ To save time, the disks are scanned while the pods of these mons start.
 """
 
 PAUSE_SECONDS = 0.3
+
+
+def _no_mon_data() -> MonData:
+    return {}
 
 
 class ClusterRunner:
@@ -127,8 +131,10 @@ class ClusterRunner:
         operator_namespace: str = "",
         visit: Visit | None = None,
     ) -> None:
-        self._visit, self._is_on_workstation = visit, kubeconfig is not None
-        self._cluster, self._settings = cluster, settings
+        self._visit = visit
+        self._is_on_workstation = kubeconfig is not None
+        self._cluster = cluster
+        self._settings = settings
         self._operator_namespace = operator_namespace
         self._alone = alone
         self._canceled = canceled
@@ -201,7 +207,7 @@ class ClusterRunner:
             not recorded_fsid(self._cluster()) and self._images.is_unchecked_but_plausible()
         )
         with ThreadPoolExecutor(max_workers=1) as pool:
-            wait_for_search: Callable[[], MonData] = dict  # without a search, no mon data
+            wait_for_search: Callable[[], MonData] = _no_mon_data
             if search_early:
                 wait_for_search = pool.submit(self._search_mons_early).result
             image_error = self._image_error()
@@ -213,16 +219,16 @@ class ClusterRunner:
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
         """Run the playbook of one step. If it needs disks, its tasks run in the pods of Jobs."""
-        purpose = NEED_DISKS.get(variables.playbook)
+        job_type = JOB_TYPE_BY_PLAYBOOK.get(variables.playbook)
         early_scans = (
             self._nodes_to_scan_early if variables.playbook == MON_PLAYBOOK and not check else []
         )
         # The host variable `osd_claimed` lists OSDs on PVCs. They need no access to a node's disks.
         on_pvcs = any("osd_claimed" in host for host in variables.hosts.values())
-        disk_nodes = variables.targets if purpose and not on_pvcs else ()
+        disk_nodes = variables.targets if job_type and not on_pvcs else ()
         try:
             # `pods` maps each node to its pod with disk access, if that pod could start.
-            with self._disks.access_pods(disk_nodes, purpose or jobs.PREPARE) as pods:
+            with self._disks.access_pods(disk_nodes, job_type or jobs.PREPARE) as pods:
                 nodes_without_pod = [name for name in disk_nodes if name not in pods]
                 if nodes_without_pod:
                     return self._missing_pod_outcome(variables.playbook, nodes_without_pod)
@@ -330,13 +336,13 @@ class ClusterRunner:
         A subprocess queries Ceph, so no Job is needed. This method reads the mon addresses and
         the Ceph key for the subprocess, because the subprocess would read them more slowly.
         """
-        return self._ask_mons(only_claims=())  # read the bucket of no ObjectBucketClaim
+        return self._query_mons(only_claims=())  # read the bucket of no ObjectBucketClaim
 
     def pulse(self) -> Raw | None:
         """Like `health`, but read only the small part that the PodDisruptionBudgets depend on."""
-        return self._ask_mons(module=PULSE)
+        return self._query_mons(module=PULSE)
 
-    def _ask_mons(self, **question: object) -> Raw | None:
+    def _query_mons(self, **question: object) -> Raw | None:
         """Query Ceph's state. `question` has further parameters for the subprocess."""
         secret = self._api.secret(MON_SECRET)
         endpoints = self._api.config_map(MON_ENDPOINTS)
@@ -440,17 +446,18 @@ class ClusterRunner:
         return replace(outcome, reports=observed.reports)
 
     def _read_full_state(
-        self, query: FactsQuery, early_search: Callable[[], MonData] = dict
+        self, query: FactsQuery, early_search: Callable[[], MonData] = _no_mon_data
     ) -> Outcome:
         """Read the state of the whole cluster, and repeat each disk scan that is outdated.
 
         `early_search` waits for a search for mon data that runs already, and returns its result.
         """
         all_nodes = self._nodes()
-        cluster_answer, began = self._query_cluster(all_nodes, query), time.monotonic()
+        cluster_answer = self._query_cluster(all_nodes, query)
+        began = time.monotonic()
         mon_data = early_search()
         outcome = reports.build_outcome(all_nodes, cluster_answer, self._disks.notes())
-        has_answered = answers.reported_cluster_state(outcome) is not None
+        has_answered = fact_results.reported_cluster_state(outcome) is not None
         if not has_answered and self._alone():
             outcome = self._mon_search.add_foreign_mons(all_nodes, outcome, mon_data)
         stale_nodes = (
@@ -592,8 +599,8 @@ class ClusterRunner:
 
         Returns a failure for each node that gave no report.
         """
-        purpose = jobs.LAST_SCAN if self._is_deleted else jobs.PREPARE
-        with self._disks.scan_pods(names, purpose) as pods:
+        job_type = jobs.LAST_SCAN if self._is_deleted else jobs.PREPARE
+        with self._disks.scan_pods(names, job_type) as pods:
             states_before_scan = self._node_states(self._nodes())
             reached = [name for name in names if name in pods]
             outcome = self._missing_pod_outcome(

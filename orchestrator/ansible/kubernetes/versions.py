@@ -27,7 +27,7 @@ PAUSE_SECONDS = 0.2
 PROGRAMS = ("ceph-crash", "ceph-exporter")
 """The optional Ceph programs that some container images lack."""
 
-_NOT_PULLED = ("ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull")
+_PULL_FAILURES = ("ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull")
 _DETECTION_SCRIPT = (
     "exec >/dev/termination-log 2>&1; ceph --version; "
     f"for one in {' '.join(PROGRAMS)}; do command -v $one >/dev/null && echo program $one; done; :"
@@ -58,8 +58,8 @@ def _version_line(output: str) -> str:
 
 
 def parse_programs(output: str) -> tuple[str, ...]:
-    words = (line.split() for line in output.splitlines())
-    return tuple(fields[1] for fields in words if fields[:1] == ["program"] and fields[1:2])
+    lines = (line.split() for line in output.splitlines())
+    return tuple(fields[1] for fields in lines if len(fields) > 1 and fields[0] == "program")
 
 
 def detection_job(cluster: Raw) -> Object:
@@ -104,19 +104,21 @@ def detection_job(cluster: Raw) -> Object:
     }
 
 
-def trial_job(cluster: Raw, beside: Raw) -> Object:
-    """Build the Job that tests the image on a daemon's node. `beside` is the daemon's pod spec.
+def trial_job(cluster: Raw, daemon_pod_spec: Raw) -> Object:
+    """Build the Job that tests the image on the node of a daemon's pod.
 
     The Job bypasses the scheduler, so that cordoned nodes are tested too. If the CPU is too old for
     the image, not even the shell starts, so the message falls back to the container's log.
     """
-    job, node = detection_job(cluster), beside["nodeName"]
-    labels, pod = {**job["metadata"]["labels"], "app": TRIAL}, job["spec"]["template"]["spec"]
+    job = detection_job(cluster)
+    node = daemon_pod_spec["nodeName"]
+    labels = {**job["metadata"]["labels"], "app": TRIAL}
+    pod = job["spec"]["template"]["spec"]
     job["metadata"] |= {"name": kube_names.job_name(f"{TRIAL}-{{}}", node), "labels": labels}
     job["spec"] |= {"backoffLimit": 0, "ttlSecondsAfterFinished": int(SECONDS)}
     job["spec"]["template"]["metadata"] = {"labels": labels}
     pod.pop("affinity", None)
-    pod |= {"nodeName": node, "tolerations": list(beside.get("tolerations") or ())}
+    pod |= {"nodeName": node, "tolerations": list(daemon_pod_spec.get("tolerations") or ())}
     pod["containers"][0]["terminationMessagePolicy"] = "FallbackToLogsOnError"
     return job
 
@@ -162,7 +164,10 @@ class ImageDetector:
         canceled: Callable[[], bool],
         begun: Callable[[], None] = lambda: None,
     ) -> None:
-        self._api, self._cluster, self._canceled, self._begun = api, cluster, canceled, begun
+        self._api = api
+        self._cluster = cluster
+        self._canceled = canceled
+        self._on_detection = begun
         self._announced_image = ""
 
     def image_error(self, cluster: Raw | None = None, *, is_upgrade: bool = False) -> str:
@@ -227,9 +232,10 @@ class ImageDetector:
         return cache_entry if cache_entry.get("image") == image else {}
 
     def _run_detection_job(self, cluster: Raw, *, is_upgrade: bool) -> str:
-        api, image = self._api(), cluster["spec"]["cephVersion"]["image"]
+        api = self._api()
+        image = cluster["spec"]["cephVersion"]["image"]
         if image != self._announced_image:
-            self._begun()
+            self._on_detection()
             self._announced_image = image
         self._delete_job_and_pods(api)
         try:
@@ -244,7 +250,8 @@ class ImageDetector:
         During an upgrade, a pod that is stuck in Pending is an error. Otherwise we keep waiting for
         it: no other work can go on, and a cluster autoscaler may add a node for it.
         """
-        until, last_message = time.monotonic() + SECONDS, "its pod did not come up"
+        until = time.monotonic() + SECONDS
+        last_message = "its pod did not come up"
         while time.monotonic() < until and not self._canceled():
             pods = job_pods.by_owner(watch.api.pods(self._selector))[watch.uid]
             for message, ended in map(_pod_message, pods):
@@ -287,7 +294,8 @@ class ImageDetector:
     def _wait_for_trials(self, api: Api, watches: Mapping[str, JobWatch]) -> dict[str, str]:
         """Return the output of each node's Job. Leftover pods of earlier Jobs are ignored."""
         outputs = dict.fromkeys(watches, "its pod did not come up")
-        until, waiting = time.monotonic() + SECONDS, dict(watches)
+        until = time.monotonic() + SECONDS
+        waiting = dict(watches)
         while waiting and time.monotonic() < until and not self._canceled():
             time.sleep(PAUSE_SECONDS)
             pods_by_job_uid = job_pods.by_owner(api.pods(f"app={TRIAL},{self._cluster_selector}"))
@@ -347,11 +355,12 @@ def _pod_message(pod: Raw) -> tuple[str, bool]:
     """Return the message in a pod's status, and whether that message is final."""
     for container in (pod.get("status") or {}).get("containerStatuses") or ():
         state = container.get("state") or {}
-        ended, waiting = state.get("terminated"), state.get("waiting") or {}
+        ended = state.get("terminated")
+        waiting = state.get("waiting") or {}
         if ended:
             return str(ended.get("message") or ended.get("reason") or ""), True
         reason = waiting.get("reason", "")
-        return f"{reason} {waiting.get('message', '')}".strip(), reason in _NOT_PULLED
+        return f"{reason} {waiting.get('message', '')}".strip(), reason in _PULL_FAILURES
     return "", False
 
 

@@ -40,28 +40,28 @@ class VisitorApi(Api):
     visit: Visit
 
     def pods(self, selector: str) -> list[Object]:
-        return super().pods(self._own_selector(selector))
+        return super().pods(self._visit_selector(selector))
 
     def jobs(self, selector: str) -> list[Object]:
-        return super().jobs(self._own_selector(selector))
+        return super().jobs(self._visit_selector(selector))
 
     def create_job(
         self, body: Object, seconds: float, canceled: Callable[[], bool] = lambda: False
     ) -> Object:
-        own_name = f"{self.visit.name}-{uuid.uuid4().hex[:6]}"
-        self.visit.jobs[body["metadata"]["name"]] = own_name
-        self.visit.on_job_start(own_name)
+        visit_job_name = f"{self.visit.name}-{uuid.uuid4().hex[:6]}"
+        self.visit.jobs[body["metadata"]["name"]] = visit_job_name
+        self.visit.on_job_start(visit_job_name)
         job = self._relabelled(body)
-        job["metadata"]["name"] = own_name
+        job["metadata"]["name"] = visit_job_name
         template = self._relabelled(body["spec"]["template"])
         # Kubernetes cleans up if the command is killed.
         job["spec"] = {**body["spec"], "template": template, "ttlSecondsAfterFinished": 60}
         return super().create_job(job, seconds, canceled)
 
     def delete_job(self, name: str) -> None:
-        own_name = self.visit.jobs.get(name, name)
-        if own_name.startswith(self.visit.name):
-            super().delete_job(own_name)
+        visit_job_name = self.visit.jobs.get(name, name)
+        if visit_job_name.startswith(self.visit.name):
+            super().delete_job(visit_job_name)
 
     def config_maps(self, selector: str) -> list[Object]:
         """Return the stored ConfigMaps and our own. `selector` may have only terms with `=`."""
@@ -76,7 +76,7 @@ class VisitorApi(Api):
     def put_config_map(self, body: Object) -> None:
         self.visit.config_maps[body["metadata"]["name"]] = body
 
-    def _own_selector(self, selector: str) -> str:
+    def _visit_selector(self, selector: str) -> str:
         """Prefix the selector's labels as `_relabelled` does: `app=x` becomes `VISIT/app=x`."""
         return re.sub(
             rf"(^|,)({'|'.join(_SELECTOR_LABELS)})\b", rf"\1{self.visit.name}/\2", selector

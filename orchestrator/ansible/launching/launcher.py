@@ -56,13 +56,13 @@ def restore_modules(cache_dir: Path, ansible_dir: Path) -> None:
 
 def save_modules(ansible_dir: Path, cache_dir: Path) -> None:
     """Copy newly packed modules into our cache. Delete the oldest caches of other sources."""
-    new = [path for path in _modules(ansible_dir) if not path.is_symlink()]
-    if not new or not _create_cache(cache_dir):
+    new_modules = [path for path in _modules(ansible_dir) if not path.is_symlink()]
+    if not new_modules or not _create_cache(cache_dir):
         return
     others = set(cache_dir.parent.iterdir()) - {cache_dir}
     for outdated in sorted(others, key=os.path.getmtime, reverse=True)[KEPT_VERSIONS - 1 :]:
         shutil.rmtree(outdated, ignore_errors=True)
-    for path in new:
+    for path in new_modules:
         _save(cache_dir / path.name, path.read_bytes())
 
 
@@ -92,7 +92,7 @@ def with_json_cache(
     This saves time, because every Ansible program parses such a file with 10,000 lines at startup.
     """
 
-    def remembered(text: bytes, name: Any) -> Any:  # noqa: ANN401
+    def parse_with_cache(text: bytes, name: Any) -> Any:  # noqa: ANN401
         path = cache_dir / f"routing-{hashlib.sha256(repr(text).encode()).hexdigest()[:16]}.json"
         with suppress(OSError, ValueError):
             if _is_private(cache_dir.parent):
@@ -103,7 +103,7 @@ def with_json_cache(
                 _save(path, json.dumps(routing).encode())
         return routing
 
-    return remembered
+    return parse_with_cache
 
 
 def cache_routing(cache_dir: Path) -> None:
@@ -132,17 +132,18 @@ def patch_ansible(program: str) -> bool:
 
     from orchestrator.ansible.launching import patches  # noqa: PLC0415
 
-    allowed = patches.for_release(release.__version__, os.environ)
-    if allowed and program.endswith("ansible-playbook"):
+    tested_patches = patches.for_release(release.__version__, os.environ)
+    if tested_patches and program.endswith("ansible-playbook"):
         from orchestrator.ansible.launching import task_queue  # noqa: PLC0415
 
-        task_queue.install(allowed)
-    return bool(allowed)
+        task_queue.install(tested_patches)
+    return bool(tested_patches)
 
 
 def main() -> None:
     gc.set_threshold(ALLOCATIONS_BETWEEN_COLLECTIONS)
-    cache_root, sources, *sys.argv = sys.argv[1:]
+    cache_root, sources, *command = sys.argv[1:]
+    sys.argv = command
     sys.path.append(str(Path(__file__).parents[3]))  # the orchestrator may run from a clone
     from orchestrator.ansible.launching import holding  # noqa: PLC0415
 

@@ -27,7 +27,7 @@ _MODULES = (
     "ansible.module_utils._internal._json._profiles._module_legacy_m2c",
 )
 _IN_PROCESS = "ceph_orchestrator.ceph.in_process"
-_OWN_SYNTAX = "#jinja2:"
+_SYNTAX_OVERRIDE = "#jinja2:"
 _NAME = re.compile(r"[A-Za-z_]\w*")
 
 
@@ -143,12 +143,13 @@ def templates_of_used_variables(
 
     Each word counts as a possible variable name. So the result may include unused templates.
     """
-    waiting, seen = list(texts), set[str]()
-    while waiting:
-        names = set(_NAME.findall(waiting.pop())) - seen
-        seen |= names
+    pending_texts = list(texts)
+    visited_names: set[str] = set()
+    while pending_texts:
+        names = set(_NAME.findall(pending_texts.pop())) - visited_names
+        visited_names |= names
         templates = list(templates_in([variables.get(name) for name in names]))
-        waiting += templates
+        pending_texts += templates
         yield from templates
 
 
@@ -158,7 +159,9 @@ def templates_in(value: object) -> Iterator[str]:
     Strings that start with `#jinja2:` are skipped, because they set their own syntax.
     """
     return (
-        text for text in _strings_in(value) if "{{" in text and not text.startswith(_OWN_SYNTAX)
+        text
+        for text in _strings_in(value)
+        if "{{" in text and not text.startswith(_SYNTAX_OVERRIDE)
     )
 
 

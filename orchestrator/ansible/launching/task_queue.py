@@ -33,15 +33,16 @@ def _preload() -> None:
     original = StrategyBase._queue_task
     # `cache` makes each of these run only once, at the first task that needs it.
     load_plugins = cache(preloading.load_plugins)
-    templates = cache(preloading.precompile)
+    get_compiler = cache(preloading.precompile)
     load_module = cache(preloading.load_module)
 
     def queue_task(self: Any, *args: Any, **kwargs: Any) -> Any:  # noqa: ANN401
         # The first arguments are the host, the task and its variables.
         load_plugins()
-        load_module(args[1].action)
-        if compiler := templates():
-            compiler.prepare(*args[1:3])
+        task = args[1]
+        load_module(task.action)
+        if compiler := get_compiler():
+            compiler.prepare(task, variables=args[2])
         holding.wait()  # a process that was started early pauses here until the command needs it
         return original(self, *args, **kwargs)
 

@@ -50,11 +50,10 @@ def install(private_dir: Path, config: Config, path: str) -> Wrapper:
         (folder / name).symlink_to(_SCRIPT)
     is_strict = bool(host_key_checking(config))
     # Ansible passes no option to ssh if a host enables key checking. So the script has two names:
-    # called as `ssh-to-known-hosts`, it accepts only known hosts. A Jinja expression, which is
-    # completed below, chooses the name for each host.
-    strict_name_if_checking = (
-        f"'{_STRICT_SSH_NAME}' if {_CHECKING_IN_INVENTORY} | default({is_strict}) | bool"
-    )
+    # called as `ssh-to-known-hosts`, it accepts only known hosts. A Jinja expression chooses the
+    # name for each host.
+    is_checking = f"{_CHECKING_IN_INVENTORY} | default({is_strict}) | bool"
+    name_expression = f"'{_STRICT_SSH_NAME}' if {is_checking} else 'ssh'"
     custom_ssh = config.get("ANSIBLE_SSH_EXECUTABLE", ("ssh_connection", "ssh_executable"))
     environment = {"PATH": f"{folder}{os.pathsep}{path}", "CEPH_ORCHESTRATOR_SSH": ssh}
     # The user's own ssh executable is not replaced, so the environment must tell the script.
@@ -62,7 +61,7 @@ def install(private_dir: Path, config: Config, path: str) -> Wrapper:
         environment["CEPH_ORCHESTRATOR_KNOWN_HOSTS_ONLY"] = "1"
     variables = {}
     if not custom_ssh:
-        variables["ansible_ssh_executable"] = "{{ " + strict_name_if_checking + " else 'ssh' }}"
+        variables["ansible_ssh_executable"] = "{{ " + name_expression + " }}"
     return Wrapper(
         command=_STRICT_SSH_NAME if is_strict else "ssh",
         environment=environment,

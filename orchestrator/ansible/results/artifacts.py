@@ -88,7 +88,9 @@ def _without_digests(value: Any, name: str = "") -> Any:  # noqa: ANN401 - any J
         return redact.UNSHOWN if is_short_hash else redact.without_digests(value)
     if isinstance(value, Mapping):
         return {key: _without_digests(inner, str(key)) for key, inner in value.items()}
-    return list(map(_without_digests, value)) if isinstance(value, list) else value
+    if isinstance(value, list):
+        return [_without_digests(element) for element in value]
+    return value
 
 
 def _open_private(path: str, flags: int) -> int:
@@ -101,12 +103,12 @@ def rotate(folder: Path, active_runs: Iterable[str]) -> None:
     Keep the newest runs, the active runs, and the runs that appear in the last report.
     It is no error if another process has already removed a folder.
     """
-    kept = {*active_runs, *_runs_in_report(folder.with_name("last-run.json"))}
+    protected_runs = {*active_runs, *_runs_in_report(folder.with_name("last-run.json"))}
     try:
-        others = sorted(path for path in folder.iterdir() if path.name not in kept)
+        other_runs = sorted(path for path in folder.iterdir() if path.name not in protected_runs)
     except OSError:
         return
-    for path in others[:-KEPT_RUNS]:
+    for path in other_runs[:-KEPT_RUNS]:
         shutil.rmtree(path, ignore_errors=True)
 
 

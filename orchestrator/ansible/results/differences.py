@@ -32,11 +32,10 @@ def task_differences(event_data: Mapping[str, Any]) -> Iterator[Difference]:
     """
     result = event_data.get("res") or {}
     task = str(event_data.get("task", ""))
-    entries = result.get("diff") or []
+    diff = result.get("diff") or []
+    entries = diff if isinstance(diff, list) else [diff]
     host = HostName(str(event_data.get("host", "")))
-    for subject, before, after in _changed_entries(
-        entries if isinstance(entries, list) else [entries]
-    ):
+    for subject, before, after in _changed_entries(entries):
         yield Difference(host=host, task=task, subject=subject or task, before=before, after=after)
 
 
@@ -44,7 +43,8 @@ def _changed_entries(entries: list[Any]) -> Iterator[tuple[str, str, str]]:
     for entry in entries:
         if not isinstance(entry, Mapping):
             continue
-        before, after = _comparable_text(entry.get("before")), _comparable_text(entry.get("after"))
+        before = _comparable_text(entry.get("before"))
+        after = _comparable_text(entry.get("after"))
         if before != after:
             subject = str(entry.get("after_header") or entry.get("before_header") or "")
             yield subject, without_digests(before), without_digests(after)
@@ -64,5 +64,5 @@ def _flatten_to_lines(name: str, value: object) -> Iterator[str]:
         for key, inner in value.items():
             yield from _flatten_to_lines(f"{name} {key}".strip(), inner)
     else:
-        shown = value if isinstance(value, str) else json.dumps(value)
-        yield f"{name} = {shown}" if name else shown
+        text = value if isinstance(value, str) else json.dumps(value)
+        yield f"{name} = {text}" if name else text

@@ -124,7 +124,8 @@ class EventCollector:
         try:
             return self._feed(event, data)
         except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError):
-            host, task = HostName(str(data.get("host"))), str(data.get("task", ""))
+            host = HostName(str(data.get("host")))
+            task = str(data.get("task", ""))
             self.reports.pop(host, None)
             self.failures[host] = Failure(host=host, task=task, message=_MALFORMED_RESULT)
             self.malformed_hosts.add(host)
@@ -172,7 +173,8 @@ class EventCollector:
         if module == LOCK_MODULE and result.get("holder"):
             self.foreign_lock = _parse_lock(result["holder"])
         if kind == "ok":
-            self.changed += bool(result.get("changed"))
+            if result.get("changed"):
+                self.changed += 1
             if self.check and result.get("changed"):
                 self.shown_changes[host] += 1
                 self.differences.extend(task_differences(data))
@@ -279,10 +281,12 @@ def _causes(result: Mapping[str, Any]) -> list[Cause]:
         result.get("failures"),
         *(value for name, value in set_facts if name.endswith("_failures")),
     )
+    entries: list[Any] = []
+    for failure_list in lists:
+        if isinstance(failure_list, list):
+            entries += failure_list
     return [
         Cause(entry["object"], entry["code"], entry["message"][:LONGEST_MESSAGE])
-        for entries in lists
-        if isinstance(entries, list)
         for entry in entries
         if isinstance(entry, Mapping)  # the module dnf has a list of texts with this name
     ]

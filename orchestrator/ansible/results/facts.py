@@ -21,7 +21,7 @@ from orchestrator.model.names import HostName, is_localhost
 from orchestrator.model.outcome import Outcome
 from orchestrator.shared.gate_facts import QuorumFacts
 
-PLANNED_FROM = ("osds", "mgr", "mgr_modules", "config", "mutes", "status", "failure_domains")
+PLANNER_SECTIONS = ("osds", "mgr", "mgr_modules", "config", "mutes", "status", "failure_domains")
 """The sections of Ceph's state that the planner needs.
 
 If a section is missing, some steps cannot be planned.
@@ -41,13 +41,13 @@ INVENTORY_FIELDS = (
 )
 """These fields of a host come from the inventory. The host itself doesn't report them."""
 
-ESSENTIAL = QuorumFacts.__required_keys__
+ESSENTIAL_SECTIONS = QuorumFacts.__required_keys__
 """`fsid`, `quorum_names` and `mons`. Without one of them, the whole cluster state is ignored."""
 
 _MAX_LENGTH = 300
 
-_HOST = TypeAdapter(Host)
-_CLUSTER = TypeAdapter(Cluster)
+_HOST_PARSER = TypeAdapter(Host)
+_CLUSTER_PARSER = TypeAdapter(Cluster)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -92,24 +92,24 @@ def update_facts(facts: Facts, outcome: Outcome) -> Facts:
     return facts.merged(updated, reported_cluster_state(outcome)) if updated else facts
 
 
-def with_answers_of(facts: Facts, asked: Iterable[HostName], outcome: Outcome) -> Facts:
+def with_answers_of(facts: Facts, queried_hosts: Iterable[HostName], outcome: Outcome) -> Facts:
     """Return `facts`, updated with a fact gathering that has asked only some hosts.
 
-    A host in `asked` that sent no facts is marked as unreachable.
+    A host in `queried_hosts` that sent no facts is marked as unreachable.
     """
-    hosts = (facts.hosts[name] for name in asked)
+    hosts = (facts.hosts[name] for name in queried_hosts)
     updated = {host.name: _updated_host(host, outcome, host.packages.offers) for host in hosts}
     return facts.merged(updated, reported_cluster_state(outcome))
 
 
-def with_offers(facts: Facts, asked: Iterable[HostName], outcome: Outcome) -> Facts:
+def with_offers(facts: Facts, queried_hosts: Iterable[HostName], outcome: Outcome) -> Facts:
     """Return a copy of `facts` that includes the packages available in the hosts' repositories.
 
-    Only the hosts in `asked` are updated. A host that sent no result gets the error "no answer".
+    Only the `queried_hosts` are updated. A host that sent no result gets the error "no answer".
     """
     no_answer = Offers(error="no answer")
     return facts.merged(
-        {name: _updated_host(facts.hosts[name], outcome, no_answer) for name in asked},
+        {name: _updated_host(facts.hosts[name], outcome, no_answer) for name in queried_hosts},
         facts.cluster,
     )
 
@@ -192,7 +192,7 @@ def parse_host(name: HostName, raw: Mapping[str, Any]) -> Host:
     field_names = {host_field.name for host_field in fields(Host)}
     values = {key: value for key, value in raw.items() if key in field_names}
     try:
-        return _HOST.validate_python({**values, "name": name})
+        return _HOST_PARSER.validate_python({**values, "name": name})
     except ValidationError as error:
         first = error.errors()[0]
         where = ".".join(str(part) for part in first["loc"])
@@ -214,7 +214,7 @@ def reporting_host(outcome: Outcome) -> HostName | None:
 def _has_readable_mons(cluster: object) -> bool:
     if not isinstance(cluster, Mapping):
         return False
-    return parse_cluster({key: cluster.get(key) for key in ESSENTIAL}) is not None
+    return parse_cluster({key: cluster.get(key) for key in ESSENTIAL_SECTIONS}) is not None
 
 
 def fallback_reporting_host(outcome: Outcome) -> HostName | None:
@@ -226,7 +226,8 @@ def fallback_reporting_host(outcome: Outcome) -> HostName | None:
 
     Return None if the state is already known, or if no host is suitable.
     """
-    if not outcome.ok and not outcome.unreachable and outcome.playbook != "facts.yml":
+    has_failed_tasks = not outcome.ok and not outcome.unreachable
+    if has_failed_tasks and outcome.playbook != "facts.yml":
         return None  # the facts after a failed step are not used
     if reporting_host(outcome):
         return None
@@ -262,13 +263,16 @@ def parse_cluster(raw: Mapping[str, Any]) -> Cluster | None:
     values = {key: value for key, value in raw.items() if key in field_names and value is not None}
     reported_errors = values.pop("errors", None)
     errors = tuple(map(str, reported_errors)) if isinstance(reported_errors, list | tuple) else ()
-    broken = _invalid_sections(values)
-    if not all(values.get(name) for name in ESSENTIAL) or broken & ESSENTIAL:
+    invalid_sections = _invalid_sections(values)
+    if (
+        not all(values.get(name) for name in ESSENTIAL_SECTIONS)
+        or invalid_sections & ESSENTIAL_SECTIONS
+    ):
         return None
-    valid_sections = {key: value for key, value in values.items() if key not in broken}
-    all_errors = (*errors, *(f"{name}: not understood" for name in sorted(broken)))
-    unanswered = tuple(name for name in PLANNED_FROM if name not in valid_sections)
-    cluster = _CLUSTER.validate_python(
+    valid_sections = {key: value for key, value in values.items() if key not in invalid_sections}
+    all_errors = (*errors, *(f"{name}: not understood" for name in sorted(invalid_sections)))
+    unanswered = tuple(name for name in PLANNER_SECTIONS if name not in valid_sections)
+    cluster = _CLUSTER_PARSER.validate_python(
         {**valid_sections, "errors": all_errors, "unanswered": unanswered}
     )
     return cluster if {mon.name for mon in cluster.mons} >= set(cluster.quorum_names) else None
@@ -280,7 +284,7 @@ def parse_forecast(raw: Mapping[str, Any]) -> Forecast:
 
 def _invalid_sections(values: Mapping[str, Any]) -> set[str]:
     try:
-        _CLUSTER.validate_python(values)
+        _CLUSTER_PARSER.validate_python(values)
     except ValidationError as error:
         return {str(entry["loc"][0]) for entry in error.errors()}
     return set()

@@ -20,35 +20,35 @@ def report_in_background(on_progress: OnProgress) -> Iterator[OnProgress]:
     If the queue is full, new events are dropped, to limit memory use. At the end of the `with`
     statement, the thread gets up to 10 s to deliver the remaining events.
     """
-    waiting: queue.Queue[Progress | None] = queue.Queue(MOST_WAITING)
-    thread = threading.Thread(target=_forward_progress, args=(waiting, on_progress), daemon=True)
+    events: queue.Queue[Progress | None] = queue.Queue(MOST_WAITING)
+    thread = threading.Thread(target=_forward_progress, args=(events, on_progress), daemon=True)
     thread.start()
 
     def put(progress: Progress) -> None:
         try:
-            waiting.put_nowait(progress)
+            events.put_nowait(progress)
         except queue.Full:
             return
 
     try:
         yield put
     finally:
-        _put_end_mark(waiting)
+        _put_end_mark(events)
         thread.join(FLUSH_SECONDS)
 
 
-def _put_end_mark(waiting: "queue.Queue[Progress | None]") -> None:
+def _put_end_mark(events: "queue.Queue[Progress | None]") -> None:
     """Put None into the queue to mark its end. If the queue is full, drop old entries first."""
     while True:
         try:
-            waiting.put_nowait(None)
+            events.put_nowait(None)
         except queue.Full:
-            waiting.get_nowait()
+            events.get_nowait()
         else:
             return
 
 
-def _forward_progress(waiting: "queue.Queue[Progress | None]", on_progress: OnProgress) -> None:
-    while (progress := waiting.get()) is not None:
+def _forward_progress(events: "queue.Queue[Progress | None]", on_progress: OnProgress) -> None:
+    while (progress := events.get()) is not None:
         with suppress(OSError):  # a full disk or a closed pipe; the next write may work
             on_progress(progress)
