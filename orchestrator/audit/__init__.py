@@ -33,7 +33,7 @@ __all__ = [
 METRIC = "ceph_orchestrator_audit_severity"
 METRIC_HELP = "The worst finding of a check: 0 none, 1 hint, 2 warning, 3 critical"
 _MAX_NAMES = 3
-_NOT_ASKED = Forecast(error="the PGs were not looked at")
+_NO_FORECAST = Forecast(error="the PGs were not looked at")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -47,7 +47,7 @@ class Audit:
 def audit(
     facts: Facts,
     cluster: Cluster,
-    ask: Ask = lambda _question: _NOT_ASKED,
+    ask: Ask = lambda _question: _NO_FORECAST,
     *,
     advises_hints: bool = True,
 ) -> Audit:
@@ -57,11 +57,9 @@ def audit(
     only if the CRUSH rules are not enough to decide, or a remedy moves data. Without
     `advises_hints`, hints get no commands, which saves forecasts.
     """
-    evaluator, levels, forecast = (
-        LossEvaluator(facts, cluster),
-        survival.levels(cluster),
-        _NOT_ASKED,
-    )
+    evaluator = LossEvaluator(facts, cluster)
+    levels = survival.levels(cluster)
+    forecast = _NO_FORECAST
     # First estimate each loss from the CRUSH rules. A `part` is an OSD or a bucket, and OSDs that
     # the rules treat alike have one representative.
     losses = {
@@ -70,9 +68,8 @@ def audit(
     }
     # Ask for a forecast if a recovery may not fit, a pool may stop, or the estimate is in `doubt`.
     may_fill = _may_fill(cluster)
-    if may_fill or any(
-        loss.damage.may_stop or loss.damage.doubt for results in losses.values() for loss in results
-    ):
+    damages = (loss.damage for results in losses.values() for loss in results)
+    if may_fill or any(damage.may_stop or damage.doubt for damage in damages):
         # Simulate only the recoveries that may overfill an OSD, or none at all.
         recoveries = {"only_overfull": True} if may_fill else {"healings": 0}
         question = {**evaluator.question_about_each(levels), **recoveries}
@@ -89,7 +86,7 @@ def audit(
     findings = list(_findings(inputs, ask, advises_hints=advises_hints))
     all_results = [result for results in losses.values() for result in results]
     return Audit(
-        findings=tuple(findings), unknown=tuple(dict.fromkeys(_unknown(all_results, forecast)))
+        findings=tuple(findings), unknown=tuple(dict.fromkeys(_unevaluated(all_results, forecast)))
     )
 
 
@@ -117,7 +114,8 @@ def _without_loss(cluster: Cluster, evaluator: LossEvaluator, ask: Ask) -> LossR
     by_rules = evaluator.estimate_from_rules([])
     if all(osd.up for osd in cluster.osds) and not by_rules.damage.may_stop:
         return by_rules
-    return evaluator.evaluate_loss([], ask)[0]
+    result, _ = evaluator.evaluate_loss([], ask)
+    return result
 
 
 def severities(facts: Facts | None) -> dict[str, int]:
@@ -127,7 +125,7 @@ def severities(facts: Facts | None) -> dict[str, int]:
     # The findings are reversed, so that the worst one of a check overwrites the others.
     by_check = {
         finding.check.name: finding.severity
-        for finding in audit(facts, facts.cluster).findings[::-1]
+        for finding in reversed(audit(facts, facts.cluster).findings)
     }
     return {check.name: int(by_check.get(check.name, 0)) for check in CHECKS}
 
@@ -164,7 +162,8 @@ def _findings(inputs: CheckInputs, ask: Ask, *, advises_hints: bool) -> Iterator
         for check in CHECKS
         for severity, problems in grouped(check.find(inputs), attrgetter("severity")).items()
     ]
-    for check, severity, problems in sorted(groups, key=lambda group: -group[1]):
+    groups.sort(key=lambda group: group[1], reverse=True)  # by severity
+    for check, severity, problems in groups:
         suggestions = [command for problem in problems for command in problem.commands]
         advice = review.advise(suggestions if advises_hints or severity > Severity.HINT else ())
         yield Finding(
@@ -180,13 +179,13 @@ def _findings(inputs: CheckInputs, ask: Ask, *, advises_hints: bool) -> Iterator
         )
 
 
-def _unknown(results: list[LossResult], forecast: Forecast) -> Iterator[str]:
+def _unevaluated(results: list[LossResult], forecast: Forecast) -> Iterator[str]:
     """Yield what could not be evaluated. Possible outages and data loss are findings instead.
 
     `healing.unknown` says why the recovery from a loss could not be simulated. `blind_spots` are
     texts about missing facts that could change a result.
     """
-    if forecast.error and forecast is not _NOT_ASKED:
+    if forecast.error and forecast is not _NO_FORECAST:
         yield f"which PGs a loss hits, and whether there is capacity for them: {forecast.error}"
     untried = (result for result in results if result.damage.healing and result.healing.unknown)
     for why, same_reason in grouped(untried, lambda result: result.healing.unknown).items():

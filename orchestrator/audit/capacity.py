@@ -1,7 +1,7 @@
 """Checks how much capacity is left, or wasted. The checks are listed in `table.py`."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from orchestrator.audit import remedies, state
 from orchestrator.audit.findings import CheckInputs, Problem, Remedy, Severity
@@ -11,7 +11,7 @@ from orchestrator.model.facts import Cluster, OsdUsage
 from orchestrator.model.names import OsdId
 from orchestrator.shared.wording import format_bytes, join_limited
 
-_TREE = "ceph osd df tree"
+_DF_TREE_COMMAND = "ceph osd df tree"
 _NEARLY_FULL = 0.8
 _UNEQUAL_FACTOR = 1.5
 _FILL_FOR_HINT, _FILL_FOR_WARNING = 0.1, 0.5
@@ -19,7 +19,8 @@ _LOST_SHARE_FOR_HINT, _LOST_SHARE_FOR_WARNING = 0.1, 0.2
 _DEFAULT_RATIOS = {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
 _RATIO_MARGIN = 0.05
 """How far below a ratio each OSD must be before it is lowered. A report gives only estimates."""
-_WASTEFUL_FACTOR, _NOTABLE_WASTE = 1.2, 64 << 20
+_WASTEFUL_FACTOR = 1.2
+_NOTABLE_WASTE_BYTES = 64 << 20
 
 
 def _usage_by_class(cluster: Cluster) -> dict[str, dict[OsdId, OsdUsage]]:
@@ -42,9 +43,8 @@ def _usage_by_class(cluster: Cluster) -> dict[str, dict[OsdId, OsdUsage]]:
     }
 
 
-def _fill(osds: Iterable[OsdUsage]) -> float:
-    used, sizes = zip(*((osd.used, osd.size) for osd in osds), strict=True)
-    return float(sum(used) / sum(sizes))
+def _fill(osds: Collection[OsdUsage]) -> float:
+    return float(sum(osd.used for osd in osds) / sum(osd.size for osd in osds))
 
 
 def nearly_full(inputs: CheckInputs) -> Iterator[Problem]:
@@ -103,7 +103,8 @@ def _lower_ratios(names: Sequence[str], cluster: Cluster) -> list[Remedy]:
     is_over_a_ratio = bool(checks.keys() & {"OSD_NEARFULL", "OSD_BACKFILLFULL", "OSD_FULL"})
     # A recovery may need the room, and the OSDs' fill is still changing.
     is_moving = state.count_pgs(cluster, "remapped", "degraded") or state.down_osds(cluster)
-    lowest_allowed, suggestions = 0.0, []
+    lowest_allowed = 0.0
+    suggestions = []
     for name in names:
         default = _DEFAULT_RATIOS[name]
         fill_limit = default - _RATIO_MARGIN
@@ -135,11 +136,12 @@ def imbalance(inputs: CheckInputs) -> Iterator[Problem]:
     for name, usage in _usage_by_class(cluster).items():
         fills = {osd: usage[osd].used / usage[osd].size for osd in usage}
         fullest = max(fills, key=fills.__getitem__)
-        mean, highest_fill = _fill(usage.values()), fills[fullest]
-        if (
-            highest_fill >= _FILL_FOR_HINT
-            and (lost_share := 1 - mean / highest_fill) >= _LOST_SHARE_FOR_HINT
-        ):
+        mean = _fill(usage.values())
+        highest_fill = fills[fullest]
+        if highest_fill < _FILL_FOR_HINT:
+            continue
+        lost_share = 1 - mean / highest_fill
+        if lost_share >= _LOST_SHARE_FOR_HINT:
             size = sum(osd.size for osd in usage.values())
             unusable_text = format_bytes(lost_share * size * cluster.full_ratios.get("full", 1))
             text = (
@@ -157,16 +159,19 @@ def imbalance(inputs: CheckInputs) -> Iterator[Problem]:
 
 
 def _balance(name: str, effect: str, cluster: Cluster) -> Remedy:
-    details, goal = cluster.details, f"balancing {name}"
+    details = cluster.details
+    goal = f"balancing {name}"
     if details.is_balancer_on is None and details.upmap_entries:
         effect = (
             f"there are {details.upmap_entries} upmap entries, so the balancer has run. If it is "
             "still on, it needs more PGs, or a lower mgr/balancer/upmap_max_deviation"
         )
         return Remedy(goal=goal, commands=("ceph balancer status",), effect=effect)
-    commands = ["ceph balancer mode upmap", "ceph balancer on"]
+    commands = ["ceph balancer mode upmap"]
     if details.is_balancer_on:
-        commands[1] = "ceph config set mgr mgr/balancer/upmap_max_deviation 1"
+        commands.append("ceph config set mgr mgr/balancer/upmap_max_deviation 1")
+    else:
+        commands.append("ceph balancer on")
     obstacle = remedies.broken_pgs_obstacle(cluster)
     # Release names sort alphabetically.
     if details.oldest_client == "unknown" or "" < details.oldest_client < "luminous":
@@ -184,32 +189,35 @@ def unequal_domains(inputs: CheckInputs) -> Iterator[Problem]:
     CRUSH rule, from `take` to `emit`. Rules with several blocks are skipped.
     """
     pools_by_take: dict[rule_places.Take, list[str]] = defaultdict(list)
-    for group in (group for group in inputs.evaluator.rules.alike if len(group.takes) == 1):
-        for pool in (pool for pool in group.pools if not state.is_mgr_pool(pool.name)):
-            pools_by_take[group.takes[0]].append(pool.name)
+    for group in inputs.evaluator.rules.alike:
+        if len(group.takes) != 1:
+            continue
+        for pool in group.pools:
+            if not state.is_mgr_pool(pool.name):
+                pools_by_take[group.takes[0]].append(pool.name)
     for take, pools in pools_by_take.items():
-        yield from _unequal_domains(take, pools, inputs.cluster)
+        yield from _problems_of_take(take, pools, inputs.cluster)
 
 
-def _unequal_domains(
+def _problems_of_take(
     take: rule_places.Take, pools: Sequence[str], cluster: Cluster
 ) -> Iterator[Problem]:
     count, level = take.levels[0]  # the first `choose` step, such as (3, "host")
     domains_per_pg = min(count, take.copies)
     osds = [osd for osd in rule_places.weighted_osds(cluster) if take.reaches(osd)]
     weights: dict[str, float] = defaultdict(float)
-    for osd in (osd for osd in osds if level in osd.location):
-        weights[osd.location[level]] += cluster.crush_weights.get(osd.id, 0)
+    for osd in osds:
+        if level in osd.location:
+            weights[osd.location[level]] += cluster.crush_weights.get(osd.id, 0)
     if not any(weights.values()):
         return
-    lightest, heaviest = (
-        min(weights, key=weights.__getitem__),
-        max(weights, key=weights.__getitem__),
-    )
+    lightest = min(weights, key=lambda domain: weights[domain])
+    heaviest = max(weights, key=lambda domain: weights[domain])
     weights_text = (
         f"{level} {heaviest} weighs {weights[heaviest]:.3g}, and {lightest} {weights[lightest]:.3g}"
     )
-    names, affected = join_limited(pools, state.MAX_NAMES), [heaviest, lightest, *pools]
+    names = join_limited(pools, state.MAX_NAMES)
+    affected = [heaviest, lightest, *pools]
     usable = _usable_share(weights, domains_per_pg)
     # CRUSH draws again if it hits a domain twice. With few domains, that favors the light ones.
     has_few_domains = domains_per_pg < len(weights) <= 2 * domains_per_pg
@@ -219,10 +227,12 @@ def _unequal_domains(
         is_filling = bool(measured) and _fill(measured) >= _FILL_FOR_WARNING * usable
         is_serious = is_filling and usable <= 1 - _LOST_SHARE_FOR_WARNING
         text = f"{weights_text}: {names} cannot use {1 - usable:.0%} of the disks"
-        yield Problem(Severity.WARNING if is_serious else Severity.HINT, text, [_TREE], affected)
+        yield Problem(
+            Severity.WARNING if is_serious else Severity.HINT, text, [_DF_TREE_COMMAND], affected
+        )
     elif has_few_domains and weights[heaviest] >= _UNEQUAL_FACTOR * weights[lightest]:
         text = f"{weights_text}: CRUSH gives the lighter ones more than their share of {names}"
-        yield Problem(Severity.HINT, text, [_TREE], affected)
+        yield Problem(Severity.HINT, text, [_DF_TREE_COMMAND], affected)
 
 
 def _usable_share(weights: Mapping[str, float], domains_per_pg: int) -> float:
@@ -245,12 +255,17 @@ def _usable_share(weights: Mapping[str, float], domains_per_pg: int) -> float:
 def wasteful_pools(inputs: CheckInputs) -> Iterator[Problem]:
     cluster = inputs.cluster
     pools = {pool.name: pool for pool in cluster.pools or ()}
-    for usage in (usage for usage in cluster.details.pools if usage.name in pools):
+    for usage in cluster.details.pools:
+        if usage.name not in pools:
+            continue
         pool = pools[usage.name]
         # `data_chunks` is `k` of an erasure-coded pool, and 0 for a replicated one.
         expected = usage.data_bytes * pool.size / (pool.data_chunks or 1)
         waste = usage.allocated_bytes - expected
-        if waste >= _NOTABLE_WASTE and usage.allocated_bytes >= _WASTEFUL_FACTOR * expected > 0:
+        if (
+            waste >= _NOTABLE_WASTE_BYTES
+            and usage.allocated_bytes >= _WASTEFUL_FACTOR * expected > 0
+        ):
             text = (
                 f"pool {pool.name} takes {format_bytes(usage.allocated_bytes)} on disk, where its "
                 f"data and redundancy need {format_bytes(expected)}"

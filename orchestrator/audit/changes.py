@@ -56,17 +56,18 @@ def _only_in(findings: Sequence[Finding], others: Sequence[Finding]) -> Iterator
         same_code = others_by_code.get(code, ())
         known_lines = {_without_figures(line) for other in same_code for line in other.evidence}
         known_names = {name for other in same_code for name in other.affected}
-        lines = [line for line in finding.evidence if _without_figures(line) not in known_lines]
-        names = [name for name in finding.affected if name not in known_names]
+        new_lines = [line for line in finding.evidence if _without_figures(line) not in known_lines]
+        new_names = [name for name in finding.affected if name not in known_names]
         has_more_lines = len(finding.evidence) > sum(len(other.evidence) for other in same_code)
         # A line can be reworded although it concerns the same things. So new lines alone count
         # only if there are more lines than before, or the finding has no names to compare.
-        if names or (lines and (has_more_lines or not finding.affected)):
+        do_lines_count = has_more_lines or not finding.affected
+        if new_names or (new_lines and do_lines_count):
             yield Change(
                 code=code,
                 severity=finding.severity,
-                evidence=tuple(lines or finding.evidence),
-                affected=tuple(names if same_code else ()),
+                evidence=tuple(new_lines or finding.evidence),
+                affected=tuple(new_names if same_code else ()),
             )
 
 
@@ -76,9 +77,10 @@ def _without_figures(evidence: str) -> str:
 
 def _regraded(earlier: Sequence[Finding], today: Sequence[Finding]) -> Iterator[Change]:
     # The findings are reversed, so that the worst one of a check overwrites the others.
-    earlier_severities = {finding.check.name: finding.severity for finding in earlier[::-1]}
+    earlier_severities = {finding.check.name: finding.severity for finding in reversed(earlier)}
     for code, (worst, *_) in grouped(today, lambda finding: finding.check.name).items():
-        if (was := earlier_severities.get(code, worst.severity)) != worst.severity:
+        before = earlier_severities.get(code, worst.severity)
+        if before != worst.severity:
             yield Change(
-                code=code, severity=worst.severity, evidence=worst.evidence, earlier_severity=was
+                code=code, severity=worst.severity, evidence=worst.evidence, earlier_severity=before
             )

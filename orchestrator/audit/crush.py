@@ -17,7 +17,8 @@ _TUNABLES = {
     "straw_calc_version": 1,
 }
 """The values of the profile `jewel`, the default since Ceph 10."""
-_HARD_LIMIT, _FIRST_WITH_HARD_LIMIT = "pglog_hardlimit", (13, 2, 5)
+_HARD_LIMIT = "pglog_hardlimit"
+_FIRST_WITH_HARD_LIMIT = (13, 2, 5)
 
 
 def untrimmed_maps(inputs: CheckInputs) -> Iterator[Problem]:
@@ -46,9 +47,8 @@ def old_tunables(inputs: CheckInputs) -> Iterator[Problem]:
         text = f"the algorithm is straw, not straw2, in {names}"
         yield Problem(Severity.HINT, text, ["ceph features"], details.old_buckets)
     if details.osd_map_flags and _HARD_LIMIT not in details.osd_map_flags:
-        all_support_flag = min(upgrades.running_versions(inputs.cluster), default=()) >= (
-            _FIRST_WITH_HARD_LIMIT
-        )
+        oldest_version = min(upgrades.running_versions(inputs.cluster), default=())
+        all_support_flag = oldest_version >= _FIRST_WITH_HARD_LIMIT
         remedy = Remedy(
             goal=f"the flag {_HARD_LIMIT}",
             commands=(remedies.ceph_command("osd", "set", _HARD_LIMIT),),
@@ -84,9 +84,10 @@ def overlapping_roots(inputs: CheckInputs) -> Iterator[Problem]:
     if skipped:
         rules = {pool.rule: redundancy.find_rule(pool.rule, inputs.cluster) for pool in overlapping}
         classless = [name for name, rule in rules.items() if rule and not rule.device_class]
+        example_rule = classless[0] if classless else next(iter(rules))
         text = (
             f"the autoscaler skips {join_limited(skipped, state.MAX_NAMES)}, as the rule "
-            f"{(classless or [*rules])[0]} shares OSDs with a rule of another root or class"
+            f"{example_rule} shares OSDs with a rule of another root or class"
         )
         yield Problem(Severity.HINT, text, ["ceph osd pool autoscale-status"], skipped)
 
@@ -103,15 +104,12 @@ def pools_with_overlapping_roots(inputs: CheckInputs) -> list[Pool]:
     groups = [group for group in inputs.evaluator.rules.alike if group.takes]
     takes = {(group.takes[0].root, group.takes[0].device_class): group.takes[0] for group in groups}
     members = {root: {osd.id for osd in osds if take.reaches(osd)} for root, take in takes.items()}
-    overlapping = {
-        root
-        for pair in combinations(members, 2)
-        if members[pair[0]] & members[pair[1]]
-        for root in pair
-    }
-    return [
-        pool
-        for group in groups
-        if (group.takes[0].root, group.takes[0].device_class) in overlapping
-        for pool in group.pools
-    ]
+    overlapping: set[tuple[str, str]] = set()
+    for first, second in combinations(members, 2):
+        if members[first] & members[second]:
+            overlapping |= {first, second}
+    pools: list[Pool] = []
+    for group in groups:
+        if (group.takes[0].root, group.takes[0].device_class) in overlapping:
+            pools += group.pools
+    return pools

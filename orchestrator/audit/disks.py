@@ -21,7 +21,8 @@ def worn_disks(inputs: CheckInputs) -> Iterator[Problem]:
     for disk in sorted(disks, key=lambda disk: -(disk.wear or 0)):
         name = f"the disk {disk.id} of {', '.join(disk.daemons)}"
         commands = [ceph_command("device", "get-health-metrics", disk.id)]
-        if disk.fails_by[:1] not in {"", "0"}:  # Ceph writes 0.000000 for an open end
+        # Ceph writes 0.000000 if it expects no failure.
+        if disk.fails_by and not disk.fails_by.startswith("0"):
             text = f"Ceph expects {name} to fail by {disk.fails_by}"
             yield Problem(Severity.WARNING, text, commands, disk.daemons)
         elif disk.wear and disk.wear >= _WEAR_FOR_HINT:

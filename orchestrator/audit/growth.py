@@ -54,7 +54,7 @@ def predict(earlier: Usage, today: Usage, osds: Sequence[OsdFill], full_ratio: f
     """Extend the growth between two reports in a straight line. `osds` has today's fills."""
     days = (today.time - earlier.time) / _DAY
     rate = (today.used - earlier.used) / days
-    outlooks = list(_of_osds(earlier, today, osds, full_ratio))
+    outlooks = list(_osd_outlooks(earlier, today, osds, full_ratio))
     filling = (outlook for outlook in outlooks if outlook.days_left is not None)
     return Growth(
         earlier=earlier,
@@ -66,7 +66,7 @@ def predict(earlier: Usage, today: Usage, osds: Sequence[OsdFill], full_ratio: f
     )
 
 
-def _of_osds(
+def _osd_outlooks(
     earlier: Usage, today: Usage, osds: Sequence[OsdFill], full_ratio: float
 ) -> Iterator[Outlook]:
     """Yield each OSD's outlook. It gets its present share of what its device class gains.
@@ -79,6 +79,7 @@ def _of_osds(
     has_classes = bool(earlier.used_by_class) and all(
         osd.device_class in today.used_by_class for osd in measured
     )
+    # Without figures for each device class, all OSDs form one group.
     groups = grouped(measured, lambda osd: osd.device_class if has_classes else "")
     for name, group in groups.items():
         gain = today.used - earlier.used

@@ -17,22 +17,37 @@ from orchestrator.model.names import pod_gateway_id
 from orchestrator.planning.ok_to_stop import STOPPED_STATES
 from orchestrator.shared.wording import join_limited, pluralize
 
-_DETAIL = "ceph health detail"
+_HEALTH_DETAIL = "ceph health detail"
 # Codes of Ceph's health checks, grouped by what they report.
-_OF_DAMAGE = (
-    *("OBJECT_UNFOUND", "PG_DAMAGED", "OSD_SCRUB_ERRORS"),
-    *("MDS_DAMAGE", "MDS_DAMAGED", "MDS_READ_ONLY"),
+_DAMAGE_CODES = (
+    "OBJECT_UNFOUND",
+    "PG_DAMAGED",
+    "OSD_SCRUB_ERRORS",
+    "MDS_DAMAGE",
+    "MDS_DAMAGED",
+    "MDS_READ_ONLY",
 )
-_OF_STOPPED_FILESYSTEMS = ("MDS_ALL_DOWN", "FS_DEGRADED", "FS_WITH_FAILED_MDS")
-_OF_MISSING_REPLICAS = ("OSD_DOWN", "OSD_HOST_DOWN", "PG_DEGRADED", "MON_DOWN", "MGR_DOWN")
-_OF_NEAR_FAILURES = (
-    *("OSD_NEARFULL", "OSD_BACKFILLFULL", "PG_BACKFILL_FULL", "PG_RECOVERY_FULL", "POOL_FULL"),
-    *("POOL_NEARFULL", "POOL_BACKFILLFULL", "MON_DISK_CRIT", "MON_CLOCK_SKEW", "MON_NETSPLIT"),
-    *("DEVICE_HEALTH", "DEVICE_HEALTH_TOOMANY", "OSD_TOO_MANY_REPAIRS", "BLUEFS_LOW_SPACE"),
+_STOPPED_FILESYSTEM_CODES = ("MDS_ALL_DOWN", "FS_DEGRADED", "FS_WITH_FAILED_MDS")
+_MISSING_REPLICA_CODES = ("OSD_DOWN", "OSD_HOST_DOWN", "PG_DEGRADED", "MON_DOWN", "MGR_DOWN")
+_NEAR_FAILURE_CODES = (
+    "OSD_NEARFULL",
+    "OSD_BACKFILLFULL",
+    "PG_BACKFILL_FULL",
+    "PG_RECOVERY_FULL",
+    "POOL_FULL",
+    "POOL_NEARFULL",
+    "POOL_BACKFILLFULL",
+    "MON_DISK_CRIT",
+    "MON_CLOCK_SKEW",
+    "MON_NETSPLIT",
+    "DEVICE_HEALTH",
+    "DEVICE_HEALTH_TOOMANY",
+    "OSD_TOO_MANY_REPAIRS",
+    "BLUEFS_LOW_SPACE",
 )
-_SERIOUS = frozenset(
+_SERIOUS_CODES = frozenset(
     {"OSD_FULL", "PG_AVAILABILITY"}.union(
-        _OF_DAMAGE, _OF_STOPPED_FILESYSTEMS, _OF_MISSING_REPLICAS, _OF_NEAR_FAILURES
+        _DAMAGE_CODES, _STOPPED_FILESYSTEM_CODES, _MISSING_REPLICA_CODES, _NEAR_FAILURE_CODES
     )
 )
 """The health checks that mean a present or near outage or loss of data."""
@@ -51,7 +66,8 @@ _MANY_CRASHES = 10
 
 def stopped_cluster(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield what stops the clients of all pools: no quorum, the flag `pause`, or full OSDs."""
-    cluster, checks = inputs.cluster, state.health_checks(inputs.cluster)
+    cluster = inputs.cluster
+    checks = state.health_checks(cluster)
     if 2 * len(cluster.quorum_names) <= len(cluster.mons):
         text = f"only {len(cluster.quorum_names)} of {len(cluster.mons)} mons are in the quorum"
         yield Problem(Severity.CRITICAL, text, ["ceph mon stat"])
@@ -66,17 +82,16 @@ def stopped_cluster(inputs: CheckInputs) -> Iterator[Problem]:
 
 
 def stopped_pools(inputs: CheckInputs) -> Iterator[Problem]:
-    cluster, stopped = inputs.cluster, _stopped_pgs_by_pool(inputs)
+    cluster = inputs.cluster
+    stopped = _stopped_pgs_by_pool(inputs)
     commands = ["ceph pg dump_stuck inactive stale", *_tree_if_down(cluster)]
     pg_nums = {pool.name: pool.pg_num for pool in cluster.pools or ()}
     for name in sorted(stopped, key=lambda name: -stopped[name]):
         severity = Severity.WARNING if state.is_mgr_pool(name) else Severity.CRITICAL
         text = f"pool {name} is stopped: {stopped[name]} of {pg_nums[name]} PGs have too few OSDs"
         yield Problem(severity, text, commands, [name])
-    reported_stopped_pgs, mgr_pgs = (
-        state.count_pgs(cluster, *STOPPED_STATES),
-        _count_mgr_pgs(cluster),
-    )
+    reported_stopped_pgs = state.count_pgs(cluster, *STOPPED_STATES)
+    mgr_pgs = _count_mgr_pgs(cluster)
     # Ceph counts PG states without naming pools. Show its count if the loop above has named no
     # pool of clients, and has found fewer stopped PGs than Ceph.
     if (
@@ -84,8 +99,8 @@ def stopped_pools(inputs: CheckInputs) -> Iterator[Problem]:
         and all(map(state.is_mgr_pool, stopped))
         and reported_stopped_pgs > sum(stopped.values())
     ):
-        words = [word for word in STOPPED_STATES if state.count_pgs(cluster, word)]
-        text = f"Ceph reports {pluralize(reported_stopped_pgs, 'PG')} as {' or '.join(words)}"
+        pg_states = [name for name in STOPPED_STATES if state.count_pgs(cluster, name)]
+        text = f"Ceph reports {pluralize(reported_stopped_pgs, 'PG')} as {' or '.join(pg_states)}"
         has_other_pools = sum(pg_nums.values()) > mgr_pgs
         severity = Severity.CRITICAL if has_other_pools else Severity.WARNING
         yield Problem(severity, f"{text}, so their clients are stopped", commands)
@@ -114,7 +129,7 @@ def _count_mgr_pgs(cluster: Cluster) -> int:
 def _possibly_stopped_pools(cluster: Cluster) -> Iterator[Problem]:
     """Yield a warning if PGs have been peering or unknown for so long that Ceph reports it."""
     if check := state.health_checks(cluster).get("PG_AVAILABILITY"):
-        yield Problem(Severity.WARNING, str(check), [_DETAIL])
+        yield Problem(Severity.WARNING, str(check), [_HEALTH_DETAIL])
 
 
 def _stopped_pgs_by_pool(inputs: CheckInputs) -> Mapping[str, int]:
@@ -139,17 +154,19 @@ def _tree_if_down(cluster: Cluster) -> list[str]:
 
 
 def stopped_filesystems(inputs: CheckInputs) -> Iterator[Problem]:
-    cluster, stopped_pool_names = inputs.cluster, _stopped_pgs_by_pool(inputs)
-    causes = {
-        filesystem.name: cause
-        for filesystem in cluster.filesystems or ()
-        if (cause := _why_stopped(filesystem, stopped_pool_names))
-    }
+    cluster = inputs.cluster
+    stopped_pool_names = _stopped_pgs_by_pool(inputs)
+    causes = {}
+    for filesystem in cluster.filesystems or ():
+        if cause := _why_stopped(filesystem, stopped_pool_names):
+            causes[filesystem.name] = cause
     for name, cause in causes.items():
         text = f"filesystem {name} is stopped: {cause}"
         yield Problem(Severity.CRITICAL, text, [ceph_command("fs", "status", name)], [name])
+    if causes:
+        return
     checks = state.health_checks(cluster)
-    for code in () if causes else _OF_STOPPED_FILESYSTEMS:
+    for code in _STOPPED_FILESYSTEM_CODES:
         if code in checks:
             yield Problem(Severity.CRITICAL, str(checks[code]), ["ceph fs status"])
 
@@ -157,10 +174,10 @@ def stopped_filesystems(inputs: CheckInputs) -> Iterator[Problem]:
 def _why_stopped(filesystem: Filesystem, stopped_pool_names: Mapping[str, int]) -> str:
     states = filesystem.mds_states or {}
     active = sum(states.get(name) != "laggy" for name in filesystem.active)
-    # An MDS that hands over its rank, after `max_mds` was lowered, still serves it.
-    handing_over = [*states.values()].count("up:stopping") if active else 0
     if not active:
         return "no MDS is active"
+    # An MDS that hands over its rank, after `max_mds` was lowered, still serves it.
+    handing_over = list(states.values()).count("up:stopping")
     if active + handing_over < filesystem.ranks:
         return f"only {active} of its {filesystem.ranks} ranks have an active MDS"
     pools = (filesystem.metadata_pool, *filesystem.data_pools)
@@ -173,15 +190,18 @@ def stopped_stores(inputs: CheckInputs) -> Iterator[Problem]:
     The latter is only a warning, because the pools may be left over from a store that is gone,
     unless the hosts have RGWs of that store, and none of them serves.
     """
-    cluster, stopped = inputs.cluster, _stopped_pgs_by_pool(inputs)
+    cluster = inputs.cluster
+    stopped = _stopped_pgs_by_pool(inputs)
     pools = [pool for pool in cluster.pools or () if "rgw" in pool.applications]
     zone_of = {pool.name: pool.name.partition(".rgw.")[0] for pool in pools if ".rgw." in pool.name}
     gateways = mapping_at(cluster.status, "servicemap", "services", "rgw", "daemons")
-    served = {text_at(gateways, name, "metadata", "zone_name") for name in gateways} - {""}
+    gateway_zones = (text_at(gateways, name, "metadata", "zone_name") for name in gateways)
+    served = {zone for zone in gateway_zones if zone}
+    zones_with_pools = {zone for zone in zone_of.values() if zone}
     # A renamed zone keeps its pools' names. So if an RGW serves a zone without pools of that name,
     # it may use any pools, and we cannot tell which pools have no RGW.
-    are_pools_assigned = served <= {*zone_of.values()} and _knows_gateways(inputs)
-    for zone in sorted({*zone_of.values()} - {""}):
+    are_pools_assigned = served <= zones_with_pools and _knows_gateways(inputs)
+    for zone in sorted(zones_with_pools):
         zone_pools = [pool for pool in pools if zone_of.get(pool.name) == zone]
         has_objects = any(pool.stored and ".buckets." in pool.name for pool in zone_pools)
         if names := [pool.name for pool in zone_pools if pool.name in stopped]:
@@ -241,22 +261,25 @@ def _knows_gateways(inputs: CheckInputs) -> bool:
 
 
 def damaged_data(inputs: CheckInputs) -> Iterator[Problem]:
-    cluster, checks = inputs.cluster, state.health_checks(inputs.cluster)
+    cluster = inputs.cluster
+    checks = state.health_checks(cluster)
     unfound = [pool for pool in cluster.details.pools if pool.unfound_objects > 0]
     for pool in unfound:
         text = f"pool {pool.name} has {pluralize(pool.unfound_objects, 'unfound object')}"
-        yield Problem(Severity.CRITICAL, text, [_DETAIL], [pool.name])
-    for code in (code for code in _OF_DAMAGE if code in checks):
-        yield Problem(Severity.CRITICAL, str(checks[code]), [_DETAIL])
+        yield Problem(Severity.CRITICAL, text, [_HEALTH_DETAIL], [pool.name])
+    for code in _DAMAGE_CODES:
+        if code in checks:
+            yield Problem(Severity.CRITICAL, str(checks[code]), [_HEALTH_DETAIL])
     # The PG states are ahead of the health checks by some seconds.
     damaged = state.count_pgs(cluster, "inconsistent", "recovery_unfound", "backfill_unfound")
     if damaged and "PG_DAMAGED" not in checks:
         text = f"objects are inconsistent or unfound in {pluralize(damaged, 'PG')}"
-        yield Problem(Severity.CRITICAL, text, [_DETAIL])
+        yield Problem(Severity.CRITICAL, text, [_HEALTH_DETAIL])
 
 
 def missing_replicas(inputs: CheckInputs) -> Iterator[Problem]:
-    cluster, checks = inputs.cluster, state.health_checks(inputs.cluster)
+    cluster = inputs.cluster
+    checks = state.health_checks(cluster)
     if down := state.down_osds(cluster):
         text = f"{len(down)} of {len(cluster.osds)} OSDs are down: {state.list_osds(down)}"
         yield Problem(Severity.WARNING, text, _tree_if_down(cluster), state.osd_names(down))
@@ -275,9 +298,9 @@ def missing_replicas(inputs: CheckInputs) -> Iterator[Problem]:
         "PG_DEGRADED": degraded,
         "MON_DOWN": absent,
     }
-    for code in (code for code in _OF_MISSING_REPLICAS if code in checks):
-        if checks[code].is_muted or not explained.get(code):
-            yield Problem(Severity.WARNING, str(checks[code]), [_DETAIL])
+    for code in _MISSING_REPLICA_CODES:
+        if code in checks and (checks[code].is_muted or not explained.get(code)):
+            yield Problem(Severity.WARNING, str(checks[code]), [_HEALTH_DETAIL])
 
 
 def other_health_checks(inputs: CheckInputs) -> Iterator[Problem]:
@@ -285,27 +308,29 @@ def other_health_checks(inputs: CheckInputs) -> Iterator[Problem]:
 
     Ceph's ordinary warnings are hints, because `ceph status` shows them too.
     """
-    covered = {"OSDMAP_FLAGS", "OSD_FLAGS", *(_SERIOUS - {*_OF_NEAR_FAILURES})}
+    covered = {"OSDMAP_FLAGS", "OSD_FLAGS", *(_SERIOUS_CODES - {*_NEAR_FAILURE_CODES})}
     checks = state.health_checks(inputs.cluster)
-    for check in (check for check in checks.values() if check.code not in covered):
+    for check in checks.values():
+        if check.code in covered:
+            continue
         if check.is_error and not check.code.startswith(_ERRORS_WITHOUT_OUTAGE):
-            yield Problem(Severity.CRITICAL, f"HEALTH_ERR, {check}", [_DETAIL], [check.code])
+            yield Problem(Severity.CRITICAL, f"HEALTH_ERR, {check}", [_HEALTH_DETAIL], [check.code])
         elif check.is_error:
-            yield Problem(Severity.WARNING, f"HEALTH_ERR, {check}", [_DETAIL], [check.code])
+            yield Problem(Severity.WARNING, f"HEALTH_ERR, {check}", [_HEALTH_DETAIL], [check.code])
         elif _is_serious(check):
-            yield Problem(Severity.WARNING, str(check), [_DETAIL], [check.code])
+            yield Problem(Severity.WARNING, str(check), [_HEALTH_DETAIL], [check.code])
         elif not check.is_muted:
-            yield Problem(Severity.HINT, str(check), [_DETAIL], [check.code])
+            yield Problem(Severity.HINT, str(check), [_HEALTH_DETAIL], [check.code])
     is_error = text_at(inputs.cluster.status, "health", "status") == "HEALTH_ERR"
     if is_error and not any(check.is_error for check in checks.values()):
-        yield Problem(Severity.CRITICAL, "Ceph reports HEALTH_ERR", [_DETAIL])
+        yield Problem(Severity.CRITICAL, "Ceph reports HEALTH_ERR", [_HEALTH_DETAIL])
 
 
 def _is_serious(check: state.HealthCheck) -> bool:
     """Return whether a warning of Ceph is serious, by its code or by its figures."""
     has_many_crashes = check.code == "RECENT_CRASH" and check.affected >= _MANY_CRASHES
     is_stuck = check.blocked_seconds >= _LONG_BLOCK_SECONDS
-    return check.code in _SERIOUS or is_stuck or has_many_crashes
+    return check.code in _SERIOUS_CODES or is_stuck or has_many_crashes
 
 
 def dead_osds(inputs: CheckInputs) -> Iterator[Problem]:
@@ -320,6 +345,6 @@ def muted_checks(inputs: CheckInputs) -> Iterator[Problem]:
     checks = state.health_checks(inputs.cluster)
     muted = {mute.code for mute in inputs.cluster.mutes}
     muted |= {code for code, check in checks.items() if check.is_muted}
-    for code in sorted(muted & _SERIOUS):
+    for code in sorted(muted & _SERIOUS_CODES):
         text = f"{code} is muted, so HEALTH_OK does not rule it out"
         yield Problem(Severity.WARNING, text, [ceph_command("health", "unmute", code)], [code])

@@ -26,18 +26,19 @@ from orchestrator.planning.moves.what_if import LossResult
 from orchestrator.shared.wording import join_limited
 
 _MAX_NAMES = 3
-_TREE = "ceph osd df tree"
+_DF_TREE_COMMAND = "ceph osd df tree"
 
 
 def lost_data(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield the losses that destroy data. Only a certain loss of clients' data is critical."""
     pools = inputs.cluster.pools or ()
     with_data = {pool.name for pool in pools if redundancy.has_data(pool, inputs.cluster)}
-    of_mgr = set(filter(state.is_mgr_pool, with_data))
+    mgr_pools = set(filter(state.is_mgr_pool, with_data))
     all_results = (result for results in inputs.losses.values() for result in results)
-    uncertain = with_data.difference(*(result.damage.lost_pgs for result in all_results))
-    yield from _data_losses(inputs, with_data - of_mgr, Severity.CRITICAL, is_certain=True)
-    yield from _data_losses(inputs, of_mgr, Severity.WARNING, is_certain=True)
+    certain = {pool for result in all_results for pool in result.damage.lost_pgs}
+    uncertain = with_data - certain
+    yield from _data_losses(inputs, with_data - mgr_pools, Severity.CRITICAL, is_certain=True)
+    yield from _data_losses(inputs, mgr_pools, Severity.WARNING, is_certain=True)
     yield from _data_losses(inputs, uncertain, Severity.WARNING, is_certain=False)
 
 
@@ -51,7 +52,7 @@ def _data_losses(
     for level, names, results in _newly_affected_by_level(inputs, harmed_pools):
         yield Problem(
             _severity(level, worst, inputs),
-            f"{_describe_loss(results, inputs)} {verb} data of {_pools(names)}",
+            f"{_describe_loss(results, inputs)} {verb} data of {_pools_text(names)}",
             _commands_for_pools(names, inputs),
             _affected_names(results, names),
         )
@@ -61,7 +62,7 @@ def lost_quorum(inputs: CheckInputs) -> Iterator[Problem]:
     for level, _, results in _newly_affected_by_level(
         inputs, lambda result: set() if result.has_quorum else {"mons"}
     ):
-        text = f"{_parts(results)} leaves {results[0].mons_left} of {results[0].mons} mons"
+        text = f"{_loss_text(results)} leaves {results[0].mons_left} of {results[0].mons} mons"
         commands = ["ceph mon stat"]
         if absent := state.mons_out_of_quorum(inputs.cluster):
             text += f", as the quorum lacks {join_limited(absent)}"
@@ -81,7 +82,7 @@ def stopped_pools(inputs: CheckInputs) -> Iterator[Problem]:
 
     for level, names, results in _newly_affected_by_level(inputs, pools):
         verb = "stops" if any(result.damage.inactive_pgs for result in results) else "can stop"
-        text = f"{_describe_loss(results, inputs)} {verb} {_pools(names)}"
+        text = f"{_describe_loss(results, inputs)} {verb} {_pools_text(names)}"
         yield Problem(
             _severity(level, Severity.WARNING, inputs),
             text,
@@ -103,7 +104,7 @@ def stopped_services(inputs: CheckInputs) -> Iterator[Problem]:
         return names if result_with_healthy_pools.has_quorum else set()
 
     for level, names, results in _newly_affected_by_level(inputs, services):
-        text = f"{_parts(results)} leaves nothing to stand in for {join_limited(names)}"
+        text = f"{_loss_text(results)} leaves nothing to stand in for {join_limited(names)}"
         yield Problem(
             _severity(level, Severity.WARNING, inputs),
             text,
@@ -120,7 +121,8 @@ def no_recovery_space(inputs: CheckInputs) -> Iterator[Problem]:
         results = sorted(overfilling, key=_highest_fill, reverse=True)
         if not results or _highest_fill(results[0]) <= highest_reported_fill:
             continue
-        osd, highest_reported_fill = results[0].healing.fullest, _highest_fill(results[0])
+        osd = results[0].healing.fullest
+        highest_reported_fill = _highest_fill(results[0])
         fill = f"osd.{osd.id} to {osd.after:.0%}" if osd else "OSDs"
         worst = _describe_loss(results[:1], inputs)
         others = join_limited(_affected_names(results[1:]), _MAX_NAMES)
@@ -128,14 +130,14 @@ def no_recovery_space(inputs: CheckInputs) -> Iterator[Problem]:
         yield Problem(
             _severity(level, Severity.WARNING, inputs),
             f"{text}; capacity is also lacking without {others}" if others else text,
-            [_TREE],
+            [_DF_TREE_COMMAND],
             _affected_names(results),
         )
 
 
 def _highest_fill(result: LossResult) -> float:
     osd = result.healing.fullest
-    return (osd and osd.after) or 0.0
+    return osd.after if osd and osd.after else 0.0
 
 
 def no_spare_domain(inputs: CheckInputs) -> Iterator[Problem]:
@@ -143,7 +145,8 @@ def no_spare_domain(inputs: CheckInputs) -> Iterator[Problem]:
 
     It is only a hint, because three replicas on three hosts are common.
     """
-    evaluator, reported = inputs.evaluator, set[str]()
+    evaluator = inputs.evaluator
+    reported: set[str] = set()
     wider_levels = [level for level in inputs.losses if level not in {"osd", "host"}]
     for level in ("host", "osd", *wider_levels):
         # The loss of a rack is a fault only of the pools that are meant to survive it.
@@ -153,12 +156,14 @@ def no_spare_domain(inputs: CheckInputs) -> Iterator[Problem]:
             group for group in pool_groups if level not in wider_levels or group.domain == level
         ]
         names = {pool.name for group in concerned for pool in group.pools}
-        for part in evaluator.representatives(level) if names - reported else ():
+        if names <= reported:
+            continue
+        for part in evaluator.representatives(level):
             pools_lacking_domains = evaluator.rules.healing(part.osds, "").short_pgs.keys()
             if pools := sorted((pools_lacking_domains & names) - reported):
                 reported.update(pools)
-                text = f"without {part}, no place is left for a replica of {_pools(pools)}"
-                yield Problem(Severity.HINT, text, [_TREE], [str(part), *pools])
+                text = f"without {part}, no place is left for a replica of {_pools_text(pools)}"
+                yield Problem(Severity.HINT, text, [_DF_TREE_COMMAND], [str(part), *pools])
 
 
 def _newly_affected_by_level(
@@ -172,7 +177,7 @@ def _newly_affected_by_level(
     reported = set(affected_by(inputs.today))
     for level, results in inputs.losses.items():
         hits = [(result, set(affected_by(result)) - reported) for result in results]
-        if names := sorted(set[str]().union(*(affected for _, affected in hits))):
+        if names := sorted({name for _, affected in hits for name in affected}):
             reported.update(names)
             harmful = [result for result, affected in hits if affected]
             # Without a forecast, only one of the OSDs of each host, class and state was evaluated.
@@ -204,7 +209,7 @@ def _affected_names(results: Sequence[LossResult], names: Sequence[str] = ()) ->
     return [*(str(result.lost[0]) for result in results), *names]
 
 
-def _parts(results: Sequence[LossResult]) -> str:
+def _loss_text(results: Sequence[LossResult]) -> str:
     names = [str(result.lost[0]) for result in results]
     if len(names) < _MAX_NAMES:
         return f"the loss of {' or '.join(names)}"
@@ -214,16 +219,16 @@ def _parts(results: Sequence[LossResult]) -> str:
 def _describe_loss(results: Sequence[LossResult], inputs: CheckInputs) -> str:
     down = [f"osd.{osd.id}" for osd in inputs.cluster.osds if osd.in_ and not osd.up]
     if down:
-        return f"{_parts(results)} (with {join_limited(down, _MAX_NAMES)} down)"
+        return f"{_loss_text(results)} (with {join_limited(down, _MAX_NAMES)} down)"
     if not inputs.evaluator.rules.lacks_copies:
-        return _parts(results)
+        return _loss_text(results)
     has_no_place = inputs.evaluator.rules.healing(frozenset(), "").short_pgs
     why = "as there is no place for all replicas" if has_no_place else "while PGs lack replicas"
-    return f"{_parts(results)} ({why})"
+    return f"{_loss_text(results)} ({why})"
 
 
-def _pools(names: Sequence[str]) -> str:
-    return f"{'pools' if names[1:] else 'pool'} {join_limited(names, _MAX_NAMES)}"
+def _pools_text(names: Sequence[str]) -> str:
+    return f"{'pools' if len(names) > 1 else 'pool'} {join_limited(names, _MAX_NAMES)}"
 
 
 def _commands_for_pools(names: Collection[str], inputs: CheckInputs) -> Sequence[str | Remedy]:
@@ -233,9 +238,10 @@ def _commands_for_pools(names: Collection[str], inputs: CheckInputs) -> Sequence
         return ["ceph osd tree down"]
     if inputs.evaluator.rules.lacks_copies:
         return ["ceph pg ls undersized"]
-    return [
+    commands = [
         command for pool in pools for command in remedies.remedies_to_survive_a_loss(pool, inputs)
-    ] or [_TREE]
+    ]
+    return commands or [_DF_TREE_COMMAND]
 
 
 def _export_spec_command(service: str) -> str:

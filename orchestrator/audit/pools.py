@@ -26,10 +26,10 @@ def few_copies(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield the pools that can lose data if fewer than three (`remedies.COPIES`) OSDs fail."""
     for pool in inputs.cluster.pools or ():
         pool_redundancy = redundancy.pool_redundancy(pool, inputs.cluster)
-        if (failures_to_lose_data := pool.size - (pool.data_chunks or 1) + 1) < remedies.COPIES:
-            has_data = redundancy.has_data(pool, inputs.cluster) and not state.is_mgr_pool(
-                pool.name
-            )
+        failures_to_lose_data = pool.size - (pool.data_chunks or 1) + 1
+        if failures_to_lose_data < remedies.COPIES:
+            is_mgr_pool = state.is_mgr_pool(pool.name)
+            has_data = redundancy.has_data(pool, inputs.cluster) and not is_mgr_pool
             severity = (
                 Severity.CRITICAL if failures_to_lose_data == 1 and has_data else Severity.WARNING
             )
@@ -44,7 +44,9 @@ def low_min_size(inputs: CheckInputs) -> Iterator[Problem]:
 
     Skip stretch mode, which has a `tiebreaker` mon, because the mons set `min_size` there.
     """
-    for pool in () if inputs.cluster.tiebreaker else inputs.cluster.pools or ():
+    if inputs.cluster.tiebreaker:
+        return
+    for pool in inputs.cluster.pools or ():
         needed = pool.data_chunks or 1
         if pool.min_size <= needed < pool.size:
             risk = redundancy.pool_redundancy(pool, inputs.cluster).new_writes_text()
@@ -63,7 +65,9 @@ def _require_spare_replica(pool: Pool, inputs: CheckInputs) -> Sequence[str | Re
 def narrow_rule(inputs: CheckInputs) -> Iterator[Problem]:
     for pool_group in inputs.evaluator.rules.alike:
         level = remedies.wider_failure_domain(pool_group.pools[0], inputs)
-        for pool in pool_group.pools if level else ():
+        if not level:
+            continue
+        for pool in pool_group.pools:
             text = f"pool {pool.name} spreads by {pool_group.domain}, and could by {level}"
             severity = Severity.WARNING if level == redundancy.HOST else Severity.HINT
             yield Problem(severity, text, list(remedies.spread(pool, level, inputs)))
@@ -84,24 +88,25 @@ def too_few_pgs(inputs: CheckInputs) -> Iterator[Problem]:
 
     As in Ceph's autoscaler, a pool's share of the PGs should equal its share of the capacity.
     """
-    cluster, total = inputs.cluster, inputs.cluster.df.get("total_bytes", 0)
-    osds, weights = rule_places.weighted_osds(cluster), cluster.crush_weights
+    cluster = inputs.cluster
+    total = cluster.df.get("total_bytes", 0)
+    osds = rule_places.weighted_osds(cluster)
+    weights = cluster.crush_weights
     skipped_by_autoscaler = crush.pools_with_overlapping_roots(inputs)
-    for pool_group in inputs.evaluator.rules.alike if total and any(weights.values()) else ():
+    if not total or not any(weights.values()):
+        return
+    for pool_group in inputs.evaluator.rules.alike:
         pool_osds = [osd for osd in osds if any(take.reaches(osd) for take in pool_group.takes)]
         capacity_bytes = (
             total * sum(weights.get(osd.id, 0) for osd in pool_osds) / sum(weights.values())
         )
-        for pool in pool_group.pools if capacity_bytes else ():
-            ideal = (
-                pool.stored
-                / (pool.data_chunks or 1)
-                / capacity_bytes
-                * len(pool_osds)
-                * _PGS_FOR_EACH_OSD
-            )
+        if not capacity_bytes:
+            continue
+        for pool in pool_group.pools:
+            replica_share = pool.stored / (pool.data_chunks or 1) / capacity_bytes
+            ideal = replica_share * len(pool_osds) * _PGS_FOR_EACH_OSD
             if ideal > pg_counts.AUTOSCALER_THRESHOLD * pool.pg_num:
-                wanted = 1 << int(ideal).bit_length() - 1  # rounded down to a power of two
+                wanted = 1 << (int(ideal).bit_length() - 1)  # rounded down to a power of two
                 usage_text = f"{format_bytes(pool.stored)} in {pluralize(pool.pg_num, 'PG')}"
                 text = f"pool {pool.name} has {usage_text}, and needs {wanted}"
                 is_autoscaled = remedies.is_autoscaled(pool) and pool not in skipped_by_autoscaler
@@ -110,6 +115,7 @@ def too_few_pgs(inputs: CheckInputs) -> Iterator[Problem]:
 
 
 def cache_tiers(inputs: CheckInputs) -> Iterator[Problem]:
-    for pool in (pool for pool in inputs.cluster.details.pools if pool.cache_of):
-        text = f"pool {pool.name} is a cache tier of pool {pool.cache_of}"
-        yield Problem(Severity.WARNING, text, ["ceph osd pool ls detail"], [pool.name])
+    for pool in inputs.cluster.details.pools:
+        if pool.cache_of:
+            text = f"pool {pool.name} is a cache tier of pool {pool.cache_of}"
+            yield Problem(Severity.WARNING, text, ["ceph osd pool ls detail"], [pool.name])

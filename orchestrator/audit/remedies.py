@@ -30,11 +30,11 @@ _DEFAULT_PLACE = {"root": "default", "failure-domain": "host", "device-class": "
 _MOST_PGS = 65_536  # mon_max_pool_pg_num
 _WAITING_FOR_OSDS = frozenset({"active", "undersized", "degraded"})
 """The state of a PG that only waits for its down OSDs, and is not being recovered elsewhere."""
-_NOT_IN_NAMES = re.compile(r"[^A-Za-z0-9_.-]")
+_INVALID_NAME_CHARACTER = re.compile(r"[^A-Za-z0-9_.-]")
 
 
-def ceph_command(*words: object) -> str:
-    return shlex.join(["ceph", *map(str, words)])
+def ceph_command(*arguments: object) -> str:
+    return shlex.join(["ceph", *map(str, arguments)])
 
 
 def pool_set_command(pool: Pool, name: str, value: object) -> str:
@@ -87,8 +87,8 @@ def _min_size_obstacle(pool: Pool, min_size: int, cluster: Cluster) -> str:
     down = state.down_osds(cluster)
     # Down OSDs explain missing replicas, unless some are being restored elsewhere.
     has_unexplained_gaps = any(
-        words & {"undersized", "degraded"} and (not down or words - _WAITING_FOR_OSDS)
-        for words in state.pgs_by_state(cluster)
+        pg_state & {"undersized", "degraded"} and (not down or pg_state - _WAITING_FOR_OSDS)
+        for pg_state in state.pgs_by_state(cluster)
     )
     is_unsure = rules.damage_today or state.count_pgs(cluster, "unknown") or has_unexplained_gaps
     if not (rules.damage(()).may_stop or is_unsure):
@@ -107,7 +107,8 @@ def more_copies(pool: Pool, inputs: CheckInputs) -> Iterator[Remedy]:
         return
     cluster = inputs.cluster
     size = pool.size + 1 if redundancy.has_data(pool, cluster) else COPIES
-    min_size, added_replicas = size - 1, pool.pg_num * (size - pool.size)
+    min_size = size - 1
+    added_replicas = pool.pg_num * (size - pool.size)
     commands = [pool_set_command(pool, "size", size)]
     if pool.min_size == 1:  # `osd_pool_default_min_size` could make Ceph choose another value
         commands.append(pool_set_command(pool, "min_size", min_size))
@@ -144,13 +145,15 @@ def new_profile(pool: Pool, inputs: CheckInputs) -> Remedy:
     The profile keeps the pool's root, device class and failure domain. It has fewer data chunks
     than the pool if there are too few failure domains for as many.
     """
-    cluster, goal = inputs.cluster, f"a safer profile for pool {pool.name}"
+    cluster = inputs.cluster
+    goal = f"a safer profile for pool {pool.name}"
     # `rules.alike` groups the pools with the same rule and sizes. `takes` are the rule's blocks
     # from `take` to `emit`, and their `levels` are the `choose` steps, such as (3, "host").
     takes = next(group.takes for group in inputs.evaluator.rules.alike if pool in group.pools)
     if not takes:
         return Remedy(goal=goal, commands=(), obstacle="find out where its CRUSH rule places data")
-    take, level = takes[0], takes[0].levels[0][1]
+    take = takes[0]
+    _, level = take.levels[0]
     osds = [osd for osd in rule_places.weighted_osds(cluster) if take.reaches(osd)]
     domains = len({osd.location[level] for osd in osds if level in osd.location})
     data_chunks = min(pool.data_chunks, domains - _CODING_CHUNKS)
@@ -166,7 +169,8 @@ def new_profile(pool: Pool, inputs: CheckInputs) -> Remedy:
     wanted_name = "_".join((f"k{data_chunks}m{_CODING_CHUNKS}", *changed.values()))
     name = _free_name(wanted_name, cluster.details.erasure_profiles)
     settings = (
-        *(f"k={data_chunks}", f"m={_CODING_CHUNKS}"),
+        f"k={data_chunks}",
+        f"m={_CODING_CHUNKS}",
         *(f"crush-{key}={value}" for key, value in changed.items()),
     )
     raw_bytes = pool.stored * (data_chunks + _CODING_CHUNKS) / data_chunks
@@ -178,7 +182,7 @@ def new_profile(pool: Pool, inputs: CheckInputs) -> Remedy:
 
 
 def _free_name(wanted: str, used_names: Collection[str]) -> str:
-    wanted = _NOT_IN_NAMES.sub("_", wanted)
+    wanted = _INVALID_NAME_CHARACTER.sub("_", wanted)
     names = (f"{wanted}_{number}" if number > 1 else wanted for number in count(1))
     return next(name for name in names if name not in used_names)
 
@@ -186,14 +190,15 @@ def _free_name(wanted: str, used_names: Collection[str]) -> str:
 def wider_failure_domain(pool: Pool, inputs: CheckInputs) -> str:
     """Return a wider CRUSH bucket type over which the pool could spread its copies, or ""."""
     rule = redundancy.find_rule(pool.rule, inputs.cluster)
-    spread = redundancy.spread_of(rule)
+    current_spread = redundancy.spread_of(rule)
     # Only a complex rule has `steps`, and only a pool with LRC or SHEC has `sure_chunks`.
-    if rule is None or spread is None or rule.steps or pool.sure_chunks:
+    if rule is None or current_spread is None or rule.steps or pool.sure_chunks:
         return ""  # a custom rule: don't suggest replacing it
-    osds, all_levels = rule_places.weighted_osds(inputs.cluster), redundancy.LEVELS
+    osds = rule_places.weighted_osds(inputs.cluster)
+    all_levels = redundancy.LEVELS
     # The keys of `inputs.losses` are this cluster's levels. Try those above the failure domain.
     for level in inputs.losses:
-        if level not in all_levels[all_levels.index(spread.domain) + 1 :]:
+        if level not in all_levels[all_levels.index(current_spread.domain) + 1 :]:
             continue
         take = rule_places.Take(
             root=rule.root, device_class=rule.device_class, levels=((pool.size, level),), copies=0
@@ -242,7 +247,9 @@ def _create_rule(name: str, pool: Pool, rule: CrushRule, level: str) -> Iterator
 
 def _rule_steps(pool: Pool, rule: CrushRule, level: str) -> list[str]:
     """Return the steps of the rule that the commands of `_create_rule` create."""
-    take = f"take {rule.root}{rule.device_class and ' class '}{rule.device_class}"
+    take = f"take {rule.root}"
+    if rule.device_class:
+        take += f" class {rule.device_class}"
     if pool.erasure_coded:
         tries = ("set_chooseleaf_tries 5", "set_choose_tries 100")
         return [*tries, take, f"chooseleaf indep 0 type {level}", "emit"]
@@ -264,9 +271,11 @@ def pg_log_obstacle(cluster: Cluster) -> str:
     In the versions of `PG_LOG_DUPS`, a split or merge can run OSDs out of memory.
     """
     for version in upgrades.running_versions(cluster):
-        for fault in (fault for fault in known_versions.PG_LOG_DUPS if version in fault):
-            fixed, running = map(releases.format_version, (fault.fixed, version))
-            return f"upgrade to {fixed} or later, as {running} {fault.effect}"
+        for fault in known_versions.PG_LOG_DUPS:
+            if version in fault:
+                fixed = releases.format_version(fault.fixed)
+                running = releases.format_version(version)
+                return f"upgrade to {fixed} or later, as {running} {fault.effect}"
     return ""
 
 

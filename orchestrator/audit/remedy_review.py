@@ -33,7 +33,9 @@ class RemedyReview:
     """
 
     def __init__(self, cluster: Cluster, ask: Ask, *, allows_cephadm: bool) -> None:
-        self._cluster, self._ask, self._allows_cephadm = cluster, ask, allows_cephadm
+        self._cluster = cluster
+        self._request_forecast = ask
+        self._allows_cephadm = allows_cephadm
         self._approved: dict[str, Remedy] = {}
         self._forecasts: dict[tuple[str, ...], Forecast] = {}
 
@@ -41,9 +43,9 @@ class RemedyReview:
         """Return the advice for one finding. A plain string is a command that is always safe."""
         remedies = {item.goal: item for item in suggestions if isinstance(item, Remedy)}
         obstacles = {goal: remedy.obstacle for goal, remedy in remedies.items() if remedy.obstacle}
-        obstacles |= self._pg_limit_obstacles(_without(remedies, obstacles))
-        obstacles |= self._forecast_obstacles(_without(remedies, obstacles))
-        safe = _without(remedies, obstacles)
+        obstacles |= self._pg_limit_obstacles(_without_obstacle(remedies, obstacles))
+        obstacles |= self._forecast_obstacles(_without_obstacle(remedies, obstacles))
+        safe = _without_obstacle(remedies, obstacles)
         self._approved |= {remedy.goal: remedy for remedy in safe if remedy.edits}
         advice = Advice(
             prerequisites=[f"before {goal}: {text}" for goal, text in obstacles.items()]
@@ -83,10 +85,12 @@ class RemedyReview:
         if alone.error:
             return dict.fromkeys(moving, f"find out whether the data fits ({alone.error})")
         obstacles = {goal: f"add disks, or {harm}" for goal, harm in alone.harms.items()}
-        together = self._approved | {remedy.goal: remedy for remedy in _without(moving, obstacles)}
-        # Forecast again with the remedies of earlier findings, unless they add nothing to the
-        # first forecast, or no new remedy has passed it.
-        if self._approved.keys() - moving.keys() and together.keys() - self._approved.keys():
+        together = self._approved | {
+            remedy.goal: remedy for remedy in _without_obstacle(moving, obstacles)
+        }
+        has_other_approved = bool(self._approved.keys() - moving.keys())
+        has_new_remedy_passed = bool(together.keys() - self._approved.keys())
+        if has_other_approved and has_new_remedy_passed:  # they must also be safe together
             obstacles |= {
                 goal: f"add disks, or with the other findings' commands {harm}"
                 for goal, harm in self._forecast([*together.values()]).harms.items()
@@ -98,7 +102,7 @@ class RemedyReview:
         goals = tuple(remedy.goal for remedy in remedies)
         if goals not in self._forecasts:
             edits = [{"key": remedy.goal, **edit} for remedy in remedies for edit in remedy.edits]
-            self._forecasts[goals] = self._ask({"edits": edits})
+            self._forecasts[goals] = self._request_forecast({"edits": edits})
         return self._forecasts[goals]
 
     def _describe_moves(self, remedies: Sequence[Remedy]) -> Iterator[str]:
@@ -117,5 +121,5 @@ class RemedyReview:
                 yield f"moves {moved}; how full the OSDs get is not known"
 
 
-def _without(remedies: dict[str, Remedy], obstacles: dict[str, str]) -> list[Remedy]:
+def _without_obstacle(remedies: dict[str, Remedy], obstacles: dict[str, str]) -> list[Remedy]:
     return [remedy for goal, remedy in remedies.items() if goal not in obstacles]

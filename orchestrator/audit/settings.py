@@ -28,6 +28,7 @@ _FLAGS = {
     # a pool turns off that check of its data, and a text about the risk.
     **{name: text for name, (_, text) in redundancy.UNCHECKED.items() if name.startswith("no")},
 }
+_WHOLE_CLUSTER = ""
 _MILD_FLAGS = frozenset({"noin", "noautoscale"})
 _RECLAIM = "auth_allow_insecure_global_id_reclaim"
 _RECLAIM_USED = "AUTH_INSECURE_GLOBAL_ID_RECLAIM"
@@ -51,19 +52,22 @@ _INSECURE_OPTIONS = {
 def flags(inputs: CheckInputs) -> Iterator[Problem]:
     """Yield the flags that were left on, except those of a running maintenance or upgrade.
 
-    `who` is the OSD, bucket or device class that has the flag, or "" for the whole cluster.
+    `who` is the OSD, bucket or device class that has the flag, or `_WHOLE_CLUSTER`.
     """
     planned = {
         (request.bucket, "noout")
         for request in decommissioning.host_requests(inputs.facts)
         if request.noout
     }
-    planned |= {("", autoscaler.FLAG)} if autoscaler.is_paused_by_us(inputs.cluster) else set()
+    if autoscaler.is_paused_by_us(inputs.cluster):
+        planned.add((_WHOLE_CLUSTER, autoscaler.FLAG))
     for who, names in inputs.cluster.osd_flags.items():
-        for flag in (flag for flag in names if flag in _FLAGS and (who, flag) not in planned):
+        for flag in names:
+            if flag not in _FLAGS or (who, flag) in planned:
+                continue
             yield Problem(
                 Severity.HINT if flag in _MILD_FLAGS else Severity.WARNING,
-                f"{flag} is set{who and ' for '}{who}: {_FLAGS[flag]}",
+                f"{flag} is set{_scope_text(who)}: {_FLAGS[flag]}",
                 [_unset(flag, who, inputs.cluster)],
             )
     for pool in inputs.cluster.pools or ():
@@ -75,6 +79,10 @@ def flags(inputs: CheckInputs) -> Iterator[Problem]:
                 )
 
 
+def _scope_text(who: str) -> str:
+    return f" for {who}" if who else ""
+
+
 def _unset(flag: str, who: str, cluster: Cluster) -> Remedy:
     """Return the remedy that unsets a flag. Without `noout`, Ceph marks the down OSDs out."""
     command = (
@@ -83,10 +91,12 @@ def _unset(flag: str, who: str, cluster: Cluster) -> Remedy:
     down = [osd for osd in cluster.osds if osd.in_ and not osd.up and flag == "noout"]
     leaves = [rule_places.leaf(osd, cluster) for osd in down]
     kept_in_by_flag = [
-        leaf for leaf in leaves if who in {"", leaf.device_class, *leaf.location.values()}
+        leaf
+        for leaf in leaves
+        if who in {_WHOLE_CLUSTER, leaf.device_class, *leaf.location.values()}
     ]
     return Remedy(
-        goal=f"unsetting {flag}{who and ' for '}{who}",
+        goal=f"unsetting {flag}{_scope_text(who)}",
         commands=("ceph osd pool unset noautoscale" if flag == "noautoscale" else command,),
         # From `edits`, the audit predicts whether the data fits once these OSDs are out.
         edits=tuple({"osd": leaf.id, "reweight": 0} for leaf in kept_in_by_flag),
@@ -137,24 +147,29 @@ def insecure_cephx(inputs: CheckInputs) -> Iterator[Problem]:
     cluster = inputs.cluster
     # Only mons with the fix for forged tickets list their ciphers. If they do, the version is not
     # checked, because a distribution may have backported the fix.
-    for version in () if cluster.ciphers else upgrades.running_versions(cluster):
-        for fault in (fault for fault in known_versions.FORGED_TICKETS if version in fault):
-            text = upgrades.describe_fault(version, fault)
-            yield Problem(Severity.WARNING, text, [upgrades.upgrade(cluster)])
+    versions = () if cluster.ciphers else upgrades.running_versions(cluster)
+    for version in versions:
+        for fault in known_versions.FORGED_TICKETS:
+            if version in fault:
+                text = upgrades.describe_fault(version, fault)
+                yield Problem(Severity.WARNING, text, [upgrades.upgrade(cluster)])
     checks = state.health_checks(cluster)
-    for code in (code for code in _INSECURE_CHECKS if code in checks):
-        remedy = _secure(code, _INSECURE_CHECKS[code], checks)
-        yield Problem(Severity.WARNING, checks[code].message, [remedy])
+    for code, command in _INSECURE_CHECKS.items():
+        if code in checks:
+            remedy = _secure(code, command, checks)
+            yield Problem(Severity.WARNING, checks[code].message, [remedy])
     yield from _insecure_options(inputs)
 
 
 def _insecure_options(inputs: CheckInputs) -> Iterator[Problem]:
-    stored = {(entry.who, entry.name, entry.value) for entry in inputs.cluster.config}
-    sections = (pair for host in inputs.facts.hosts.values() for pair in host.conf.sections.items())
-    in_files = {("", *option) for _, options in sections for option in options.items()}
-    for who, name, value in sorted(
-        option for option in stored | in_files if option[1] in _INSECURE_OPTIONS
-    ):
+    options = {(entry.who, entry.name, entry.value) for entry in inputs.cluster.config}
+    for host in inputs.facts.hosts.values():
+        for section in host.conf.sections.values():
+            # An empty `who` marks an option from ceph.conf.
+            options |= {("", name, value) for name, value in section.items()}
+    for who, name, value in sorted(options):
+        if name not in _INSECURE_OPTIONS:
+            continue
         insecure, secure = _INSECURE_OPTIONS[name]
         if option_values.are_equivalent(value, insecure):
             text = f"{name} is {insecure} {f'for {who}' if who else 'in ceph.conf'}"
@@ -165,7 +180,8 @@ def _insecure_options(inputs: CheckInputs) -> Iterator[Problem]:
 
 def _secure(name: str, command: str, raised: Collection[str]) -> Remedy:
     """Return the remedy for an option or a health check, unless it would lock somebody out."""
-    goal, obstacle = f"securing {name}", ""
+    goal = f"securing {name}"
+    obstacle = ""
     if name in {_RECLAIM, _RECLAIM_ALLOWED} and _RECLAIM_USED in raised:
         obstacle = "upgrade the clients that `ceph health detail` lists, or they are locked out"
     elif name == insecure_keys.TICKETS and insecure_keys.KEYS in raised:

@@ -66,17 +66,19 @@ def _blocked_seconds(check: Mapping[str, Any]) -> int:
 
 
 def pgs_by_state(cluster: Cluster) -> Counter[frozenset[str]]:
-    """Count the PGs by the words of their state, such as `active` and `clean`."""
+    """Count the PGs by their set of states, such as `active` and `clean`."""
     counts: Counter[frozenset[str]] = Counter()
     for entry in items_at(mapping_at(cluster.status, "pgmap"), "pgs_by_state", dict):
-        words = frozenset(text_at(entry, "state_name").split("+"))
-        counts[words] += int(number_at(entry, "count") or 0)
-    return +counts  # without the states that no PG has
+        states = frozenset(text_at(entry, "state_name").split("+"))
+        counts[states] += int(number_at(entry, "count") or 0)
+    return Counter({states: count for states, count in counts.items() if count > 0})
 
 
-def count_pgs(cluster: Cluster, *words: str) -> int:
-    """Count the PGs that have any of these words in their state."""
-    return sum(count for state, count in pgs_by_state(cluster).items() if state & {*words})
+def count_pgs(cluster: Cluster, *states: str) -> int:
+    """Count the PGs that have any of these states."""
+    return sum(
+        count for pg_states, count in pgs_by_state(cluster).items() if pg_states & set(states)
+    )
 
 
 def down_osds(cluster: Cluster) -> list[OsdId]:

@@ -3,15 +3,15 @@
 from orchestrator.audit import capacity, crush, disks, health, losses, pools, settings, versions
 from orchestrator.audit.findings import Check
 
-_OF_POOLS = "failureDomain and replicated.size of the pool"
-_MORE_COPIES = (
+_POOL_FIELDS = "failureDomain and replicated.size of the pool"
+_MORE_COPIES_REMEDY = (
     "Let missing replicas recover, and add hosts if they have no place. "
     "Else give the pool more replicas, or spread them further."
 )
-_DISKS = "spec.storage of the CephCluster"
-_REPAIR = "none; `orchestrator plan` shows what it can repair"
+_STORAGE_FIELD = "spec.storage of the CephCluster"
+_NO_FIELD_SEE_PLAN = "none; `orchestrator plan` shows what it can repair"
 _NO_FIELD = "none"
-_IMAGE = "spec.cephVersion.image of the CephCluster"
+_IMAGE_FIELD = "spec.cephVersion.image of the CephCluster"
 
 CHECKS = (
     Check(
@@ -19,7 +19,7 @@ CHECKS = (
         looks_for="The mons have no quorum, `pause` is set, or an OSD is full.",
         danger="Clients wait now.",
         remedy="Bring back the mons, unset the flag, or add disks where OSDs are full.",
-        field=_REPAIR,
+        field=_NO_FIELD_SEE_PLAN,
         find=health.stopped_cluster,
     ),
     Check(
@@ -28,7 +28,7 @@ CHECKS = (
         danger="Its clients wait now, and the data may be only on OSDs that are down.",
         remedy="Bring back the OSDs that are down, and wipe none. For a full pool, raise "
         "its quota.",
-        field=_REPAIR,
+        field=_NO_FIELD_SEE_PLAN,
         find=health.stopped_pools,
     ),
     Check(
@@ -37,7 +37,7 @@ CHECKS = (
         danger="Its clients wait now.",
         remedy="Make its pools active, start an MDS, and read the log of one that does not "
         "get active.",
-        field=_REPAIR,
+        field=_NO_FIELD_SEE_PLAN,
         find=health.stopped_filesystems,
     ),
     Check(
@@ -45,7 +45,7 @@ CHECKS = (
         looks_for="An object store has no RGW, or one of its pools is stopped.",
         danger="Its S3 clients fail now.",
         remedy="Make its pools active, and start an RGW. Remove the pools of a store that is gone.",
-        field=_REPAIR,
+        field=_NO_FIELD_SEE_PLAN,
         find=health.stopped_stores,
     ),
     Check(
@@ -72,7 +72,7 @@ CHECKS = (
         looks_for="OSDs, mons or all mgrs are down, or PGs lack replicas.",
         danger="The next failure does more harm than the cluster was built for.",
         remedy="Bring back or replace what is down, and let the PGs recover.",
-        field=_REPAIR,
+        field=_NO_FIELD_SEE_PLAN,
         find=health.missing_replicas,
     ),
     Check(
@@ -95,8 +95,8 @@ CHECKS = (
         name="OneLossLosesData",
         looks_for="One OSD, host or rack has too many of the replicas or chunks of a PG.",
         danger="If it does not come back, that data is gone for good.",
-        remedy=_MORE_COPIES,
-        field=_OF_POOLS,
+        remedy=_MORE_COPIES_REMEDY,
+        field=_POOL_FIELDS,
         find=losses.lost_data,
     ),
     Check(
@@ -112,8 +112,8 @@ CHECKS = (
         name="OneLossStopsPool",
         looks_for="Without one OSD, host or rack, PGs have fewer replicas than `min_size`.",
         danger="A reboot or a failure stops the clients of the pool.",
-        remedy=_MORE_COPIES,
-        field=_OF_POOLS,
+        remedy=_MORE_COPIES_REMEDY,
+        field=_POOL_FIELDS,
         find=losses.stopped_pools,
     ),
     Check(
@@ -130,7 +130,7 @@ CHECKS = (
         "or past 90% if that ratio was raised.",
         danger="Recovery stops half-way, or leaves OSDs almost full for the next failure.",
         remedy="Add disks where the fullest OSDs are, or delete data.",
-        field=_DISKS,
+        field=_STORAGE_FIELD,
         find=losses.no_recovery_space,
     ),
     Check(
@@ -138,7 +138,7 @@ CHECKS = (
         looks_for="The cluster or a device class is 80% full or more.",
         danger="Writes stop when the first OSD is full, and a recovery may not fit.",
         remedy="Add disks, or delete data.",
-        field=_DISKS,
+        field=_STORAGE_FIELD,
         find=capacity.nearly_full,
     ),
     Check(
@@ -205,7 +205,7 @@ CHECKS = (
         looks_for="Daemons run a version with a known fault, or such a version has created OSDs.",
         danger="Data can be lost, or OSDs may not start again.",
         remedy="Upgrade. Create OSDs again that keep a fault, one failure domain at a time.",
-        field=_IMAGE,
+        field=_IMAGE_FIELD,
         find=versions.faulty_version,
     ),
     Check(
@@ -213,7 +213,7 @@ CHECKS = (
         looks_for="Daemons run a release that is past its end of life.",
         danger="Ceph fixes no more bugs or security holes in it.",
         remedy="Upgrade, by at most two releases at a time.",
-        field=_IMAGE,
+        field=_IMAGE_FIELD,
         find=versions.end_of_life,
     ),
     Check(
@@ -229,7 +229,7 @@ CHECKS = (
         looks_for="Daemons run different versions.",
         danger="Ceph is tested with mixed versions only for the time of an upgrade.",
         remedy="Finish the upgrade. With packages, restart the daemons that still run the old one.",
-        field=_IMAGE,
+        field=_IMAGE_FIELD,
         find=versions.mixed_versions,
     ),
     Check(
@@ -282,7 +282,7 @@ CHECKS = (
         "capacity or more cannot be filled, or that the lighter ones fill faster.",
         danger="Writes stop early. A balancer cannot fill a domain beyond one replica of each PG.",
         remedy="Move or add disks to the lightest failure domains.",
-        field=_DISKS,
+        field=_STORAGE_FIELD,
         find=capacity.unequal_domains,
     ),
     Check(
@@ -314,7 +314,7 @@ CHECKS = (
         looks_for="A pool needs all the OSDs, hosts, racks or zones that there are.",
         danger="After a failure, a replica stays missing until the part is repaired.",
         remedy="Add one more of them, with disks.",
-        field=_DISKS,
+        field=_STORAGE_FIELD,
         find=losses.no_spare_domain,
     ),
     Check(

@@ -24,9 +24,10 @@ def describe_fault(version: Version, fault: Fault) -> str:
 def upgrade(cluster: Cluster) -> Remedy:
     """Return the next upgrade as a remedy. Only a cluster of cephadm has a command for it."""
     versions = running_versions(cluster)
-    target = _target(versions[0], versions[-1], cluster)
+    oldest = versions[0]
+    target = _target(oldest, versions[-1], cluster)
     name = format_version(target)
-    has_cephadm = versions[0][0] >= known_versions.FIRST_WITH_CEPHADM
+    has_cephadm = oldest[0] >= known_versions.FIRST_WITH_CEPHADM
     return Remedy(
         goal=f"the upgrade to {name}",
         commands=(f"ceph orch upgrade start --ceph-version {name}",) if has_cephadm else (),
@@ -51,9 +52,11 @@ def _target(oldest: Version, newest: Version, cluster: Cluster) -> Version:
     is_development = newest > RELEASES[major].latest and newest[1] != RELEASES[major].latest[1]
     if oldest[0] == major and (is_outdated or is_development):
         required = releases.major_version(cluster.required_osd_release) or major
-        next_major = min(min(required, major) + known_versions.LONGEST_JUMP, known_versions.DEFAULT)
+        furthest_major = min(required, major) + known_versions.LONGEST_JUMP
+        next_major = min(furthest_major, known_versions.DEFAULT)
         # Stop one release earlier if this jump is known to be unsafe, as from 16 to 18.
-        next_major -= (major, next_major) in known_versions.BAD_JUMPS
+        if (major, next_major) in known_versions.BAD_JUMPS:
+            next_major -= 1
         if _filestore_osds(cluster) and major < known_versions.LAST_WITH_FILESTORE:
             next_major = min(next_major, known_versions.LAST_WITH_FILESTORE)
         major = max(major, next_major)

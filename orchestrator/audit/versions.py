@@ -36,7 +36,8 @@ def _osds_with_elastic_shared_blobs(inputs: CheckInputs) -> Iterator[Problem]:
     reported. `osd_faults.OPTION` names the option that turns the feature off. An OSD does not
     record whether it was off when the OSD was created.
     """
-    cluster, fault = inputs.cluster, known_versions.ELASTIC_SHARED_BLOBS
+    cluster = inputs.cluster
+    fault = known_versions.ELASTIC_SHARED_BLOBS
     ec_pools = [pool for pool in cluster.pools or () if pool.erasure_coded]
     osds_of_ec_pools = {
         osd.id for pool in ec_pools for osd in state.osds_of(pool, cluster, inputs.evaluator)
@@ -100,8 +101,9 @@ def old_operating_system(inputs: CheckInputs) -> Iterator[Problem]:
 
 def mixed_versions(inputs: CheckInputs) -> Iterator[Problem]:
     versions = upgrades.running_versions(inputs.cluster)
-    if versions[1:]:
-        severity = Severity.HINT if versions[0][0] == versions[-1][0] else Severity.WARNING
+    if len(versions) > 1:
+        is_same_major = versions[0][0] == versions[-1][0]
+        severity = Severity.HINT if is_same_major else Severity.WARNING
         text = f"daemons run {', '.join(map(releases.format_version, versions))}"
         yield Problem(severity, text, [upgrades.upgrade(inputs.cluster)])
 

@@ -6,8 +6,8 @@ from pathlib import Path
 
 from orchestrator.backups import BackupError
 
-_PUBLIC = re.compile(r"(age1[0-9a-z]{58,}|ssh-(?:ed25519|rsa) [A-Za-z0-9+/]+=*)(?:\s.*)?")
-_PRIVATE = ("AGE-SECRET-KEY-", "PRIVATE KEY")
+_PUBLIC_KEY = re.compile(r"(age1[0-9a-z]{58,}|ssh-(?:ed25519|rsa) [A-Za-z0-9+/]+=*)(?:\s.*)?")
+_PRIVATE_KEY_MARKS = ("AGE-SECRET-KEY-", "PRIVATE KEY")
 
 
 def recipients(text: str, source: str) -> list[str]:
@@ -15,12 +15,12 @@ def recipients(text: str, source: str) -> list[str]:
 
     Errors never quote a line, because it may be a secret.
     """
-    if any(mark in text for mark in _PRIVATE):
+    if any(mark in text for mark in _PRIVATE_KEY_MARKS):
         remedy = "give the public one: what `age-keygen -y FILE` prints, or SSH's .pub file"
         raise BackupError(f"{source} is a private key; {remedy}")
     keys = []
     for number, line in enumerate(map(str.strip, text.splitlines()), 1):
-        if match := _PUBLIC.fullmatch(line):
+        if match := _PUBLIC_KEY.fullmatch(line):
             keys.append(match[1])
         elif line and not line.startswith("#"):
             forms = "age1…, ssh-ed25519 … or ssh-rsa …"
@@ -51,14 +51,14 @@ def decrypt(file: Path, identity: Path | bytes) -> bytes:
 def _run(*command: str, stdin: bytes | None = None) -> bytes:
     try:
         # Inherit the open file descriptors, so that `--identity <(pass show ceph)` works.
-        done = subprocess.run(
+        process = subprocess.run(
             command, input=stdin, capture_output=True, check=False, close_fds=False
         )
     except FileNotFoundError:
         raise BackupError(f"{command[0]} is not on this machine; install the package age") from None
-    if done.returncode:
-        raise BackupError(_explain(done.stderr.decode("utf-8", "replace")))
-    return done.stdout
+    if process.returncode:
+        raise BackupError(_explain(process.stderr.decode("utf-8", "replace")))
+    return process.stdout
 
 
 def _explain(stderr: str) -> str:

@@ -42,22 +42,25 @@ class Backup:
     @property
     def epochs(self) -> tuple[int, int]:
         """The epochs of the monmap and the OSD map."""
-        mons, osds = (json.loads(self.files[name]) for name in ("mons.json", "osds.json"))
+        mons = json.loads(self.files["mons.json"])
+        osds = json.loads(self.files["osds.json"])
         return int(mons["epoch"]), int(osds["epoch"])
 
     @property
     def passphrases(self) -> dict[str, str]:
         """The LUKS passphrases of the encrypted OSDs, by uuid."""
         keys = json.loads(self.files["config-keys.json"])
+        # Such a key is `dm-crypt/osd/UUID/luks`.
         return {key.split("/")[2]: keys[key] for key in keys if key.startswith(PASSPHRASES)}
 
 
 def read(archive: bytes) -> Backup:
     try:
         with tarfile.open(fileobj=io.BytesIO(archive), mode="r:gz") as tar:
-            files = {
-                member.name: file.read() for member in tar if (file := tar.extractfile(member))
-            }
+            files = {}
+            for member in tar:
+                if file := tar.extractfile(member):
+                    files[member.name] = file.read()
         summary = json.loads(files["backup.json"])
         if summary["format"] != FORMAT:
             raise BackupError(f"it has the format {summary['format']}; use a newer orchestrator")
