@@ -48,7 +48,7 @@ def main() -> NoReturn:
     sys.exit(ending.CONVERGED)
 
 
-_BY_TASK: dict[str, tuple[click.Command, ...]] = {
+_COMMANDS_BY_TASK: dict[str, tuple[click.Command, ...]] = {
     "Find risks in any cluster": (audit.audit, what_if.what_if),
     "Build and change a cluster": (
         init.init,
@@ -84,7 +84,7 @@ _BY_TASK: dict[str, tuple[click.Command, ...]] = {
 }
 
 
-class _ByTask(repeats.Group):
+class _GroupWithSections(repeats.Group):
     def invoke(self, ctx: click.Context) -> object:
         """Run the command. Escape the text of an error that click itself will print."""
         try:
@@ -95,7 +95,7 @@ class _ByTask(repeats.Group):
 
     def format_commands(self, _ctx: click.Context, formatter: click.HelpFormatter) -> None:
         width = max(map(len, self.commands))
-        for task, commands in _BY_TASK.items():
+        for task, commands in _COMMANDS_BY_TASK.items():
             with formatter.section(task):
                 formatter.write_dl(
                     [(f"{command.name:{width}}", command.short_help or "") for command in commands]
@@ -103,8 +103,8 @@ class _ByTask(repeats.Group):
 
 
 @click.group(
-    cls=_ByTask,
-    commands=[command for commands in _BY_TASK.values() for command in commands],
+    cls=_GroupWithSections,
+    commands=[command for commands in _COMMANDS_BY_TASK.values() for command in commands],
     context_settings={"help_option_names": ["-h", "--help"]},
 )
 @click.version_option(__version__, prog_name="orchestrator")

@@ -101,7 +101,9 @@ def adopt(  # noqa: PLR0913 - one for each option
             inventories = ()
         inventories = (*inventories, folder / INVENTORY)
     _write(folder, {NOTES: escaping.paragraph(description.notes), MANIFESTS: description.manifests})
-    inventory_args = [word for path in inventories for word in ("-i", str(path))]
+    inventory_args: list[str] = []
+    for path in inventories:
+        inventory_args += ["-i", str(path)]
     echo(f"wrote {folder / MANIFESTS}; {folder / NOTES} lists what it does not say")
     _show_risks(facts, inventory_args)
     echo(f"next: orchestrator plan {shlex.join(['-f', str(folder / MANIFESTS), *inventory_args])}")

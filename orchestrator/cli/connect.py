@@ -114,8 +114,8 @@ def _find_resources(arguments: tuple[str, ...], children: Children) -> list[Chil
 
     resources = {}
     for argument in arguments:
-        word, _, name = argument.partition("/")
-        kinds = [kind for kind in CHILDREN if kind.name in KINDS and kind.answers_to(word)]
+        kind_name, _, name = argument.partition("/")
+        kinds = [kind for kind in CHILDREN if kind.name in KINDS and kind.answers_to(kind_name)]
         if not (kinds and name):
             forms = ", ".join(f"{kind}/NAME" for kind in KINDS)
             raise click.UsageError(f"{argument!r} must be one of {forms}")

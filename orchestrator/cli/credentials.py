@@ -10,7 +10,7 @@ import click
 
 from orchestrator.cli.common import ending, options, passwords, secret_files
 from orchestrator.cli.common.sources import Sources
-from orchestrator.console import credentials as printed
+from orchestrator.console import credentials as credential_texts
 from orchestrator.console.output import echo
 
 if TYPE_CHECKING:
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 @click.option(
     "-o",
     "--output",
-    type=click.Choice(list(printed.FORMS)),
+    type=click.Choice(list(credential_texts.FORMS)),
     default="text",
     show_default=True,
     help="text: a ceph.conf with a keyring; env: lines for a shell.",
@@ -79,18 +79,18 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
         reading.quiet_progress_view(),
         entered_passwords,
     )
-    found, outcome = workstation.credentials(child, describe_access)
+    result, outcome = workstation.credentials(child, describe_access)
     ending.exit_if_no_facts(workstation, outcome)
-    if found.access.problem:
-        ending.print_to_stderr(f"Error: {child.key}: {found.access.problem}")
+    if result.access.problem:
+        ending.print_to_stderr(f"Error: {child.key}: {result.access.problem}")
         sys.exit(ending.BLOCKED)
     # If the resource has a user but no keys came back, the playbook that reads them has failed.
-    if found.access.user and not found.secrets:
+    if result.access.user and not result.secrets:
         ending.print_to_stderr(
             ending.failure_text(outcome) if outcome else "Error: nothing was read"
         )
         sys.exit(ending.FAILED)
-    text = printed.FORMS[output](found)
+    text = credential_texts.FORMS[output](result)
     if target:
         secret_files.write(target, f"{text}\n")
     else:
@@ -109,11 +109,13 @@ def _parse_kind_and_name(argument: str, *, peer_token: bool) -> tuple[Kind, Gran
     access_functions = (
         (kind, kind.peer_access if peer_token else kind.access) for kind in CHILDREN
     )
-    kinds_with_access = [(kind, grant) for kind, grant in access_functions if grant]
-    word, _, name = argument.partition("/")
-    for kind, grant in kinds_with_access:
-        if name and kind.answers_to(word):
-            return kind, grant, name
+    kinds_with_access = [
+        (kind, describe_access) for kind, describe_access in access_functions if describe_access
+    ]
+    kind_name, _, name = argument.partition("/")
+    for kind, describe_access in kinds_with_access:
+        if name and kind.answers_to(kind_name):
+            return kind, describe_access, name
     accepted_forms = ", ".join(f"{kind.name}/NAME" for kind, _ in kinds_with_access)
     raise click.UsageError(f"{argument!r} has no credentials; use {accepted_forms}")
 

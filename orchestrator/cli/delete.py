@@ -68,14 +68,17 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
         with view.showing(check=True):
             # This also marks the objects for deletion in `workstation`, for the run below.
             plan = object_deletion.plan(workstation, dict(zip(objects, kinds, strict=True)))
-        target_text, consequences = " ".join(objects), object_deletion.LOST
+        target_text = " ".join(objects)
+        consequences = object_deletion.LOST
     else:
         plan, outcome = workstation.plan()
         ending.exit_if_no_facts(workstation, outcome)
-        target_text, consequences = f"the cluster {plan.fsid}", plans.deletion_text(plan)
-    if check or (objects and plan.blocked):
+        target_text = f"the cluster {plan.fsid}"
+        consequences = plans.deletion_text(plan)
+    is_refused = bool(objects and plan.blocked)
+    if check or is_refused:
         echo(plans.plan_text(cluster.key, plan), err=output == "json")
-        sys.exit(ending.BLOCKED if objects and plan.blocked else ending.plan_exit_code(plan))
+        sys.exit(ending.BLOCKED if is_refused else ending.plan_exit_code(plan))
     if plan.steps:  # without steps, the reason is printed at the end
         echo(plans.plan_text(cluster.key, plan), err=output == "json")
         echo(consequences, err=output == "json")

@@ -33,7 +33,9 @@ from orchestrator.console.output import echo
 @click.option(
     "--locate",
     metavar="DISK",
-    shell_complete=lambda context, option, begun: daemons.complete(context, option, begun or "osd"),
+    shell_complete=lambda context, option, prefix: daemons.complete(
+        context, option, prefix or "osd"
+    ),
     help="Light the slot of a disk: osd.3, HOST:DEVICE, or a serial number.",
 )
 @click.option("--off", is_flag=True, help="With --locate: turn the light off.")
@@ -54,7 +56,7 @@ def devices(  # noqa: PLR0913 - one for each option
     from orchestrator.console import documents, styled
     from orchestrator.workstation.procedures import disks
 
-    if not locate and (off or locate is not None):
+    if locate == "" or (off and locate is None):
         raise click.UsageError("name the disk with --locate")
     workstation = workstations.build_workstation(
         target, reading.quiet_progress_view(), preview=True
@@ -68,11 +70,11 @@ def devices(  # noqa: PLR0913 - one for each option
                     f"--locate {locate}: no reachable host has this disk; name it as osd.3, as "
                     "HOST:DEVICE, or by its serial number"
                 )
-            lit = disks.set_lights(shell, located, "off" if off else "on")
+            lights = disks.set_lights(shell, located, "off" if off else "on")
             text = escaping.lines(
-                "{host}:{device}: its light is {light}".format(**light) for light in lit
+                "{host}:{device}: its light is {light}".format(**light) for light in lights
             )
-            echo(text if output == "table" else documents.dumps({"lights": lit}, output))
+            echo(text if output == "table" else documents.dumps({"lights": lights}, output))
             return
         facts = daemons.gather_facts(workstation)
         _require_known(hosts, {*facts.hosts, *(device.host for device in listing.devices)})
@@ -90,8 +92,8 @@ def devices(  # noqa: PLR0913 - one for each option
 def _require_known(hosts: Collection[str], known: Collection[str]) -> None:
     for host in hosts:
         if host not in known:
-            alike = difflib.get_close_matches(host, known, cutoff=0)
+            similar_names = difflib.get_close_matches(host, known, cutoff=0)
             raise click.UsageError(
                 f"--host {host}: the cluster has no such host; it has, for example, "
-                f"{', '.join(sorted(alike))}"
+                f"{', '.join(sorted(similar_names))}"
             )

@@ -37,6 +37,6 @@ def discover(interval: str, node: str, namespace: str) -> None:
     from orchestrator.ansible.kubernetes import discovery_program
 
     seconds = float(durations.seconds(interval) or durations.seconds(DEFAULT_INTERVAL))
-    words, environment = discovery_program.program(seconds)
+    command, environment = discovery_program.program(seconds)
     variables = {**environment, "NODE_NAME": node, "POD_NAMESPACE": namespace}
-    os.execve(words[0], words, variables)  # noqa: S606 - the program replaces this process
+    os.execve(command[0], command, variables)  # noqa: S606 - the program replaces this process

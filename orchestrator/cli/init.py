@@ -76,7 +76,7 @@ def init(  # noqa: PLR0913 - one for each option
         "ceph_firewall": firewall,
         "ceph_allow_loop_devices": allow_loop_devices,
     }
-    logins = [parse_login(word) for word in dict.fromkeys(hosts)]
+    logins = [parse_login(login) for login in dict.fromkeys(hosts)]
     entered_passwords = passwords.prompt_for_passwords(asked)
     files, checks = discovery.examine(
         name, logins, shared_variables, reading.quiet_progress_view(), entered_passwords
@@ -111,17 +111,18 @@ def _check_arguments(name: str, folder: Path) -> None:
 
     if finding := next(iter(metadata.check_names(metadata.Metadata(name=name))), None):
         raise click.UsageError(f"--name {name!r} {finding.message}")
-    if existing := list(filter(os.path.lexists, (folder / INVENTORY, folder / MANIFESTS))):
-        raise click.UsageError(f"{existing[0]} exists; remove it, or choose another folder with -o")
+    for path in (folder / INVENTORY, folder / MANIFESTS):
+        if os.path.lexists(path):
+            raise click.UsageError(f"{path} exists; remove it, or choose another folder with -o")
     if files.IdentityFile(reading.state_directory()).remembered(ClusterKey("rook-ceph", name)):
         raise click.UsageError(f"this workstation knows a cluster {name}; choose another --name")
 
 
-def parse_login(word: str) -> dict[str, object]:
+def parse_login(login: str) -> dict[str, object]:
     """Convert `[USER@]HOST[:PORT]` to inventory variables. The port is 0 if it is not given."""
-    if not (match := _HOST.fullmatch(word)):
+    if not (match := _HOST.fullmatch(login)):
         raise click.UsageError(
-            f"{word!r} is no host; write ceph-1, root@192.0.2.1 or [2001:db8::1]:22"
+            f"{login!r} is no host; write ceph-1, root@192.0.2.1 or [2001:db8::1]:22"
         )
     user, host, port = match.groups()
     return {"ansible_host": host.strip("[]"), "ansible_user": user, "ansible_port": int(port or 0)}

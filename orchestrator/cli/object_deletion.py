@@ -30,9 +30,10 @@ def plan(workstation: on_hosts.Workstation, wanted: Mapping[str, Kind]) -> Plan:
         tuple(_find_resource(name, kind, deletable_resources) for name, kind in wanted.items())
     )
     deletion, _ = workstation.plan()
-    rehearsed = workstation.dry_run() if deletion.steps else ()
-    failures = [failure for _, outcome in rehearsed for failure in outcome.failures]
-    texts = [*map(str, causes_of(failures))] or [failure.message for failure in failures]
+    dry_runs = workstation.dry_run() if deletion.steps else ()
+    failures = [failure for _, outcome in dry_runs for failure in outcome.failures]
+    causes = [str(cause) for cause in causes_of(failures)]
+    texts = causes or [failure.message for failure in failures]
     reasons = tuple(Reason(code="ObjectNotDeleted", message=text) for text in dict.fromkeys(texts))
     return replace(deletion, steps=(), blocked=reasons) if reasons else deletion
 

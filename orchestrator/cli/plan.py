@@ -2,7 +2,7 @@
 
 import sys
 from pathlib import Path
-from typing import NoReturn
+from typing import TYPE_CHECKING, NoReturn
 
 import click
 
@@ -11,6 +11,10 @@ from orchestrator.cli.audit import sources
 from orchestrator.cli.common import ending, options
 from orchestrator.cli.daily import daemons
 from orchestrator.console.output import echo
+
+if TYPE_CHECKING:
+    from orchestrator.model.plan import Plan
+    from orchestrator.workstation.on_hosts import Workstation
 
 
 @click.command(epilog=ending.EXIT_CODES)
@@ -52,7 +56,7 @@ def plan(  # noqa: PLR0913 - one for each option
     With --kubeconfig and -f, the plan is for the manifest in the file, as if it were applied.
     """
     from orchestrator.cli.common import reading, workstations
-    from orchestrator.console import differences, documents, forecasts, placements, plans
+    from orchestrator.console import differences, documents, placements, plans
     from orchestrator.workstation import saved_plans
 
     if save:
@@ -82,28 +86,33 @@ def plan(  # noqa: PLR0913 - one for each option
             )
         )
     if page:  # the HTML file that --report names
-        forecast = computed_plan.forecast
-        facts = daemons.gather_facts(workstation)
-        if not (forecast and forecast.osds):
-            # The page shows the fill of each OSD, so ask the cluster for a forecast now.
-            # `map_edits` are the plan's changes that move data, and `pace` is the recent recovery
-            # rate.
-            forecast = what_if.forecast(
-                sources.forecaster(workstation), list(computed_plan.map_edits), facts.pace
-            )
-        rows = (
-            *forecasts.summary(forecast),
-            *(("blocked", blocker.message) for blocker in computed_plan.blocked),
-        )
-        report.write_picture(
-            page, facts.cluster, f"{workstation.cluster.key} after the plan", rows, forecast
-        )
+        _write_page(page, workstation, computed_plan)
     needs_a_person = any(
         not reason.transient and not (allow_partial and reason.spares_others)
         for reason in computed_plan.blocked
     )
     code = ending.plan_exit_code(computed_plan, allow_partial=allow_partial)
     sys.exit(ending.BLOCKED if strict and needs_a_person else code)
+
+
+def _write_page(page: Path, workstation: "Workstation", computed_plan: "Plan") -> None:
+    """Write an HTML page that shows how full each OSD will be after the plan."""
+    from orchestrator.console import forecasts
+
+    forecast = computed_plan.forecast
+    facts = daemons.gather_facts(workstation)
+    if not (forecast and forecast.osds):
+        # `map_edits` are the plan's changes that move data, and `pace` is the recent recovery rate.
+        forecast = what_if.forecast(
+            sources.forecaster(workstation), list(computed_plan.map_edits), facts.pace
+        )
+    rows = (
+        *forecasts.summary(forecast),
+        *(("blocked", blocker.message) for blocker in computed_plan.blocked),
+    )
+    report.write_picture(
+        page, facts.cluster, f"{workstation.cluster.key} after the plan", rows, forecast
+    )
 
 
 def _refuse_other_file(path: Path) -> None:

@@ -45,10 +45,8 @@ def release(  # noqa: PLR0913 - one for each option
     from orchestrator.reconcile.planner import Release
     from orchestrator.workstation import on_hosts
 
-    view, parsed_manifest = (
-        reading.progress_view(output),
-        reading.manifest(manifest, name, warn=False),
-    )
+    view = reading.progress_view(output)
+    parsed_manifest = reading.manifest(manifest, name, warn=False)
     # A release must never delete the cluster, even if the manifest marks it for deletion.
     parsed_manifest = replace(
         parsed_manifest, cluster=replace(parsed_manifest.cluster, deleting=False)

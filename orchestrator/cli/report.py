@@ -123,17 +123,17 @@ def write_whole(output: Path, page: str) -> None:
         if path.exists() and not path.is_file():  # a pipe or a device
             path.write_text(page, encoding="utf-8")
             return
-        _replace(path, page)
+        _replace_atomically(path, page)
     except OSError as error:
         raise click.FileError(str(output), error.strerror) from error
 
 
-def _replace(path: Path, page: str) -> None:
-    new = path.with_name(f".{path.name}.{os.getpid()}")
+def _replace_atomically(path: Path, page: str) -> None:
+    temporary = path.with_name(f".{path.name}.{os.getpid()}")
     try:
-        new.write_text(page, encoding="utf-8")
+        temporary.write_text(page, encoding="utf-8")
         if path.exists():
-            shutil.copymode(path, new)
-        new.replace(path)
+            shutil.copymode(path, temporary)
+        temporary.replace(path)
     finally:
-        new.unlink(missing_ok=True)
+        temporary.unlink(missing_ok=True)

@@ -37,14 +37,16 @@ def osd() -> None: ...
 def remove(osd_ids: str, *, force: bool) -> None:
     """Call `orchestrator osd remove` for OSDs that are down."""
     conf = _conf_of_cluster()
-    ids = sorted({click.INT(word) for word in osd_ids.split(",")})
+    ids = sorted({click.INT(osd_id) for osd_id in osd_ids.split(",")})
     # As in Rook, refuse OSDs that are up, so that a mistyped id cannot remove a working OSD.
-    if up := sorted(_osds_up(conf).intersection(ids)):
+    if running_ids := sorted(_osds_up(conf).intersection(ids)):
         raise click.ClickException(
-            f"osd.{up[0]} is up, so nothing is purged. To move its data away and then remove it, "
-            f"use `orchestrator osd remove {up[0]}`"
+            f"osd.{running_ids[0]} is up, so nothing is purged. To move its data away and then "
+            f"remove it, use `orchestrator osd remove {running_ids[0]}`"
         )
-    options = ["--namespace", conf.parent.name, "--yes", "--wait", *(["--force"] if force else [])]
+    options = ["--namespace", conf.parent.name, "--yes", "--wait"]
+    if force:
+        options.append("--force")
     cli(["osd", "remove", *options, "--", *map(str, ids)], prog_name="orchestrator")
 
 

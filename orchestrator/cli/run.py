@@ -80,8 +80,9 @@ def run(  # noqa: PLR0913 - one for each option
     from orchestrator.cli.common import confirmation, reading, workstations
     from orchestrator.console import documents
 
-    for_one_run = {"check": check, "plan": plan_file, "overwrite": overwrite}
-    _check_options([name for name in for_one_run if for_one_run[name] and watching], metrics_file)
+    single_run_options = {"check": check, "plan": plan_file, "overwrite": overwrite}
+    used_options = [name for name, value in single_run_options.items() if value]
+    _check_options(used_options if watching else [], metrics_file)
     view = reading.progress_view(output)
     can_prompt = not yes and confirmation.has_terminal(target)
 
@@ -108,7 +109,7 @@ def run(  # noqa: PLR0913 - one for each option
     workstation = workstations.build_workstation(target, view)
     if workstation.cluster.deleting and target.manifest and target.inventories:
         raise click.UsageError(f"{target.manifest}: {reading.TO_BE_DELETED}")
-    if overwrite and target.inventories:  # a writer that has seen nothing is taken at its word
+    if overwrite and target.inventories:  # with nothing to compare, no file counts as outdated
         workstation.world.memory.seen_descriptions = {}
     if plan_file:
         _hold_to_saved_plan(workstation, plan_file)
@@ -141,7 +142,8 @@ def _hold_to_saved_plan(workstation: on_hosts.Workstation, path: Path) -> None:
     plan, outcome = workstation.plan()
     ending.exit_if_no_facts(workstation, outcome)
     changed = [*saved_plans.differences(saved, workstation, plan)]
-    changed += (approval.reason.message for approval in plan.approvals if not changed)
+    if not changed and plan.approvals:
+        changed.append(plan.approvals[0].reason.message)
     if changed:
         lines = escaping.lines(f"  {line}" for line in changed)
         ending.refuse(f"{path} is out of date; save and read a new plan\n{lines}")

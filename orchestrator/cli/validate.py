@@ -18,8 +18,8 @@ if TYPE_CHECKING:
     from orchestrator.validation.inventory import Inventory
 
 
-def _print_schema(context: click.Context, _option: click.Parameter, given: object) -> None:
-    if given and not context.resilient_parsing:
+def _print_schema(context: click.Context, _option: click.Parameter, is_set: object) -> None:
+    if is_set and not context.resilient_parsing:
         echo(folder.schema(), nl=False)
         context.exit()
 
@@ -80,9 +80,9 @@ def validate(  # noqa: PLR0913 - one for each option
         admission = operator.admit(manifest.read(), manifest.named, parsed.cluster)
         errors += (*map(str, admission.problems), *_lines(admission.reasons, objects, manifest))
         warnings += map(str, admission.default_settings_errors)
-    for word, texts in (("Warning", warnings), ("Error", errors)):
+    for prefix, texts in (("Warning", warnings), ("Error", errors)):
         for text in texts:
-            ending.print_to_stderr(escaping.line(f"{word}: {text}"))
+            ending.print_to_stderr(escaping.line(f"{prefix}: {text}"))
     if errors or (strict and (warnings or parsed.warnings or any(manifest.warnings()))):
         sys.exit(ending.USAGE)
     echo(f"valid: {', '.join(checked)}")
@@ -107,6 +107,11 @@ def _lines(reasons: Iterable["Reason"], objects: "Objects", manifest: Sources) -
     from orchestrator.model.derived import grouped
 
     files = {child.key: child.source for child in objects.children}
-    by_file = grouped(reasons, lambda why: (why.object and files.get(why.object)) or manifest)
+
+    def source_of(reason: "Reason") -> object:
+        file = files.get(reason.object) if reason.object else None
+        return file or manifest
+
+    by_file = grouped(reasons, source_of)
     for file, file_reasons in by_file.items():
         yield from plans.merged_lines(str(file), file_reasons)

@@ -110,7 +110,8 @@ def what_if(  # noqa: PLR0913 - one for each option
         code = _exit_code(losses, must_heal=must_heal)
         _show(losses, source.facts.pace, output, is_fine=not code, shows_worst_cases=not parts)
         if page:
-            _write_html_page(page, source, evaluator, *max(results, key=lambda pair: pair[0].rank))
+            worst, worst_forecast = max(results, key=lambda pair: pair[0].rank)
+            _write_html_page(page, source, evaluator, worst, worst_forecast)
     sys.exit(code)
 
 
@@ -145,10 +146,10 @@ def _write_html_page(
     from orchestrator.console import what_if_answers
 
     # The forecast for all losses of a level lacks the OSDs' fills, so ask about the worst alone.
-    predicted = (
-        predicted if predicted.osds else _evaluate_loss(evaluator, worst.lost, source.forecast)[1]
-    )
-    rows, title = what_if_answers.rows(worst, source.facts.pace), what_if_answers.headline(worst)
+    if not predicted.osds:
+        _, predicted = _evaluate_loss(evaluator, worst.lost, source.forecast)
+    rows = what_if_answers.rows(worst, source.facts.pace)
+    title = what_if_answers.headline(worst)
     report.write_picture(page, source.cluster, f"{source.name} {title}", rows, predicted)
 
 
@@ -172,7 +173,8 @@ def _evaluate_loss(
     the CRUSH rules alone.
     """
     loss, predicted = evaluator.evaluate_loss(parts, ask)
-    _fail_if_error(predicted.error if predicted.transient else "")
+    if predicted.transient:
+        _fail_if_error(predicted.error)
     return loss, predicted
 
 
@@ -185,7 +187,8 @@ def _worst_loss_per_level(
             f"the cluster has no level {unknown[0]}; it has {', '.join(known_levels)}"
         )
     predicted = ask(evaluator.question_about_each(levels))
-    _fail_if_error(predicted.error if predicted.transient else "")
+    if predicted.transient:
+        _fail_if_error(predicted.error)
     for level in levels:
         # The forecast does not simulate each recovery. If the worst loss has none, ask about it.
         worst = evaluator.evaluate_each(level, predicted)[0]
@@ -211,7 +214,7 @@ def _show_moves(
         *(f"{root} would be outside all roots in use" for root in unknown_roots),
     ]
     # `harms` say why the move should not be made. `estimate` says why the figures are not exact.
-    warnings = [*harms, *filter(None, [predicted.estimate])]
+    warnings = [*harms, predicted.estimate] if predicted.estimate else harms
     if output == "text":
         echo(
             escaping.lines(

@@ -84,6 +84,9 @@ def audit(  # noqa: PLR0913 - one for each option
         audited = checks.audit(
             source.facts, source.cluster, source.forecast, advises_hints=shows_hints
         )
+    unknown = list(audited.unknown)
+    if source.unknowns:  # texts about the facts that this source does not provide
+        unknown.append("; ".join(source.unknowns))
     audit_report = audit_history.DatedAuditReport(
         facts=source.facts,
         cluster=source.cluster,
@@ -91,8 +94,7 @@ def audit(  # noqa: PLR0913 - one for each option
             finding for finding in audited.findings if finding.check.name not in accepted_codes
         ],
         accepted=[finding for finding in audited.findings if finding.check.name in accepted_codes],
-        # `source.unknowns` has texts about the facts that this source does not provide.
-        unknown=[*audited.unknown, *(["; ".join(source.unknowns)] if source.unknowns else [])],
+        unknown=unknown,
         reported_at=report_files.made_at(source.report or {}),
         history=since.history(earlier, source, audited.findings) if earlier else None,
     )

@@ -30,11 +30,18 @@ _DECOMPRESSORS: Mapping[bytes, Callable[[IO[bytes]], Any]] = {
     b"BZh": bz2.open,
     b"\xfd7zXZ": lzma.open,
 }
-_ZIP, _ZSTD = b"PK\x03\x04", b"\x28\xb5\x2f\xfd"
-_TAR, _TAR_OFFSET = b"ustar", 257
+_ZIP_MAGIC, _ZSTD_MAGIC = b"PK\x03\x04", b"\x28\xb5\x2f\xfd"
+_TAR_MAGIC = b"ustar"
+_TAR_MAGIC_OFFSET = 257
 _UNPACKING_ERRORS = (
-    *(EOFError, OSError, RuntimeError, ValueError),
-    *(lzma.LZMAError, tarfile.TarError, zipfile.BadZipFile, zlib.error),
+    EOFError,
+    OSError,
+    RuntimeError,
+    ValueError,
+    lzma.LZMAError,
+    tarfile.TarError,
+    zipfile.BadZipFile,
+    zlib.error,
 )
 
 NamedText = tuple[str, str]
@@ -49,15 +56,17 @@ def texts_in(path: Path) -> Iterator[NamedText]:
     name = texts.source_name(path)
     try:
         if path == texts.STANDARD_INPUT:
-            yield from _unpacked(io.BytesIO(_limited(_standard_input(), name)), name, 0)
+            yield from _unpacked_texts(
+                io.BytesIO(_read_limited(_standard_input(), name)), name, nesting=0
+            )
         elif path.is_dir():
             for member in sorted(filter(Path.is_file, path.rglob("*"))):
                 with member.open("rb") as file:
-                    yield from _of_member(file, str(member), 1)
+                    yield from _texts_in_member(file, str(member), nesting=1)
         else:
             with path.open("rb") as file:
-                seekable = file if file.seekable() else io.BytesIO(_limited(file, name))
-                yield from _unpacked(seekable, name, 0)
+                seekable = file if file.seekable() else io.BytesIO(_read_limited(file, name))
+                yield from _unpacked_texts(seekable, name, nesting=0)
     except OSError as error:
         raise UnreadableError(
             f"{error.filename or name} cannot be read: {error.strerror}"
@@ -70,31 +79,31 @@ def _standard_input() -> IO[bytes]:
     return sys.stdin.buffer
 
 
-def _unpacked(
+def _unpacked_texts(
     file: IO[bytes], name: str, nesting: int, *, is_member: bool = False
 ) -> Iterator[NamedText]:
     head = file.read(_HEAD_BYTES)
     file.seek(0)
-    if head.startswith(_ZSTD) and not is_member:
+    if head.startswith(_ZSTD_MAGIC) and not is_member:
         raise UnreadableError(
             f"{name} is packed with zstd; use `zstdcat FILE | orchestrator audit -`"
         )
     if not _is_packed(head):
         if not is_member or FIRST_FIELD in _decoded(head):
-            yield name, _decoded(_limited(file, name))
+            yield name, _decoded(_read_limited(file, name))
         return
     if nesting > _MAX_NESTING:
         raise UnreadableError(f"{name} is packed more than {_MAX_NESTING} times; unpack it")
     try:
-        if head.startswith(_ZIP):
-            yield from _of_zip(file, name, nesting + 1)
-        elif head.startswith(_TAR, _TAR_OFFSET):
-            yield from _of_tar(file, name, nesting + 1)
+        if head.startswith(_ZIP_MAGIC):
+            yield from _texts_in_zip(file, name, nesting + 1)
+        elif head.startswith(_TAR_MAGIC, _TAR_MAGIC_OFFSET):
+            yield from _texts_in_tar(file, name, nesting + 1)
         else:
             decompress = next(
                 opener for mark, opener in _DECOMPRESSORS.items() if head.startswith(mark)
             )
-            yield from _unpacked(decompress(file), name, nesting + 1, is_member=is_member)
+            yield from _unpacked_texts(decompress(file), name, nesting + 1, is_member=is_member)
     except _UNPACKING_ERRORS as error:
         # A bundle may have a log that was cut off while it was rotated.
         if not is_member or "report" in Path(name).name:
@@ -102,32 +111,34 @@ def _unpacked(
 
 
 def _is_packed(head: bytes) -> bool:
-    return head.startswith((_ZIP, *_DECOMPRESSORS)) or head.startswith(_TAR, _TAR_OFFSET)
+    return head.startswith((_ZIP_MAGIC, *_DECOMPRESSORS)) or head.startswith(
+        _TAR_MAGIC, _TAR_MAGIC_OFFSET
+    )
 
 
-def _of_zip(file: IO[bytes], name: str, nesting: int) -> Iterator[NamedText]:
+def _texts_in_zip(file: IO[bytes], name: str, nesting: int) -> Iterator[NamedText]:
     with zipfile.ZipFile(file) as archive:
         for member in archive.infolist():
             with archive.open(member) as content:
-                yield from _of_member(content, f"{name}/{member.filename}", nesting)
+                yield from _texts_in_member(content, f"{name}/{member.filename}", nesting)
 
 
-def _of_tar(file: IO[bytes], name: str, nesting: int) -> Iterator[NamedText]:
+def _texts_in_tar(file: IO[bytes], name: str, nesting: int) -> Iterator[NamedText]:
     with tarfile.open(fileobj=file, mode="r|") as archive:
         for member in archive:
-            if content := member.isfile() and archive.extractfile(member):
-                yield from _of_member(content, f"{name}/{member.name}", nesting)
+            if member.isfile() and (content := archive.extractfile(member)):
+                yield from _texts_in_member(content, f"{name}/{member.name}", nesting)
 
 
-def _of_member(file: IO[bytes], name: str, nesting: int) -> Iterator[NamedText]:
+def _texts_in_member(file: IO[bytes], name: str, nesting: int) -> Iterator[NamedText]:
     """Yield the reports in one member of a bundle. Of a log, only the beginning is read."""
     head = file.read(_HEAD_BYTES)
     if _is_packed(head) or FIRST_FIELD in _decoded(head):
         content = io.BytesIO(head + file.read(_MAX_BYTES + 1))
-        yield from _unpacked(content, name, nesting, is_member=True)
+        yield from _unpacked_texts(content, name, nesting, is_member=True)
 
 
-def _limited(file: IO[bytes], name: str) -> bytes:
+def _read_limited(file: IO[bytes], name: str) -> bytes:
     content = file.read(_MAX_BYTES + 1)
     if len(content) > _MAX_BYTES:
         raise UnreadableError(f"{name} has more than {MOST_MIB} MiB, the limit for a report")

@@ -27,7 +27,7 @@ _BEGINNING = re.compile(r'\{\s{0,64}"cluster_fingerprint"')
 _CHECKSUM_LINE = re.compile(r"report \d{1,10}\r?\n")
 """Ceph prints this to stderr. With `2>&1` it can land anywhere, even inside a word."""
 
-_NO_NUMBER = re.compile(r'(?<=":) ?-?(?:inf|nan)\b')  # some releases print these
+_INF_OR_NAN = re.compile(r'(?<=":) ?-?(?:inf|nan)\b')  # some releases print these
 # A field by which the JSON output of another command is recognized, and that command.
 _OTHER_COMMANDS = {
     "pgmap": "status",
@@ -50,14 +50,20 @@ def read(path: Path) -> Json:
         raise UnreadableError(f"{name} needs more memory than this process may use") from None
     if not reports:
         raise UnreadableError(f"{name} has no file with a report; {_REMEDY}")
-    return _newest(reports, name) if reports[1:] else reports[0][1]
+    if len(reports) > 1:
+        return _newest(reports, name)
+    _, only_report = reports[0]
+    return only_report
 
 
 def _newest(reports: Sequence[tuple[str, Json]], name: str) -> Json:
     members = join_limited(list(dict.fromkeys(member for member, _ in reports)))
     summary = f"{name} has {len(reports)} reports" + (f" ({members})" if members != name else "")
     clusters = {text_at(report, "monmap", "fsid") for _, report in reports}
-    by_time = {time: report for _, report in reports if (time := made_at(report))}
+    by_time = {}
+    for _, report in reports:
+        if time := made_at(report):
+            by_time[time] = report
     if len(clusters) > 1:
         raise UnreadableError(f"{summary}, of {len(clusters)} clusters; give each on its own")
     if len(by_time) < len(reports):
@@ -81,15 +87,16 @@ def _reports_in(text: str, name: str) -> Iterator[Json]:
     """Parse and validate each report in a text. Lines around them are skipped."""
     if not text.strip():
         raise UnreadableError(f"{name} is empty; {_REMEDY}, and look at its error")
-    if sum(map(text.count, ",[{")) > _MAX_VALUES:
+    value_count = sum(text.count(mark) for mark in ",[{")  # an estimate
+    if value_count > _MAX_VALUES:
         raise UnreadableError(
             f"{name} has more than {_MAX_VALUES:,} values, the limit for a report"
         )
-    rest = _CHECKSUM_LINE.sub("", text)
+    remaining_text = _CHECKSUM_LINE.sub("", text)
     while True:
-        report, rest = _first_object(rest, name)
+        report, remaining_text = _first_object(remaining_text, name)
         yield _validated(report, name)
-        if bundles.FIRST_FIELD not in rest:
+        if bundles.FIRST_FIELD not in remaining_text:
             return
 
 
@@ -101,7 +108,8 @@ def _first_object(text: str, name: str) -> tuple[Json, str]:
     if beginning and text.find(bundles.FIRST_FIELD, 0, beginning.start()) >= 0:
         beginning = None
     try:
-        return _decoded_with_rest(text[beginning.start() if beginning else text.index("{") :])
+        start = beginning.start() if beginning else text.index("{")
+        return _decoded_with_rest(text[start:])
     except (ValueError, RecursionError) as error:
         why = _describe_parse_error(text, error, is_report=bundles.FIRST_FIELD in text)
         raise UnreadableError(f"{name} {why}; {_REMEDY}") from error
@@ -110,9 +118,9 @@ def _first_object(text: str, name: str) -> tuple[Json, str]:
 def _validated(report: Json, name: str) -> Json:
     """Return the report in today's format, or raise UnreadableError if that is not possible."""
     if "cluster_fingerprint" not in report and "osdmap_first_committed" not in report:
-        for field in (field for field in _OTHER_COMMANDS if field in report):
-            message_start = f"is the output of `ceph {_OTHER_COMMANDS[field]}`"
-            raise UnreadableError(f"{name} {message_start}; {_REMEDY}")
+        for field, command in _OTHER_COMMANDS.items():
+            if field in report:
+                raise UnreadableError(f"{name} is the output of `ceph {command}`; {_REMEDY}")
     version = text_at(report, "version").partition("-")[0]
     digits = version.partition(".")[0][:3]
     major = int(digits) if digits.isdecimal() else old_reports.CURRENT_FORMAT
@@ -145,7 +153,7 @@ def _decoded_with_rest(text: str) -> tuple[Any, str]:
     try:
         value, end = json.JSONDecoder().raw_decode(text)
     except ValueError:
-        text = _NO_NUMBER.sub("null", text)
+        text = _INF_OR_NAN.sub("null", text)
         value, end = json.JSONDecoder(strict=False).raw_decode(text)
     return value, text[end:]
 

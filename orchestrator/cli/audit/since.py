@@ -14,7 +14,8 @@ from orchestrator.cli.audit import report_files, sources
 from orchestrator.cli.audit.bundles import UnreadableError
 from orchestrator.console.audit_history import History
 
-_TIME = "%Y-%m-%d %H:%M:%S UTC"
+_TIME_FORMAT = "%Y-%m-%d %H:%M:%S UTC"
+_KIB = 1024
 
 
 def read(path: Path) -> sources.Source:
@@ -23,13 +24,15 @@ def read(path: Path) -> sources.Source:
 
 def history(earlier: sources.Source, today: sources.Source, findings: Sequence[Finding]) -> History:
     """Compare today's `findings` and usage with those of an earlier report."""
-    earlier_usage, usage = _usage(earlier), _usage(today)
+    earlier_usage = _usage(earlier)
+    usage = _usage(today)
     if today.has_more_than_report and today.report:
         # Today's audit has also used other Ceph commands. What only they show would always seem
         # new, so audit today's report alone for the comparison.
         findings = _findings(sources.of_report(today.name, today.report))
     # A forecast without any changes (`edits`) tells how full each OSD is now.
-    osds, full_ratio = today.forecast({"edits": []}).osds, today.cluster.full_ratios["full"]
+    osds = today.forecast({"edits": []}).osds
+    full_ratio = today.cluster.full_ratios["full"]
     return History(
         changes=changes.compare(_findings(earlier), findings),
         growth=growth.predict(earlier_usage, usage, osds, full_ratio),
@@ -46,12 +49,12 @@ def require_comparable(earlier: sources.Source, today: sources.Source) -> None:
     then, now = _usage(earlier).time, _usage(today).time
     if then == now:
         raise UnreadableError(
-            f"both reports were made at {now:{_TIME}}; give an earlier one to --since"
+            f"both reports were made at {now:{_TIME_FORMAT}}; give an earlier one to --since"
         )
     if then > now:
         raise UnreadableError(
-            f"--since {earlier.name} was made at {then:{_TIME}}, after the audited report of "
-            f"{now:{_TIME}}; swap the two"
+            f"--since {earlier.name} was made at {then:{_TIME_FORMAT}}, after the audited "
+            f"report of {now:{_TIME_FORMAT}}; swap the two"
         )
 
 
@@ -68,9 +71,9 @@ def _usage(source: sources.Source) -> growth.Usage:
     classes = source.report.get("osd_sum_by_class", {})
     return growth.Usage(
         time=_time(source.report, source.name),
-        size=total["kb"] << 10,
-        used=total["kb_used"] << 10,
-        used_by_class={name: sums["kb_used"] << 10 for name, sums in classes.items()},
+        size=total["kb"] * _KIB,
+        used=total["kb_used"] * _KIB,
+        used_by_class={name: sums["kb_used"] * _KIB for name, sums in classes.items()},
     )
 
 

@@ -136,12 +136,8 @@ def _read_answers(named: str, ssh_words: str, target: options.Target) -> dict[st
     from orchestrator.workstation.shells import any_cluster
 
     path = Path(named)
-    if (
-        path == texts.STANDARD_INPUT
-        or path.exists()
-        or "/" in named
-        or path.suffix in _FILE_ENDINGS
-    ):
+    looks_like_path = "/" in named or path.suffix in _FILE_ENDINGS
+    if path == texts.STANDARD_INPUT or path.exists() or looks_like_path:
         return {"report": report_files.read(path)}
     if "@" not in named and (similar_files := _files_like(named)):
         raise click.UsageError(
@@ -173,8 +169,8 @@ def _files_like(named: str) -> list[str]:
 
     A name without an extension is taken as a host, even if a file has a similar name.
     """
-    stem, _, ending_given = named.rpartition(".")
-    endings = difflib.get_close_matches(f".{ending_given}", _FILE_ENDINGS) if stem else []
+    stem, _, extension = named.rpartition(".")
+    endings = difflib.get_close_matches(f".{extension}", _FILE_ENDINGS) if stem else []
     return [stem + suffix for suffix in endings if Path(stem + suffix).is_file()]
 
 
@@ -295,7 +291,8 @@ def _source_from_facts(name: str, facts: Facts, query: Query) -> Source:
 
 def with_details(source: Source) -> Source:
     """Add the facts that only the audit needs. A source that is a report has them already."""
-    cluster, unknowns = source.cluster, source.unknowns
+    cluster = source.cluster
+    unknowns = source.unknowns
     if source.query:
         answer = source.query({"details": True})
         cluster = replace(cluster, details=answer.details) if answer else cluster
@@ -324,10 +321,7 @@ def _forecast_with_retries(query: Query, question: Mapping[str, Any]) -> Forecas
     for pause in _FORECAST_PAUSE_SECONDS:
         time.sleep(pause)
         cluster = query(question)
-        if not (cluster and cluster.forecast and cluster.forecast.transient):
+        forecast = cluster.forecast if cluster else None
+        if not (forecast and forecast.transient):
             break
-    return (
-        cluster.forecast
-        if cluster and cluster.forecast
-        else Forecast(error="it does not answer", transient=True)
-    )
+    return forecast or Forecast(error="it does not answer", transient=True)

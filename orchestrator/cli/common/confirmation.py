@@ -42,11 +42,12 @@ def run_and_ask(world: World, run: Callable[[], Result]) -> Result:
 
     If the user declines, the plan stays blocked.
     """
-    question, previous_review = _Question(), world.review
+    question = _Question()
+    previous_review = world.review
     world.review = question.block_if_unconfirmed
     try:
         result = run()
-        while question.open and not result.failed and question.ask():
+        while question.unconfirmed and not result.failed and question.ask():
             world.cache.facts.clear()
             result = run()
     finally:
@@ -68,26 +69,30 @@ def block_unconfirmed_steps(plan: Plan) -> Plan:
 
 @dataclass(slots=True)
 class _Question:
-    """The changes that still need a confirmation (`open`), and the subjects that have one."""
+    """The changes that still need a confirmation, and the subjects that have one."""
 
-    open: tuple[Change, ...] = ()
+    unconfirmed: tuple[Change, ...] = ()
     confirmed: set[str] = field(default_factory=set)
 
     def block_if_unconfirmed(self, plan: Plan) -> Plan:
-        self.open = tuple(
+        self.unconfirmed = tuple(
             change
             for change in plan.changes
             if change.needs_consent and change.subject not in self.confirmed
         )
-        return replace(plan, steps=(), blocked=_reasons(self.open)) if self.open else plan
+        return (
+            replace(plan, steps=(), blocked=_reasons(self.unconfirmed))
+            if self.unconfirmed
+            else plan
+        )
 
     def ask(self) -> bool:
-        for line in plans.warning_lines(self.open):
+        for line in plans.warning_lines(self.unconfirmed):
             ending.print_to_stderr(line)
         echo("Type yes to keep only one replica: ", nl=False, err=True)
         if _read_answer().strip() != "yes":
             return False
-        self.confirmed.update(change.subject for change in self.open)
+        self.confirmed.update(change.subject for change in self.unconfirmed)
         return True
 
 

@@ -86,7 +86,8 @@ def set_interruption_advice(advice: str) -> None:
 
 def _interrupted_text(default: str) -> str:
     context = click.get_current_context(silent=True)
-    return f"interrupted; {context.meta.get(_ADVICE_META_KEY, default) if context else default}"
+    advice = context.meta.get(_ADVICE_META_KEY, default) if context else default
+    return f"interrupted; {advice}"
 
 
 def exit_interrupted(signal_number: int, advice: str = "") -> NoReturn:
@@ -168,15 +169,11 @@ def exit_code_and_messages(
             f"a task may still run, so other workstations are locked out for up to {seconds:g} s"
         )
         is_locked = key in workstation.world.cache.held_locks
-        earlier_lines = (
-            failure_text(result.outcome),
-            *state_notes,
-            lock_warning if is_locked else "",
-        )
-        return INTERRUPTED + workstation.interruption.signal_number, (
-            *filter(None, earlier_lines),
-            f"{key}: {text}",
-        )
+        earlier_lines = [failure_text(result.outcome), *state_notes]
+        if is_locked:
+            earlier_lines.append(lock_warning)
+        messages = (*(line for line in earlier_lines if line), f"{key}: {text}")
+        return INTERRUPTED + workstation.interruption.signal_number, messages
     if result.failed and result.outcome:
         ansible_log = workstation.home.runs(key) / result.outcome.run / "stdout"
         # If the state directory could not be written, the log may be missing. Do not name it then.
@@ -212,7 +209,8 @@ def _success_lines(workstation: on_hosts.Workstation) -> list[str]:
     from orchestrator.kinds import leaving
     from orchestrator.reconcile.planner import ObjectDeletion, Release
 
-    key, mode = workstation.cluster.key, workstation.world.memory.mode
+    key = workstation.cluster.key
+    mode = workstation.world.memory.mode
     if isinstance(mode, ObjectDeletion):
         return [f"{leaving.label(resource)}: deleted" for resource in mode.objects]
     if isinstance(mode, Release):  # `orchestrator release` has undone the cluster's adoption

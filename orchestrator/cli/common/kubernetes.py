@@ -24,12 +24,12 @@ from orchestrator.model.names import ClusterKey
 from orchestrator.shared.wording import join_limited
 from orchestrator.workstation.on_hosts import Workstation
 
-MISSING = (
+MISSING_PACKAGE_MESSAGE = (
     "Kubernetes needs more packages than hosts do ({name} is missing): "
     "pip install 'ceph-orchestrator[kubernetes]'"
 )
 HIGHEST_PORT = 65535
-OF_OPERATORS_POD = ("KUBERNETES_SERVICE_HOST", "CEPH_ORCHESTRATOR_TOOLS_DIR")
+OPERATOR_POD_VARIABLES = ("KUBERNETES_SERVICE_HOST", "CEPH_ORCHESTRATOR_TOOLS_DIR")
 """If both of these environment variables are set, the command runs in the operator's pod."""
 
 
@@ -38,14 +38,14 @@ def is_targeted(target: Target) -> bool:
 
     In any other pod, such as that of a CI job, commands are for hosts.
     """
-    in_operator_pod = all(name in os.environ for name in OF_OPERATORS_POD)
+    in_operator_pod = all(name in os.environ for name in OPERATOR_POD_VARIABLES)
     return bool(target.kubeconfig) or (in_operator_pod and not target.inventories)
 
 
 def refuse_options_for_hosts(target: Target) -> None:
     if target.inventories:
         raise click.UsageError("-i is for hosts, --kubeconfig is for Kubernetes; use only one")
-    if target.password_options:  # the password options
+    if target.password_options:
         raise click.UsageError("passwords are for hosts, and not for --kubeconfig")
 
 
@@ -68,7 +68,7 @@ def import_operator() -> ModuleType:
     try:
         from orchestrator.controller import operator
     except ModuleNotFoundError as error:
-        raise click.ClickException(MISSING.format(name=error.name)) from error
+        raise click.ClickException(MISSING_PACKAGE_MESSAGE.format(name=error.name)) from error
     return operator
 
 
@@ -89,7 +89,7 @@ def build_workstation(
     `on_job` is called with the name of a temporary Job that is started to inspect the cluster.
     """
     operator = import_operator()
-    from orchestrator.workstation import on_nodes as stations
+    from orchestrator.workstation import on_nodes
 
     settings = operator.Settings(
         home=reading.state_directory(),
@@ -98,13 +98,13 @@ def build_workstation(
         namespace=_namespace(target),
     )
     manifest = _manifest(target, CHILDREN if preview else ())
-    selection = stations.ClusterSelection(
+    selection = on_nodes.ClusterSelection(
         manifest=manifest.cluster if manifest else None,
         children=manifest.children if manifest else (),
         key=_key(target),
         preview=preview and bool(manifest),
     )
-    return stations.build_kubernetes_workstation(
+    return on_nodes.build_kubernetes_workstation(
         settings, selection, view, operator.runner_for, on_job
     )
 
@@ -133,10 +133,10 @@ def stored_cluster(target: Target) -> dict[str, Any]:
     """Return the CephCluster as Kubernetes has it."""
     import_operator()
     from orchestrator.stores.kubernetes import connection
-    from orchestrator.workstation import on_nodes as stations
+    from orchestrator.workstation import on_nodes
 
     manifest = _manifest(target, warn=False)
-    selection = stations.ClusterSelection(key=manifest.cluster.key if manifest else _key(target))
+    selection = on_nodes.ClusterSelection(key=manifest.cluster.key if manifest else _key(target))
     return selection.object(connection.connect(target.kubeconfig), _namespace(target))
 
 

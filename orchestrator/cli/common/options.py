@@ -51,11 +51,11 @@ def _with_sources(command: Callable[..., R]) -> Callable[..., R]:
     """Wrap a command so that it gets -f and -R as one `Sources`, or None without -f."""
 
     @wraps(command)
-    def called(*, manifest: tuple[Path, ...], recursive: bool, **given: Any) -> R:  # noqa: ANN401
-        named = Sources(manifest, recursive, given.get("inventories", ()))
-        return command(manifest=named if manifest else None, **given)
+    def wrapper(*, manifest: tuple[Path, ...], recursive: bool, **arguments: Any) -> R:  # noqa: ANN401
+        manifest_sources = Sources(manifest, recursive, arguments.get("inventories", ()))
+        return command(manifest=manifest_sources if manifest else None, **arguments)
 
-    return called
+    return wrapper
 
 
 def _inventory(*, required: bool = False) -> Decorator:
@@ -92,7 +92,7 @@ def output_option(command: Callable[..., R]) -> Callable[..., R]:
         "--verbose",
         is_flag=True,
         expose_value=False,
-        callback=lambda context, _option, given: context.meta.update({VERBOSE: given}),
+        callback=lambda context, _option, value: context.meta.update({VERBOSE: value}),
         help="Also show Ansible's tasks.",
     )
     return form(verbose(command))
@@ -179,14 +179,16 @@ def target_options(command: Callable[..., R]) -> Callable[..., R]:
     """Add the options that select a cluster. The command gets them as the argument `target`."""
 
     @wraps(command)
-    def called(**given: Any) -> R:  # noqa: ANN401 - whatever the other options are
-        asked = passwords.pop_password_options(given)
+    def wrapper(**arguments: Any) -> R:  # noqa: ANN401 - whatever the other options are
+        password_options = passwords.pop_password_options(arguments)
         names = Target.__dataclass_fields__.keys() - {"password_options", "head_start"}
-        chosen = {name: given.pop(name) for name in names}
-        return command(target=Target(**chosen, password_options=asked), **given)
+        target_fields = {name: arguments.pop(name) for name in names}
+        return command(
+            target=Target(**target_fields, password_options=password_options), **arguments
+        )
 
-    with_target: Callable[..., R] = called
-    for option in reversed(TARGET):
+    with_target: Callable[..., R] = wrapper
+    for option in reversed(TARGET_OPTIONS):
         with_target = option(with_target)
     return with_target
 
@@ -195,27 +197,27 @@ def gathers_facts_early(command: Callable[..., R]) -> Callable[..., R]:
     """Start Ansible while the command loads, for commands that begin by gathering facts."""
 
     @wraps(command)
-    def called(*, target: Target, **given: Any) -> R:  # noqa: ANN401 - the other options
+    def wrapper(*, target: Target, **arguments: Any) -> R:  # noqa: ANN401 - the other options
         # `watching` is the option --watch. `named` is a report file or a host to ask instead.
         is_plain = not (
             target.kubeconfig
             or target.password_options
-            or given.get("watching")
-            or given.get("named")
+            or arguments.get("watching")
+            or arguments.get("named")
         )
         is_program = click.get_current_context().obj is PROGRAM
         if not (target.manifest and target.inventories and is_plain and is_program):
-            return command(target=target, **given)
+            return command(target=target, **arguments)
         from orchestrator.ansible import head_start
 
-        thorough = bool(given.get("thorough"))
+        thorough = bool(arguments.get("thorough"))
         with head_start.start_gathering_facts(target.inventories, thorough=thorough) as started:
-            return command(target=replace(target, head_start=started), **given)
+            return command(target=replace(target, head_start=started), **arguments)
 
-    return called
+    return wrapper
 
 
-TARGET = (
+TARGET_OPTIONS = (
     _manifest("Not needed with --kubeconfig."),
     name_option,
     _inventory(),

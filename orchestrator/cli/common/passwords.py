@@ -27,7 +27,7 @@ R = TypeVar("R")
 Setting = tuple[str, tuple[str, str]]
 """Identifies an Ansible setting: (environment variable, (section, option) in ansible.cfg)."""
 
-SECRET = click.Path(exists=True, dir_okay=False, resolve_path=True, path_type=Path)
+PASSWORD_FILE = click.Path(exists=True, dir_okay=False, resolve_path=True, path_type=Path)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -65,13 +65,13 @@ OPTIONS = (
     click.option(
         "--connection-password-file",
         "--conn-pass-file",
-        type=SECRET,
+        type=PASSWORD_FILE,
         help="A file with the password of SSH, or a program that prints it.",
     ),
     click.option(
         "--become-password-file",
         "--become-pass-file",
-        type=SECRET,
+        type=PASSWORD_FILE,
         help="The same for sudo.",
     ),
     click.option(
@@ -79,7 +79,7 @@ OPTIONS = (
         "--vault-pass-file",
         "vault_password_files",
         multiple=True,
-        type=SECRET,
+        type=PASSWORD_FILE,
         help="The same for encrypted variables; may be given more than once.",
     ),
 )
@@ -145,8 +145,9 @@ def prompt_for_passwords(options: PasswordOptions) -> Passwords:
         VAULT: options.vault_password_files,
     }
     files = (options.connection_password_file, options.become_password_file)
-    for path in filter(None, (*files, *options.vault_password_files)):
-        _refuse_ciphertext(path)
+    for path in (*files, *options.vault_password_files):
+        if path:
+            _refuse_ciphertext(path)
     reasons = {
         kind: _prompting_setting(kind, options, config)
         for kind, file in password_files.items()
@@ -200,13 +201,12 @@ def _prompting_setting(kind: _Kind, options: PasswordOptions, config: Config) ->
     if getattr(options, kind.option):
         return f"--{kind.option.replace('_', '-')}"
     variable, section_and_option = kind.asks
-    if not config.boolean(variable, section_and_option) or config.get(kind.file[0], kind.file[1]):
+    if not config.boolean(variable, section_and_option) or config.get(*kind.file):
         return ""
-    return (
-        variable
-        if variable in config.environment
-        else f"{section_and_option[1]} = True in {config.path}"
-    )
+    if variable in config.environment:
+        return variable
+    _, option = section_and_option
+    return f"{option} = True in {config.path}"
 
 
 def _is_interactive() -> bool:
@@ -230,10 +230,10 @@ def password_options(command: Callable[..., R]) -> Callable[..., R]:
     """Add the password options. The command gets them as the argument `asked`."""
 
     @wraps(command)
-    def called(**given: Any) -> R:  # noqa: ANN401 - whatever the other options are
-        return command(asked=pop_password_options(given), **given)
+    def wrapper(**arguments: Any) -> R:  # noqa: ANN401 - whatever the other options are
+        return command(asked=pop_password_options(arguments), **arguments)
 
-    with_options: Callable[..., R] = called
+    with_options: Callable[..., R] = wrapper
     for option in reversed(OPTIONS):
         with_options = option(with_options)
     return with_options

@@ -19,23 +19,24 @@ class Group(click.Group):
         self, ctx: click.Context, args: list[str]
     ) -> tuple[str | None, click.Command | None, list[str]]:
         """Find the command as click does, and print the warnings about its options."""
-        name, command, words = super().resolve_command(ctx, args)
+        name, command, arguments = super().resolve_command(ctx, args)
         if not ctx.resilient_parsing:  # resilient parsing means shell completion
-            for warning in _warnings(ctx, command, words):
+            for warning in _warnings(ctx, command, arguments):
                 ending.print_to_stderr(warning)
-        return name, command, words
+        return name, command, arguments
 
 
 def _warnings(
-    parent: click.Context, command: click.Command | None, words: list[str]
+    parent: click.Context, command: click.Command | None, arguments: list[str]
 ) -> Iterator[str]:
-    """Yield a warning for each repeated option of the subcommand that `words` selects."""
-    while isinstance(command, click.Group) and words and words[0] in command.commands:
-        command, words = command.commands[words[0]], words[1:]
+    """Yield a warning for each repeated option of the subcommand that `arguments` selects."""
+    while isinstance(command, click.Group) and arguments and arguments[0] in command.commands:
+        command = command.commands[arguments[0]]
+        arguments = arguments[1:]
     if command is None:
         return
     parser = command.make_parser(click.Context(command, parent, resilient_parsing=True))
-    values, _, occurrences = parser.parse_args(list(words))
+    values, _, occurrences = parser.parse_args(list(arguments))
     for option, times in Counter(occurrences).items():
         if times > 1 and _takes_one_value(option):
             yield (

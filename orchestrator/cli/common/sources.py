@@ -94,18 +94,19 @@ class Sources:
 def parse_paths(values: Iterable[str]) -> Iterator[Path]:
     """Yield the paths in the values of `-f`. One value may list several, with commas."""
     for value in values:
-        for word in [value] if _exists(value) else value.split(","):
-            if word.startswith(("http://", "https://")):
+        names = [value] if _exists(value) else value.split(",")
+        for name in names:
+            if name.startswith(("http://", "https://")):
                 text = "a URL is not fetched; remedy: download the file, or pipe it into -f -"
                 raise click.BadParameter(text)
-            if not _exists(word):
-                raise click.BadParameter(f"File {word!r} does not exist.")
-            yield Path(word)
+            if not _exists(name):
+                raise click.BadParameter(f"File {name!r} does not exist.")
+            yield Path(name)
 
 
-def _exists(word: str) -> bool:
+def _exists(name: str) -> bool:
     # Reject "", as from an unset shell variable. Path("") would be the current folder.
-    return bool(word and _matches(Path(word)))
+    return bool(name and _matches(Path(name)))
 
 
 def _matches(path: Path) -> list[Path]:
@@ -116,7 +117,6 @@ def _matches(path: Path) -> list[Path]:
 
 
 def _is_manifest(file: Path) -> bool:
-    has_manifest_name = file.suffix.lower() in _ENDINGS and not file.name.startswith(
-        _IGNORED_PREFIXES
-    )
+    is_ignored = file.name.startswith(_IGNORED_PREFIXES)
+    has_manifest_name = file.suffix.lower() in _ENDINGS and not is_ignored
     return has_manifest_name and not texts.is_stream(file)

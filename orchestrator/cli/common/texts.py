@@ -9,7 +9,7 @@ import click
 from orchestrator.shared import ciphertext
 
 STANDARD_INPUT = Path("-")
-_MARKS = (
+_BYTE_ORDER_MARKS = (
     (codecs.BOM_UTF8, "utf-8-sig"),
     (codecs.BOM_UTF16_LE, "utf-16"),
     (codecs.BOM_UTF16_BE, "utf-16"),
@@ -41,7 +41,7 @@ def read_manifest_text(path: Path) -> str:
 
 
 def encoding_of(content: bytes) -> str:
-    return next((name for mark, name in _MARKS if content.startswith(mark)), "utf-8")
+    return next((name for mark, name in _BYTE_ORDER_MARKS if content.startswith(mark)), "utf-8")
 
 
 def _read_text(path: Path) -> str:
@@ -49,10 +49,10 @@ def _read_text(path: Path) -> str:
     try:
         decoded = content.decode(encoding_of(content))
     except UnicodeDecodeError as error:
-        words = "is no text in UTF-8; remedy: name a YAML file, or save it in UTF-8"
+        problem = "is no text in UTF-8; remedy: name a YAML file, or save it in UTF-8"
         if encrypted := ciphertext.problem_of_file(content.decode(errors="replace")):
-            words = f"{encrypted}; remedy: {ciphertext.REMEDY}"
-        raise click.UsageError(f"{source_name(path)}: {words}") from error
+            problem = f"{encrypted}; remedy: {ciphertext.REMEDY}"
+        raise click.UsageError(f"{source_name(path)}: {problem}") from error
     return decoded.replace("\r\n", "\n").replace("\r", "\n")
 
 

@@ -60,10 +60,11 @@ def daemons(target: options.Target, types: tuple[str, ...], output: str) -> None
         echo(documents.dumps(lists.document(rows, facts), output))
     if not roster.rows(facts) and all(host.reachable for host in facts.hosts.values()):
         ending.print_to_stderr("there is no cluster yet; `orchestrator run` makes it")
-    for host in (host for host in facts.hosts.values() if not host.reachable):
-        ending.print_to_stderr(
-            f"Warning: the daemons of {host.name} are unknown: {escaping.quoted(host.error)}"
-        )
+    for host in facts.hosts.values():
+        if not host.reachable:
+            ending.print_to_stderr(
+                f"Warning: the daemons of {host.name} are unknown: {escaping.quoted(host.error)}"
+            )
 
 
 def quiet_workstation(target: options.Target, *, plans: bool = False) -> on_hosts.Workstation:
@@ -104,7 +105,8 @@ def gather_facts(workstation: on_hosts.Workstation) -> Facts:
     from orchestrator.stores import files
     from orchestrator.workstation.procedures import mon_playbooks
 
-    key, facts = workstation.cluster.key, mon_playbooks.gather_facts(workstation)
+    key = workstation.cluster.key
+    facts = mon_playbooks.gather_facts(workstation)
     names = [daemon.name for host in facts.hosts.values() for daemon in host.daemons]
     files.add_hints(
         workstation.home,
@@ -119,8 +121,8 @@ def named(rows: Sequence[Listed], name: str) -> list[Listed]:
     matches = [row for row in rows if row.name == name]
     matches = matches or [row for row in rows if row.belongs_to(name) and name not in TYPES]
     if not matches:
-        alike = difflib.get_close_matches(name, [row.name for row in rows], cutoff=0.3)
-        hint = f", such as {', '.join(sorted(alike))}" if alike else ""
+        similar_names = difflib.get_close_matches(name, [row.name for row in rows], cutoff=0.3)
+        hint = f", such as {', '.join(sorted(similar_names))}" if similar_names else ""
         raise click.UsageError(
             f"there is no daemon {name}; `orchestrator daemons` has the names{hint}"
         )

@@ -14,8 +14,9 @@ from orchestrator.cli.common import ending, options
 from orchestrator.cli.daily import daemons
 from orchestrator.console.output import echo
 
-_UNITS = {"s": 1, "m": 60, "h": 3600, "d": 86400}
+_SECONDS_BY_UNIT = {"s": 1, "m": 60, "h": 3600, "d": 86400}
 _DEFAULT_TAIL_LINES = 200
+_ALL_LINES = -1
 
 
 def seconds_ago(_context: click.Context, _option: click.Parameter, text: str | None) -> int:
@@ -24,7 +25,7 @@ def seconds_ago(_context: click.Context, _option: click.Parameter, text: str | N
         return 0
     if re.fullmatch(r"(?:[0-9]{1,6}[smhd]){1,4}", text):
         parts = re.findall(r"([0-9]{1,6})([smhd])", text)
-        return max(1, sum(int(number) * _UNITS[unit] for number, unit in parts))
+        return max(1, sum(int(number) * _SECONDS_BY_UNIT[unit] for number, unit in parts))
     try:
         age = datetime.now(UTC) - datetime.fromisoformat(text).astimezone()
     except ValueError:
@@ -38,16 +39,16 @@ class _Command(click.Command):
     """Reads -f as --follow, unless a manifest comes after it as in our other commands."""
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
-        def is_manifest(word: str) -> bool:
+        def is_manifest(arg: str) -> bool:
             marks = ("/", ".yaml", ".yml", ".json")
-            looks_like_path = not word.startswith("-") and any(mark in word for mark in marks)
-            return word == "-" or looks_like_path or os.path.lexists(word)
+            looks_like_path = not arg.startswith("-") and any(mark in arg for mark in marks)
+            return arg == "-" or looks_like_path or os.path.lexists(arg)
 
-        words = [
-            "--follow" if word == "-f" and not is_manifest(next_word) else word
-            for word, next_word in zip(args, [*args[1:], ""], strict=False)
+        rewritten_args = [
+            "--follow" if arg == "-f" and not is_manifest(next_arg) else arg
+            for arg, next_arg in zip(args, [*args[1:], ""], strict=False)
         ]
-        return super().parse_args(ctx, words)
+        return super().parse_args(ctx, rewritten_args)
 
 
 @click.command(cls=_Command)
@@ -83,7 +84,7 @@ def logs(  # noqa: PLR0913 - one for each option
     if any(other.name != row.name for other in rows):
         raise click.UsageError(f"name one of {', '.join(match.name for match in rows)}")
     if tail is None:
-        tail = -1 if since else _DEFAULT_TAIL_LINES
+        tail = _ALL_LINES if since else _DEFAULT_TAIL_LINES
     with daemons.opened_shell(target, workstation) as shell:
         shell.connect([row.host] if row.host else [])
         command = shell.log(row, since=since, tail=tail, follow=follow)

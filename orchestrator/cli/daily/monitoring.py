@@ -21,8 +21,9 @@ def monitoring(target: options.Target, file: str) -> None:
     if target.kubeconfig:
         raise click.UsageError("this is for hosts; in Kubernetes, set spec.monitoring.enabled")
     workstation = daemons.quiet_workstation(target)
-    daemons.gather_facts(workstation)
-    cluster, facts = workstation.cluster, workstation.world.cache.facts[workstation.cluster.key]
+    daemons.gather_facts(workstation)  # this fills the cache that is read below
+    cluster = workstation.cluster
+    facts = workstation.world.cache.facts[cluster.key]
     if file == "targets":
         unreachable = [host.name for host in facts.hosts.values() if not host.reachable]
         if unreachable or facts.cluster is None:

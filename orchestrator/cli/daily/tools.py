@@ -10,7 +10,7 @@ from orchestrator.cli.common import ending, options
 from orchestrator.cli.daily import daemons
 
 # The arguments with which each program reads or writes a local file.
-_WITH_FILES = {
+_FILE_ARGUMENTS = {
     "ceph": {"-i", "-o", "--in-file", "--out-file"},
     "rbd": {"export", "import", "export-diff", "import-diff"},
     "rados": {"get", "put", "append", "export", "import"},
@@ -30,7 +30,8 @@ def _command(program: str) -> click.Command:
     @options.target_options
     @ending.report_user_errors
     def run(target: options.Target, words: tuple[str, ...]) -> NoReturn:
-        if "-" not in words and _WITH_FILES[program] & {word.partition("=")[0] for word in words}:
+        names_a_file = any(word.partition("=")[0] in _FILE_ARGUMENTS[program] for word in words)
+        if names_a_file and "-" not in words:
             ending.print_to_stderr(
                 f"Warning: {program} does not run here, so that file is not one of yours; "
                 "write - for standard input or output"
@@ -48,4 +49,4 @@ def _command(program: str) -> click.Command:
     return run
 
 
-COMMANDS = tuple(map(_command, _WITH_FILES))
+COMMANDS = tuple(map(_command, _FILE_ARGUMENTS))

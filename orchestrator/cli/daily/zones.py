@@ -24,12 +24,12 @@ _FLAGS_THAT_NEED_NO_ZONE = (
 )
 
 
-def arguments(words: Sequence[str], workstation: on_hosts.Workstation) -> list[str]:
+def arguments(user_args: Sequence[str], workstation: on_hosts.Workstation) -> list[str]:
     """Return the zone flags to add to the user's arguments, or [] if none are needed."""
     if (
-        not words
-        or words[0] in _MULTISITE_COMMANDS
-        or any(word.replace("_", "-").startswith(_FLAGS_THAT_NEED_NO_ZONE) for word in words)
+        not user_args
+        or user_args[0] in _MULTISITE_COMMANDS
+        or any(arg.replace("_", "-").startswith(_FLAGS_THAT_NEED_NO_ZONE) for arg in user_args)
     ):
         return []
     facts = daemons.gather_facts(workstation)
@@ -44,7 +44,8 @@ def of_only_store(stores: Sequence[str], facts: Facts) -> list[str]:
     If the manifest has no store, the stores are recognised by their pools.
     """
     stores = stores or foreign_gateways.zones_with_pools(facts.cluster)
-    choices = sorted({_flags(store, facts) for store in stores} - {()})
+    flags_of_stores = {_flags(store, facts) for store in stores}
+    choices = sorted(flags for flags in flags_of_stores if flags)
     if len(choices) != 1:
         listed = "".join(f"\n  {' '.join(flags)}" for flags in choices)
         raise click.UsageError(

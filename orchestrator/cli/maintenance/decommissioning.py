@@ -46,7 +46,7 @@ from orchestrator.workstation.procedures import maintenance, requests
 
 Propose = Callable[[Facts], RequestChange]
 ProposeForSpec = Callable[[CephClusterSpec, Facts], RequestChange]
-_STORED = (
+_STORED_MESSAGE = (
     "the request is stored in the cluster; `orchestrator run`, `run --watch` or the "
     "operator continues it, and `orchestrator plan` shows the progress"
 )
@@ -68,16 +68,15 @@ def carry_out_for_spec(call: Invocation, propose: ProposeForSpec) -> NoReturn:
         step for step in session.plan.steps if not isinstance(step, DecommissionStep)
     )
     if other_steps or session.plan.blocked:
-        rest = Plan(steps=other_steps, blocked=session.plan.blocked)
-        call.say(
-            f"\nThe rest of the plan for {plans.plan_text(session.workstation.cluster.key, rest)}"
-        )
+        other_plan = Plan(steps=other_steps, blocked=session.plan.blocked)
+        other_plan_text = plans.plan_text(session.workstation.cluster.key, other_plan)
+        call.say(f"\nThe rest of the plan for {other_plan_text}")
     if call.check:
         sys.exit(ending.PENDING if session.step else ending.plan_exit_code(session.plan))
     if session.step or other_steps:
         confirm(yes=call.yes)
     session.store()
-    ending.set_interruption_advice(_STORED)  # the advice to print after Ctrl-C from now on
+    ending.set_interruption_advice(_STORED_MESSAGE)  # the advice to print after Ctrl-C from now on
     session.finish(session.reconcile())
 
 
@@ -131,7 +130,7 @@ class _Session:
         )
         if self.workstation.cluster.deleting:
             ending.refuse("the cluster is being deleted")
-        facts = self._plan_and_facts()[1]
+        _, facts = self._plan_and_facts()
         self._proposal = _proposal(propose, self.workstation.cluster.spec, facts)
         self.plan = one_round.plan_for_predicted_facts(
             self.workstation.cluster, self.workstation.world, self._proposal.predict_facts(facts)
@@ -173,15 +172,16 @@ class _Session:
             seconds=limit if self._call.wait else 0, sleep=self._sleep, clock=time.monotonic
         )
         return requests.run_until_done(
-            self._proposal, self._run_or_plan, timeout, self._say_waiting
+            self._proposal, self._run_or_plan, timeout, self._print_waiting
         )
 
     def _sleep(self, seconds: float) -> None:
         time.sleep(seconds)
         self.workstation.world.cache.facts.clear()  # so that the next attempt gathers new facts
 
-    def _say_waiting(self, plan: Plan) -> None:
-        for reason in [blocker for blocker in plan.blocked if blocker.transient] or plan.blocked:
+    def _print_waiting(self, plan: Plan) -> None:
+        transient_reasons = [reason for reason in plan.blocked if reason.transient]
+        for reason in transient_reasons or plan.blocked:
             if self._call.output == "json":
                 self._view.on_wait(reason)
             elif reason not in self._waited_for:
@@ -226,12 +226,8 @@ class _Session:
             ending.stop(ending.BLOCKED, "somebody has changed the request, or taken it back")
         if self._is_carried_out(result):
             ending.stop(ending.CONVERGED, "done")
-        ending.stop(
-            ending.BLOCKED
-            if self._call.wait or requests.is_stuck(result.plan)
-            else ending.CONVERGED,
-            _STORED,
-        )
+        is_blocked = self._call.wait or requests.is_stuck(result.plan)
+        ending.stop(ending.BLOCKED if is_blocked else ending.CONVERGED, _STORED_MESSAGE)
 
 
 def _proposal(propose: ProposeForSpec, spec: CephClusterSpec, facts: Facts) -> RequestChange:

@@ -106,9 +106,10 @@ def reboot(
         raise click.UsageError("--cancel has no --check")
     if not cancel and bool(arguments["names"]) == every:  # exactly one of the two is needed
         raise click.UsageError("name hosts, or use --all")
-    timeout, allow_partial = arguments.pop("timeout"), arguments.pop("allow_partial")
-    call = reboot_dialog.build(target, RebootOptions(**arguments), timeout)
+    timeout = arguments.pop("timeout")
+    allow_partial = arguments.pop("allow_partial")
+    procedure = reboot_dialog.build(target, RebootOptions(**arguments), timeout)
     if cancel:
-        call.cancel()
+        procedure.cancel()
     else:
-        reboot_dialog.carry_out(call, check=check, yes=yes, allow_partial=allow_partial)
+        reboot_dialog.carry_out(procedure, check=check, yes=yes, allow_partial=allow_partial)

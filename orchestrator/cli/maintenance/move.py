@@ -58,9 +58,10 @@ def _request(target: options.Target, action: str, final_message: str) -> NoRetur
         workstation, "objects.yml", variables
     ):
         ending.stop(ending.CONVERGED, final_message)
-    cluster, plan = daemons.gather_facts(workstation).cluster, workstation.plan()[0]
+    cluster = daemons.gather_facts(workstation).cluster
+    plan, _ = workstation.plan()
     # `cluster.requests` is what commands such as this one have stored in the mons.
-    if not (cluster and plan.admin_host) or not cluster.requests.are_known:
+    if not (cluster and plan.admin_host and cluster.requests.are_known):
         raise click.ClickException("the mons do not answer; `orchestrator plan` says why")
     if not cluster.move:
         ending.print_to_stderr("no throttled backfill is under way, so nothing was changed")

@@ -10,11 +10,11 @@ from orchestrator.cli.maintenance.request_options import EXIT_CODES, Invocation
 from orchestrator.model.names import OsdId
 
 
-def _parse_ids(_context: click.Context, _option: click.Parameter, words: list[str]) -> list[OsdId]:
-    for word in words:
-        if not re.fullmatch(r"(osd\.)?[0-9]{1,9}", word):
-            raise click.BadParameter(f"{word!r} is not the id of an OSD, such as 3 or osd.3")
-    return sorted({OsdId(int(word.removeprefix("osd."))) for word in words})
+def _parse_ids(_context: click.Context, _option: click.Parameter, names: list[str]) -> list[OsdId]:
+    for name in names:
+        if not re.fullmatch(r"(osd\.)?[0-9]{1,9}", name):
+            raise click.BadParameter(f"{name!r} is not the id of an OSD, such as 3 or osd.3")
+    return sorted({OsdId(int(name.removeprefix("osd."))) for name in names})
 
 
 ids_argument = click.argument("ids", metavar="ID...", nargs=-1, required=True, callback=_parse_ids)

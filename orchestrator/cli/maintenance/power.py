@@ -16,7 +16,7 @@ from orchestrator.shared.wording import join_limited
 if TYPE_CHECKING:
     from orchestrator.workstation.procedures.power import Power
 
-_MOST_CLIENTS = 50
+_MAX_CLIENTS_SHOWN = 50
 _yes_option = click.option("-y", "--yes", is_flag=True, help="Go on without asking.")
 _timeout_option = click.option(
     "--timeout",
@@ -44,12 +44,12 @@ def shutdown(target: options.Target, timeout: float, *, yes: bool, check: bool) 
     from orchestrator.cli.maintenance import decommissioning
     from orchestrator.workstation.procedures import power as procedure
 
-    power = _build(target, timeout)
+    power = _build_procedure(target, timeout)
     echo(f"shut down {power.workstation.cluster.key}: stop gateways, MDS, mgrs and OSDs, then mons")
     if power.facts.cluster:
         with daemons.opened_shell(target, power.workstation) as shell:
             clients = procedure.connected_clients(shell, power.facts)
-        listed = join_limited(clients, _MOST_CLIENTS) or "none"
+        listed = join_limited(clients, _MAX_CLIENTS_SHOWN) or "none"
         echo(escaping.line(f"clients that are connected, and would hang: {listed}"))
         echo("clients of S3 and NFS are not known to Ceph")
     if power.unreachable:
@@ -81,8 +81,9 @@ def start(target: options.Target, timeout: float, *, yes: bool, without_quorum: 
     """
     from orchestrator.cli.maintenance import decommissioning
 
-    power = _build(target, timeout)
-    if not power.note and not any(host.shutdown for host in power.facts.hosts.values()):
+    power = _build_procedure(target, timeout)
+    is_shut_down = bool(power.note) or any(host.shutdown for host in power.facts.hosts.values())
+    if not is_shut_down:
         ending.refuse("the cluster is not shut down; `orchestrator run` starts what is stopped")
     if without_quorum:
         power.let_go()
@@ -101,7 +102,7 @@ def start(target: options.Target, timeout: float, *, yes: bool, without_quorum: 
     echo(f"{power.workstation.cluster.key}: started{missing}")
 
 
-def _build(target: options.Target, timeout: float) -> Power:
+def _build_procedure(target: options.Target, timeout: float) -> Power:
     from orchestrator.cli.common import kubernetes
     from orchestrator.workstation.procedures import power
 
@@ -109,17 +110,21 @@ def _build(target: options.Target, timeout: float) -> Power:
     facts = daemons.gather_facts(workstation)
     if not any(host.daemons for host in facts.hosts.values()):
         ending.refuse("no host that answers has a daemon of this cluster")
-    of_platform: power.Daemons = power.OnHosts(workstation, facts)
+    platform_daemons: power.Daemons = power.OnHosts(workstation, facts)
     if kubernetes.is_targeted(target):
         from orchestrator.stores.kubernetes.connection import connect
         from orchestrator.workstation.procedures.power_on_nodes import OnNodes
 
-        of_platform = OnNodes(
+        platform_daemons = OnNodes(
             connection=connect(target.kubeconfig),
             key=workstation.cluster.key,
             silent_nodes=[host.name for host in facts.hosts.values() if not host.reachable],
             wait_seconds=timeout,
         )
     return power.Power(
-        workstation=workstation, facts=facts, daemons=of_platform, wait_seconds=timeout, say=echo
+        workstation=workstation,
+        facts=facts,
+        daemons=platform_daemons,
+        wait_seconds=timeout,
+        say=echo,
     )

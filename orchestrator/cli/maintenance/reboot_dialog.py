@@ -20,8 +20,9 @@ from orchestrator.workstation.procedures.reboot import GO_ON, Reboot, RebootOpti
 
 def build(target: options.Target, arguments: RebootOptions, timeout: float) -> Reboot:
     """Check the user's playbooks, refuse Kubernetes nodes, and return the reboot procedure."""
-    for path in filter(None, (arguments.before, arguments.after)):
-        _require_playbook(path)
+    for path in (arguments.before, arguments.after):
+        if path:
+            _require_playbook(path)
     workstation = workstations.build_workstation(target, reading.quiet_progress_view())
     # `places_daemons` is true in Kubernetes, where a scheduler places the daemons.
     if daemons.gather_facts(workstation).platform.places_daemons:
@@ -38,7 +39,7 @@ def carry_out(reboot: Reboot, *, check: bool, yes: bool, allow_partial: bool) ->
     except RefusedError as error:
         ending.refuse(str(error))
     if not host_groups:
-        _end_if_partial(reboot, "", allow_partial=allow_partial)
+        _end_if_partial(reboot, advice="", allow_partial=allow_partial)
         return
     if check:
         sys.exit(ending.PENDING)
@@ -64,5 +65,7 @@ def _require_playbook(path: Path) -> None:
     except yaml.YAMLError as error:
         raise click.UsageError(f"{path} is not YAML: {error}") from None
     play_keys = {"hosts", "import_playbook", "ansible.builtin.import_playbook"}
-    if not (isinstance(plays, list) and plays and all(play_keys & {*play} for play in plays)):
+    if not (
+        isinstance(plays, list) and plays and all(play_keys.intersection(play) for play in plays)
+    ):
         raise click.UsageError(f"{path} is no playbook; it must begin like `- hosts: all`")

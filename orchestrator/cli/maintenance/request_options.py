@@ -63,11 +63,11 @@ def shared_options(command: Callable[..., None]) -> Callable[..., None]:
     """
 
     @wraps(command)
-    def called(**given: Any) -> None:  # noqa: ANN401 - whatever the other options are
-        shared = {name: given.pop(name) for name in Invocation.__dataclass_fields__}
-        command(Invocation(**shared), **given)
+    def wrapper(**arguments: Any) -> None:  # noqa: ANN401 - whatever the other options are
+        shared = {name: arguments.pop(name) for name in Invocation.__dataclass_fields__}
+        command(Invocation(**shared), **arguments)
 
-    decorated: Callable[..., None] = called
+    decorated: Callable[..., None] = wrapper
     for option in reversed(_OPTIONS):
         decorated = option(decorated)
     return decorated

@@ -59,7 +59,8 @@ def restart(  # noqa: PLR0913 - one for each option
         raise click.UsageError("name daemons, or a --type; or use --cancel without both")
     view = reading.progress_view(output)
     workstation = workstations.build_workstation(target, view)
-    facts, plan = daemons.gather_facts(workstation), workstation.plan()[0]
+    facts = daemons.gather_facts(workstation)
+    plan, _ = workstation.plan()
     # `admin_host` is the host on which `ceph` commands run.
     if facts.cluster is None or plan.admin_host is None or workstation.cluster.deleting:
         ending.refuse("the cluster cannot be changed now; `orchestrator plan` says why")
@@ -73,7 +74,8 @@ def restart(  # noqa: PLR0913 - one for each option
     if check or not chosen:
         sys.exit(ending.PENDING if chosen else ending.CONVERGED)
     keys = [StoredRequests.restarts.key(name) for name in chosen]
-    keys_to_add, keys_to_remove = ([], keys) if cancel else (keys, [])
+    keys_to_add = [] if cancel else keys
+    keys_to_remove = keys if cancel else []
     store_outcome = workstation.store_requests(plan, keys_to_add, keys_to_remove)
     mon_playbooks.require_ok(workstation, store_outcome)
     if cancel:
@@ -115,10 +117,10 @@ def _choose(
     from orchestrator.workstation.procedures import restart as restarting
 
     # A `row` describes one process, like a line of `orchestrator daemons`.
-    addons = roster.auxiliary_processes(facts)
-    if addon := next((row for row in addons if {row.name, row.service} & {*names}), None):
-        command = supervisor.restart_command(addon.unit)
-        raise click.UsageError(f"{addon.name} is no daemon of Ceph; on {addon.host}: {command}")
+    for addon in roster.auxiliary_processes(facts):
+        if addon.name in names or addon.service in names:
+            command = supervisor.restart_command(addon.unit)
+            raise click.UsageError(f"{addon.name} is no daemon of Ceph; on {addon.host}: {command}")
     rows = roster.rows(in_service.without_decommissioned(facts))
     chosen = [row for row in rows if row.type in types]
     chosen += (row for name in names for row in daemons.named(rows, name))

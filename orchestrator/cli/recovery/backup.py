@@ -56,7 +56,7 @@ def backup(target: options.Target, file: Path | None, recipients: tuple[str, ...
         raise click.UsageError(f"-o {file} exists, and is never overwritten; choose another name")
     if not (file.parent.is_dir() and os.access(file.parent, os.W_OK)):
         raise click.UsageError(f"-o {file}: {file.parent} is not a folder that you may write to")
-    keys = [key for given in recipients for key in _public_keys(given)]
+    keys = [key for recipient in recipients for key in _public_keys(recipient)]
     # With `recorded`, the cluster stores the time of this backup.
     cluster = _saver(target)(file, keys, recorded=True)
     echo_line(f"{cluster}: saved in {file}; keep it outside the cluster")
@@ -127,15 +127,15 @@ def _names_cluster(target: options.Target) -> bool:
     return bool(target.manifest or target.inventories or target.kubeconfig or target.namespace)
 
 
-def _public_keys(given: str) -> list[str]:
+def _public_keys(recipient: str) -> list[str]:
     """Return the keys of one --recipient, which is a public key or a file of such keys."""
     from orchestrator.cli.common import texts
 
     try:
         # Path.exists raises an error for an RSA key, which is too long for the name of a file.
-        if os.path.exists(given):  # noqa: PTH110
-            return age.recipients(texts.read_manifest_text(Path(given)), given)
-        return age.recipients(given, "--recipient, which names no file,")
+        if os.path.exists(recipient):  # noqa: PTH110
+            return age.recipients(texts.read_manifest_text(Path(recipient)), recipient)
+        return age.recipients(recipient, "--recipient, which names no file,")
     except BackupError as error:
         raise click.UsageError(str(error)) from error
 

@@ -49,7 +49,7 @@ def recover(  # noqa: PLR0913 - one for each option
     from orchestrator.cli.common import kubernetes
     from orchestrator.cli.recovery import recover_hosts
 
-    # `patience` is the value of --timeout, in seconds.
+    timeout_seconds = patience
     if (file is None) != (identity is None):
         raise click.UsageError("name the backup with --from, and its private key with --identity")
     try:
@@ -60,9 +60,9 @@ def recover(  # noqa: PLR0913 - one for each option
 
             # This call ends the process, so the code after it runs only for a cluster on hosts.
             recover_kubernetes.recover(
-                target, backup, check=check, yes=yes, lost=lost, patience=patience
+                target, backup, check=check, yes=yes, lost=lost, patience=timeout_seconds
             )
-        command = recover_hosts.Command(target, backup, lost, patience, lock_seconds)
+        command = recover_hosts.Command(target, backup, lost, timeout_seconds, lock_seconds)
         command.recover(check=check, yes=yes)
     except BackupError as error:
         ending.print_to_stderr(f"Error: {file}: {error}")

@@ -64,21 +64,22 @@ class Command:
     def _restore_quorum(self, procedure: Recover, *, check: bool, yes: bool) -> Recovery:
         """Show the recovery plan and carry it out. Exit if it is blocked, or with `check`."""
         # `home` is the workstation's state directory, and `key` the cluster's namespace and name.
-        home, key = procedure.workstation.home, procedure.workstation.cluster.key
+        home = procedure.workstation.home
+        key = procedure.workstation.cluster.key
         with nullcontext() if check else files.FileLock(home).hold(key):
             plan = procedure.propose()
             echo(recoveries.plan_text(key, plan))
             if plan.blocked or check:
                 sys.exit(ending.BLOCKED if plan.blocked else ending.PENDING)
             if not yes:
-                self._ask(procedure, plan)
+                self._confirm(procedure, plan)
             # `owner` identifies this workstation in the cluster's lock, which expires after
             # `seconds`.
             owner = replace(files.ensure_lock_owner(home, key), seconds=self.lock_seconds)
             procedure.carry_out(plan, owner)
         return plan
 
-    def _ask(self, procedure: Recover, plan: Recovery) -> None:
+    def _confirm(self, procedure: Recover, plan: Recovery) -> None:
         """Make the user type the cluster's name. Refuse if the plan has changed meanwhile."""
         prompted_at = time.monotonic()
         confirmation.require_name(self.target, procedure.workstation.cluster.key.name)
