@@ -42,20 +42,20 @@ class DatedAuditReport(findings.AuditReport):
     history: History | None
 
 
-def text(shown: DatedAuditReport, *, whole: bool) -> str:
-    """Format the audit `shown` and its history. With `whole`, show all findings in full."""
-    todays_audit = findings.text(shown, whole=whole)
-    if not shown.history:
+def text(report: DatedAuditReport, *, whole: bool) -> str:
+    """Format the audit and its history. With `whole`, show all findings in full."""
+    todays_audit = findings.text(report, whole=whole)
+    if not report.history:
         return todays_audit
-    rows = (f"  {label:<7}{cell}" for label, cell in shown.history.rows)
-    return todays_audit + "\n\n" + escaping.lines([f"{shown.history.heading}:", *rows])
+    rows = (f"  {label:<7}{cell}" for label, cell in report.history.rows)
+    return todays_audit + "\n\n" + escaping.lines([f"{report.history.heading}:", *rows])
 
 
-def document(shown: DatedAuditReport) -> dict[str, Any]:
+def document(report: DatedAuditReport) -> dict[str, Any]:
     return {
-        **findings.document(shown),
-        "reported_at": shown.reported_at and shown.reported_at.isoformat(),
-        **({"since": _history_document(shown.history)} if shown.history else {}),
+        **findings.document(report),
+        "reported_at": report.reported_at.isoformat() if report.reported_at else None,
+        **({"since": _history_document(report.history)} if report.history else {}),
     }
 
 
@@ -72,7 +72,7 @@ def _change_rows(changes: Changes) -> Iterator[tuple[str, str]]:
 def _describe(change: Change) -> str:
     """Describe a new or gone finding by its code and the first line of its evidence."""
     names = f" for {join_limited(change.affected, _MAX_NAMES)}" if change.affected else ""
-    more = f" (and {len(change.evidence) - 1} more)" if change.evidence[1:] else ""
+    more = f" (and {len(change.evidence) - 1} more)" if len(change.evidence) > 1 else ""
     return f"{change.severity!s} {change.code}{names}: {change.evidence[0]}{more}"
 
 
@@ -92,7 +92,8 @@ def _prediction(outlook: Outlook, growth: Growth) -> str:
 
     `outlook.fill` is the fraction of its capacity that is used. The caller adds the subject.
     """
-    fill, limit = f"is at {outlook.fill:.0%}", f"full ({growth.full_ratio:.0%})"
+    fill = f"is at {outlook.fill:.0%}"
+    limit = f"full ({growth.full_ratio:.0%})"
     rate = f"{format_bytes(abs(outlook.bytes_per_day))} a day"
     if outlook.days_left == 0:
         return f"{fill}: it is {limit} already"
@@ -156,6 +157,6 @@ def _outlook_document(outlook: Outlook | None, growth: Growth) -> dict[str, Any]
         "name": outlook.name,
         "fill": round(outlook.fill, 4),
         "bytes_per_day": round(outlook.bytes_per_day),
-        "days_left": outlook.days_left and round(outlook.days_left, 1),
+        "days_left": None if outlook.days_left is None else round(outlook.days_left, 1),
         "full_on": _full_on(outlook, growth),
     }

@@ -34,7 +34,7 @@ _REDEPLOYS = {Action.REPAIR, Action.UPDATE, Action.UPGRADE, Action.RESTART}
 _SINGLE_HOST_BLOCKERS = {"HostUnreachable", "HostFailed"}
 LARGE_RUN = 80
 """In a run with more changes than this, the finished ones are summed up instead of listed."""
-_SERVING_WORDS = {DaemonType.MON: "in quorum", DaemonType.MGR: "up", DaemonType.OSD: "up"}
+_SERVING_STATES = {DaemonType.MON: "in quorum", DaemonType.MGR: "up", DaemonType.OSD: "up"}
 
 
 @dataclass(slots=True)
@@ -109,18 +109,21 @@ class Checklist:
             begun.applied |= begun.step is result.step and not result.failed
         if result.facts is None or not self._unfinished:
             return
-        plan, serving = result.plan, overview.serving(result.facts)
+        plan = result.plan
+        serving = overview.serving(result.facts)
         self._count(plan)
         pending = {_key(change) for change in self._changes(plan)}
         queued = {name for names in _restart_queues(plan).values() for name in names}
-        self.time_left = self.time_left if queued else ""
+        if not queued:
+            self.time_left = ""
         blocked = {reason.subject for reason in plan.blocked if reason.subject}
         unfinished_subjects = {*blocked, *(change.subject for change in self._changes(plan))}
         # `lineage` has a subject and everything that it is part of, such as the pool of a quota.
-        touched = {whole for subject in unfinished_subjects for whole in subject.lineage}
+        unfinished_lineage = {whole for subject in unfinished_subjects for whole in subject.lineage}
         osds = {(device.host, device.disk.stable_path): device.osds for device in plan.devices}
         for key, begun in tuple(self._unfinished.items()):
-            subject, daemons = begun.change.subject, _daemons_that_must_serve(begun, osds)
+            subject = begun.change.subject
+            daemons = _daemons_that_must_serve(begun, osds)
             if key in pending or subject in blocked or daemons is None:
                 continue
             if subject in queued and begun.change.action in {Action.RESTART, Action.UPGRADE}:
@@ -128,7 +131,9 @@ class Checklist:
             # Even if its playbook has failed, the facts may prove that the change was applied.
             started_daemons = bool(daemons) and begun.change.action in _STARTS
             matches_manifest = (
-                bool(serving) and touched.isdisjoint(subject.lineage) and _was_compared(begun, plan)
+                bool(serving)
+                and unfinished_lineage.isdisjoint(subject.lineage)
+                and _was_compared(begun, plan)
             )
             is_applied = begun.applied or started_daemons or matches_manifest
             if is_applied and all(
@@ -147,21 +152,24 @@ class Checklist:
         if self.is_large:
             self._tally.add(_participle(begun.verb), change)
             return
-        name, words = label(change), [_participle(begun.verb)]
+        name = label(change)
+        details = [_participle(begun.verb)]
         if change.differs:
-            text, first = deltas.text(change.differs), change.differs[0].label
+            text = deltas.text(change.differs)
+            first = change.differs[0].label
             # The label of an option already ends with the setting's name, so do not repeat it.
             is_named = name.endswith(f"/{first}")
-            words[0] += f" ({text.removeprefix(f'{first} ') if is_named else text})"
+            details[0] += f" ({text.removeprefix(f'{first} ') if is_named else text})"
         elif change.action in {Action.REPAIR, Action.SET, Action.RELEASE} and not daemons:
-            words[0] += f" ({change.reason})"
+            details[0] += f" ({change.reason})"
         if daemons:
-            state = _SERVING_WORDS.get(DaemonType(daemons[0].noun), "serves")
-            words = [] if change.action in _STARTS else words
-            words += [state, duration_text(self._clock() - begun.began)]
+            state = _SERVING_STATES.get(DaemonType(daemons[0].noun), "serves")
+            if change.action in _STARTS:
+                details = []
+            details += [state, duration_text(self._clock() - begun.began)]
         if daemons and change.action is Action.PREPARE:
             name = f"{', '.join(daemons)} on {change.host} ({change.subject.of})"
-        yield f"{self._position} {name}: {', '.join(words)}"
+        yield f"{self._position} {name}: {', '.join(details)}"
 
     def _changes(self, plan: Plan) -> list[Change]:
         """Return the changes to show, with those that wait for another daemon."""
@@ -188,7 +196,8 @@ class Checklist:
                 began, initial_queue_length = self._first_batches.setdefault(
                     kind, (self._clock(), len(queue))
                 )
-                seconds, finished_count = self._clock() - began, initial_queue_length - len(queue)
+                seconds = self._clock() - began
+                finished_count = initial_queue_length - len(queue)
                 last_upgrade = next((part.last_time for part in parts if part.type is kind), None)
                 if last_upgrade and finished_count <= 0:
                     seconds, finished_count = last_upgrade.seconds, last_upgrade.daemons
@@ -216,7 +225,8 @@ def _was_compared(begun: _BegunChange, plan: Plan) -> bool:
     So the plan may only have blockers that cannot hide this change. For an OSD, these are problems
     of other hosts. For a pool or a client, they are waits for daemons, which neither needs.
     """
-    change, kind = begun.change, type(begun.step)
+    change = begun.change
+    kind = type(begun.step)
     causes = [reason for reason in plan.blocked if reason.code != "StepFailed"]
     if kind is OsdStep and plan.restarts is not None and not plan.upgrade:
         return all(why.code in _SINGLE_HOST_BLOCKERS and why.host != change.host for why in causes)

@@ -20,21 +20,23 @@ _MOST_PORTS = 4
 
 
 def table(rows: Sequence[Process]) -> Table:
-    shown = Table(box=None, header_style="bold", pad_edge=False)
+    result = Table(box=None, header_style="bold", pad_edge=False)
     for name in ("NAME", "HOST", "STATE", "SERVES", "VERSION", "PORTS", "MEMORY", "AGE", "DETAIL"):
-        shown.add_column(name, overflow="fold", no_wrap=name not in {"PORTS", "DETAIL"})
+        result.add_column(name, overflow="fold", no_wrap=name not in {"PORTS", "DETAIL"})
     for row in rows:
-        many = len(row.ports) > _MOST_PORTS
-        cells = (
+        has_many_ports = len(row.ports) > _MOST_PORTS
+        last_cells = (
             row.version,
-            f"{row.ports[0]}…{row.ports[-1]}" if many else ",".join(map(str, row.ports)),
+            f"{row.ports[0]}…{row.ports[-1]}" if has_many_ports else ",".join(map(str, row.ports)),
             wording.format_bytes(row.memory_bytes) if row.memory_bytes else "",
             "" if row.age_seconds is None else wording.format_age(row.age_seconds),
             row.detail,
         )
-        first = (row.name, row.host or "", row.state)
-        shown.add_row(*map(styled.text, first), _SERVES[row.serves], *map(styled.text, cells))
-    return shown
+        first_cells = (row.name, row.host or "", row.state)
+        result.add_row(
+            *map(styled.text, first_cells), _SERVES[row.serves], *map(styled.text, last_cells)
+        )
+    return result
 
 
 def document(rows: Sequence[Process], facts: Facts) -> dict[str, Any]:

@@ -25,7 +25,7 @@ def plan_document(plan: Plan) -> dict[str, Any]:
     movement), `upgrade`, `approvals` (the ids of plans that wait for approval), and
     `done_except_on` (the broken hosts, if nothing else is left).
     """
-    return {
+    document: dict[str, Any] = {
         "fsid": plan.fsid,
         "steps": [
             {
@@ -36,20 +36,18 @@ def plan_document(plan: Plan) -> dict[str, Any]:
         ],
         "blocked": [_reason_document(reason) for reason in plan.blocked],
         "notices": [_reason_document(notice) for notice in plan.notices],
-        **({"done_except_on": list(plan.done_except_on)} if plan.done_except_on else {}),
-        **(
-            {"later": [_change_document(change) for change in plan.postponed]}
-            if plan.postponed
-            else {}
-        ),
-        **(
-            {"data": forecasts.document(plan.forecast)}
-            if plan.forecast and plan.forecast.pools
-            else {}
-        ),
-        **({"approvals": [approval.id for approval in plan.approvals]} if plan.approvals else {}),
-        **({"upgrade": upgrade_document(plan.upgrade)} if plan.upgrade else {}),
     }
+    if plan.done_except_on:
+        document["done_except_on"] = list(plan.done_except_on)
+    if plan.postponed:
+        document["later"] = [_change_document(change) for change in plan.postponed]
+    if plan.forecast and plan.forecast.pools:
+        document["data"] = forecasts.document(plan.forecast)
+    if plan.approvals:
+        document["approvals"] = [approval.id for approval in plan.approvals]
+    if plan.upgrade:
+        document["upgrade"] = upgrade_document(plan.upgrade)
+    return document
 
 
 def upgrade_document(upgrade: Upgrade) -> dict[str, Any]:

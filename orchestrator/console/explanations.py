@@ -45,8 +45,8 @@ def subjects() -> tuple[Subject, ...]:
         Subject(
             title=subject["title"],
             intro=subject.get("intro", "").strip(),
-            codes=_explained(subject.get("codes", {})),
-            reasons=_explained(subject.get("reasons", {})),
+            codes=_parse_explanations(subject.get("codes", {})),
+            reasons=_parse_explanations(subject.get("reasons", {})),
         )
         for subject in tomllib.loads(TABLE.read_text(encoding="utf-8")).values()
     )
@@ -62,10 +62,10 @@ def explanations() -> dict[str, tuple[str, ...]]:
     }
 
 
-def _explained(rows: Mapping[str, Mapping[str, str]]) -> dict[str, Explanation]:
+def _parse_explanations(rows: Mapping[str, Mapping[str, str]]) -> dict[str, Explanation]:
     return {code: Explanation(**texts) for code, texts in rows.items()}
 
 
 def _strip_markdown(markdown: str) -> str:
-    words = " ".join(markdown.split())
-    return LINK.sub(r"\1", words).replace("**", "").replace("`", "")
+    single_line = " ".join(markdown.split())
+    return LINK.sub(r"\1", single_line).replace("**", "").replace("`", "")

@@ -20,10 +20,10 @@ _UNMANAGED_METRIC = (
     "ceph_orchestrator_unmanaged_daemon_up",
     "1 while a daemon that cephadm has left runs",
 )
-_DETAILED_FINDINGS, _LISTED_FINDINGS, _MOST_LINES = 2, 6, 3
-"""To fit one screen: how many findings are shown in detail, how many more get one line each, and
-how many lines of evidence or commands a detailed finding may have.
-"""
+# These limits make the output fit one screen.
+_DETAILED_FINDINGS = 2
+_LISTED_FINDINGS = 6  # further findings that get one line each
+_MOST_LINES = 3  # of evidence, or of commands, in a detailed finding
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -74,33 +74,29 @@ def _count_machines(facts: Facts, cluster: Cluster) -> int:
         for daemon in host.daemons_of(DaemonType.OSD)
     }
     located = [osd for osd in cluster.osds if str(osd.id) in machines]
-    crush_hosts_without_machine = {osd.host for osd in cluster.osds} - {
-        "",
-        *(osd.host for osd in located),
-    }
+    crush_hosts = {osd.host for osd in cluster.osds if osd.host != ""}
+    crush_hosts_without_machine = crush_hosts - {osd.host for osd in located}
     return len({machines[str(osd.id)] for osd in located}) + len(crush_hosts_without_machine)
 
 
 def _count(findings: Sequence[Finding]) -> str:
     """Return a text such as "2 critical, 3 warnings". The word "critical" gets no plural s."""
     counts = Counter(str(finding.severity) for finding in findings)
-    return (
-        ", ".join(
-            pluralize(counts[severity], severity, "critical" * (severity == "critical"))
-            for severity in counts
-        )
-        or "no finding"
-    )
+    texts = [
+        f"{count} critical" if severity == "critical" else pluralize(count, severity)
+        for severity, count in counts.items()
+    ]
+    return ", ".join(texts) or "no finding"
 
 
-def text(shown: AuditReport, *, whole: bool) -> str:
+def text(report: AuditReport, *, whole: bool) -> str:
     """Format the audit. With `whole`, all findings are in full; otherwise only the worst are."""
     if whole:
-        paragraphs = [list(_in_full(finding, None)) for finding in shown.findings]
+        paragraphs = [list(_in_full(finding, max_lines=None)) for finding in report.findings]
     else:
-        paragraphs = list(_folded(shown.findings))
-    footer = [*(f"not known: {subject}" for subject in shown.unknown), shown.versions_note]
-    return "\n\n".join(escaping.lines(lines) for lines in ([shown.headline], *paragraphs, footer))
+        paragraphs = list(_folded(report.findings))
+    footer = [*(f"not known: {subject}" for subject in report.unknown), report.versions_note]
+    return "\n\n".join(escaping.lines(lines) for lines in ([report.headline], *paragraphs, footer))
 
 
 def _folded(findings: Sequence[Finding]) -> Iterator[list[str]]:
@@ -110,8 +106,8 @@ def _folded(findings: Sequence[Finding]) -> Iterator[list[str]]:
     yield from (list(_in_full(finding, _MOST_LINES)) for finding in detailed)
     listed = (serious or findings)[len(detailed) :][:_LISTED_FINDINGS]
     lines = list(map(line, listed))
-    rest = findings[len(detailed) + len(listed) :]
-    for severity, group in grouped(rest, lambda finding: finding.severity).items():
+    remaining = findings[len(detailed) + len(listed) :]
+    for severity, group in grouped(remaining, lambda finding: finding.severity).items():
         lines.append(f"{severity!s:<9}{', '.join(finding.check.name for finding in group)}")
     if lines:
         yield [*lines, "With --all, each finding has its evidence and remedy."]
@@ -122,7 +118,7 @@ def _versions_age_days() -> int:
 
 
 def line(finding: Finding) -> str:
-    more = f" (and {len(finding.evidence) - 1} more)" if finding.evidence[1:] else ""
+    more = f" (and {len(finding.evidence) - 1} more)" if len(finding.evidence) > 1 else ""
     return f"{finding.severity!s:<9}{finding.check.name}: {finding.evidence[0]}{more}"
 
 
@@ -136,34 +132,34 @@ def _in_full(finding: Finding, max_lines: int | None) -> Iterator[str]:
     """
     check = finding.check
     yield f"{finding.severity!s:<9}{check.name}: {finding.evidence[0]}"
+    max_further_evidence = None if max_lines is None else max_lines - 1
+    max_items = None if max_lines is None else 1
     rows = (
-        *(
-            ("also", evidence)
-            for evidence in _first(finding.evidence[1:], max_lines and max_lines - 1)
-        ),
+        *(("also", evidence) for evidence in _limited(finding.evidence[1:], max_further_evidence)),
         ("danger", check.danger),
         ("remedy", check.remedy),
-        *(("first", step) for step in _first(finding.prerequisites, max_lines and 1)),
-        *(("", command) for command in _first(finding.commands, max_lines)),
-        *(("effect", effect) for effect in finding.effects[: max_lines and 1]),
+        *(("first", step) for step in _limited(finding.prerequisites, max_items)),
+        *(("", command) for command in _limited(finding.commands, max_lines)),
+        *(("effect", effect) for effect in finding.effects[:max_items]),
         ("field", check.field),
     )
     yield from (f"  {name:<7}{value}" for name, value in rows)
 
 
-def _first(lines: Sequence[str], max_lines: int | None) -> list[str]:
+def _limited(lines: Sequence[str], max_lines: int | None) -> list[str]:
     """Return the first `max_lines` lines and a count of the rest. With None, return all lines."""
-    hidden_count = len(lines[max_lines:]) if max_lines else 0
-    return [*lines[:max_lines], *([f"# --all shows {hidden_count} more"] if hidden_count else [])]
+    if max_lines is None or len(lines) <= max_lines:
+        return list(lines)
+    return [*lines[:max_lines], f"# --all shows {len(lines) - max_lines} more"]
 
 
-def document(shown: AuditReport) -> dict[str, Any]:
+def document(report: AuditReport) -> dict[str, Any]:
     return {
-        "fsid": shown.cluster.fsid,
-        "severity": shown.severity,
-        "findings": list(map(_document, shown.findings)),
-        "accepted": list(map(_document, shown.accepted)),
-        "unknown": list(shown.unknown),
+        "fsid": report.cluster.fsid,
+        "severity": report.severity,
+        "findings": list(map(_document, report.findings)),
+        "accepted": list(map(_document, report.accepted)),
+        "unknown": list(report.unknown),
         "versionsTable": {
             "date": known_versions.CHECKED_ON.isoformat(),
             "ageDays": _versions_age_days(),

@@ -32,11 +32,10 @@ def fold(changes: Sequence[Change], verb: Callable[[Change], str]) -> list[tuple
     if len(changes) <= MOST_LINES:
         return [(verb(change), change) for change in changes]
     lines = []
-    for (action, _), alike in grouped(
-        changes, lambda change: (verb(change), _kind(change))
-    ).items():
-        dangerous = [change for change in alike if change.destroys or change.risk]
-        harmless = [change for change in alike if not (change.destroys or change.risk)]
+    groups = grouped(changes, lambda change: (verb(change), _kind(change)))
+    for (action, _), similar_changes in groups.items():
+        dangerous = [change for change in similar_changes if change.destroys or change.risk]
+        harmless = [change for change in similar_changes if not (change.destroys or change.risk)]
         lines += [(action, change) for change in (*dangerous, *_by_reason(harmless))]
     return lines
 

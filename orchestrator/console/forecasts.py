@@ -57,7 +57,8 @@ def summary(forecast: Forecast) -> Iterator[tuple[str, str]]:
 
 
 def document(forecast: Forecast) -> dict[str, Any]:
-    pools, osd = forecast.pools, forecast.fullest
+    pools = forecast.pools
+    osd = forecast.fullest
     recovered_bytes = sum(pool.recovered_bytes for pool in pools)
     return {
         "pgs": sum(pool.pgs for pool in pools),

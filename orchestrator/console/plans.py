@@ -18,13 +18,13 @@ _EXAMPLES_OF_A_CODE = 3
 def plan_text(key: ClusterKey, plan: Plan, *, verbose: bool = False) -> str:
     """Format the whole plan as text. The output is deterministic, so you can diff it."""
     upgrade_lines = ("", *upgrades.progress_lines(plan.upgrade)) if plan.upgrade else ()
-    first = [*_step_lines(plan, verbose=verbose), *forecasts.lines(plan.forecast)]
-    second = [*_reason_lines(plan, verbose=verbose)]
+    steps = [*_step_lines(plan, verbose=verbose), *forecasts.lines(plan.forecast)]
+    reasons = list(_reason_lines(plan, verbose=verbose))
     # If the plan takes over daemons that another tool has set up, show the notices before the
     # steps, so that the user reads them while it is still possible to decide against it.
-    if any(change.takes_over for change in plan.changes):
-        first, second = second, first
-    return escaping.lines([_headline(key, plan), *upgrade_lines, *first, *second])
+    takes_over = any(change.takes_over for change in plan.changes)
+    body = [*reasons, *steps] if takes_over else [*steps, *reasons]
+    return escaping.lines([_headline(key, plan), *upgrade_lines, *body])
 
 
 def deletion_text(plan: Plan) -> str:
@@ -63,8 +63,8 @@ def _step_lines(plan: Plan, *, verbose: bool) -> Iterator[str]:
         changes = _summarize_takeovers(phrases.shown_changes(step, verbose=verbose), plan)
         sections[f"step {number}: {phrases.title(step)}"] = lines_of(changes)
     if plan.postponed:  # changes that are postponed until the previous daemon serves again
-        is_held = any(reason.code in {*WANTED_WAITS, terms.CONFLICT} for reason in plan.blocked)
-        heading = "later:" if is_held else "then, each when the daemon before it serves:"
+        is_waiting = any(reason.code in {*WANTED_WAITS, terms.CONFLICT} for reason in plan.blocked)
+        heading = "later:" if is_waiting else "then, each when the daemon before it serves:"
         sections[heading] = lines_of(plan.postponed)
     listed = [change for lines in sections.values() for _, change in lines]
     widths = _column_widths(listed)
@@ -83,11 +83,16 @@ def _summarize_takeovers(changes: tuple[Change, ...], plan: Plan) -> tuple[Chang
     One entry is enough, because the plan also has a `TakenOver` notice for each affected host.
     """
     hosts = {notice.host for notice in plan.notices if notice.code == "TakenOver"}
-    rest = tuple(change for change in changes if not change.takes_over or change.host not in hosts)
-    if rest == changes:
+    other_changes = tuple(
+        change for change in changes if not change.takes_over or change.host not in hosts
+    )
+    if other_changes == changes:
         return changes
-    subject = Subject(Noun.PART, wording.pluralize(len(changes) - len(rest), "daemon"))
-    return (Change(action=Action.UPDATE, subject=subject, reason="taken over, no restart"), *rest)
+    subject = Subject(Noun.PART, wording.pluralize(len(changes) - len(other_changes), "daemon"))
+    return (
+        Change(action=Action.UPDATE, subject=subject, reason="taken over, no restart"),
+        *other_changes,
+    )
 
 
 def _column_widths(changes: Sequence[Change]) -> tuple[int, int]:
@@ -97,7 +102,9 @@ def _column_widths(changes: Sequence[Change]) -> tuple[int, int]:
 
 
 def _change_line(verb: str, change: Change, widths: tuple[int, int]) -> str:
-    subject, host = phrases.subject(change).ljust(widths[0]), (change.host or "").ljust(widths[1])
+    subject_width, host_width = widths
+    subject = phrases.subject(change).ljust(subject_width)
+    host = (change.host or "").ljust(host_width)
     return f"  {verb:<8} {subject}  {host}  {change.reason}".rstrip()
 
 

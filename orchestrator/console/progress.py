@@ -124,7 +124,8 @@ class Plain:
 
     @contextmanager
     def showing(self, *, check: bool = False) -> Iterator[None]:
-        self._check, self._waiting = check, None
+        self._check = check
+        self._waiting = None
         self._failures.clear()
         checklist = self._checklist = Checklist(self._clock, verbose=self._verbose)
         yield

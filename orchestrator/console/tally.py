@@ -38,5 +38,6 @@ class Tally:
                 place = f" on {hosts}" if hosts else ""
                 texts.append(f"{folding.subjects_text(group)}{place} {participle}")
         self._by_participle.clear()
-        self._reported_at, self._reported_done = self._clock(), done
+        self._reported_at = self._clock()
+        self._reported_done = done
         return wording.join_limited(texts, _MOST_GROUPS)

@@ -23,7 +23,7 @@ class Terminal(Plain):
     def __init__(self, *, verbose: bool = False, console: Console | None = None) -> None:
         super().__init__(self._say, verbose=verbose)
         self._console = console or styled.console(stderr=True)
-        self._busy_hosts: dict[str, None] = {}
+        self._busy_hosts: dict[str, None] = {}  # a set that keeps its order
         self._began = self._clock()
         self._spinner = Spinner("dots")
 

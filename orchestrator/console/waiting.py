@@ -29,8 +29,8 @@ class Waiting:
     def __init__(self, echo: Callable[[str], None], later: Later = _later) -> None:
         self._echo = echo
         self._later = later
-        self._awaited: dict[str, None] = {}
-        self._is_timed = False
+        self._awaited: dict[str, None] = {}  # a set that keeps its order
+        self._has_timer = False
 
     def on_step(self, plan: Plan, step: Step) -> None:
         """Show nothing, because `orchestrator plan --diff` prints its steps at the end."""
@@ -44,8 +44,8 @@ class Waiting:
     def on_progress(self, progress: Progress) -> None:
         if progress.kind == "start":
             self._awaited[progress.host] = None
-            if not self._is_timed:
-                self._is_timed = True
+            if not self._has_timer:
+                self._has_timer = True
                 self._later(SLOW_HOST_SECONDS, self._print_slow_hosts)
         elif progress.host:
             self._awaited.pop(progress.host, None)

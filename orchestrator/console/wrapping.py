@@ -10,8 +10,8 @@ from rich.style import Style
 
 from orchestrator.console import escaping
 
-_GLUE = "\N{NO-BREAK SPACE}"
-_NARROWEST = 30
+_NO_BREAK_SPACE = "\N{NO-BREAK SPACE}"
+_MIN_WIDTH = 30
 
 
 def has_command(text: str) -> bool:
@@ -22,9 +22,10 @@ def lines(text: str, width: int) -> Iterator[str]:
     """Yield the wrapped lines. A command or word that is longer than `width` is not broken."""
     for line in text.split("\n"):
         parts = escaping.line(line.expandtabs()).split("`")
-        parts[1:-1:2] = [command.replace(" ", _GLUE) for command in parts[1:-1:2]]
+        for index in range(1, len(parts) - 1, 2):  # every second part is between backticks
+            parts[index] = parts[index].replace(" ", _NO_BREAK_SPACE)
         rows = textwrap.wrap("`".join(parts), width, break_long_words=False, break_on_hyphens=False)
-        yield from (row.replace(_GLUE, " ") for row in rows or [""])
+        yield from (row.replace(_NO_BREAK_SPACE, " ") for row in rows or [""])
 
 
 @dataclass(frozen=True)
@@ -37,6 +38,7 @@ class Rows:
         rows = [(escaping.line(name), text) for name, text in self.rows]
         indent = max((len(name) + 2 for name, _ in rows if name), default=0)
         for name, text in rows:
-            for number, line in enumerate(lines(text, max(options.max_width - indent, _NARROWEST))):
-                yield Segment(("" if number else name).ljust(indent), Style(bold=True))
+            for number, line in enumerate(lines(text, max(options.max_width - indent, _MIN_WIDTH))):
+                label = name if number == 0 else ""
+                yield Segment(label.ljust(indent), Style(bold=True))
                 yield Segment(f"{line}\n")
