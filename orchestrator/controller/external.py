@@ -7,7 +7,7 @@ The key may belong to a restricted Ceph user such as client.healthchecker.
 from collections.abc import Callable
 
 from orchestrator import status
-from orchestrator.ansible.results import facts as answers
+from orchestrator.ansible.results import facts as fact_results
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.next_pass import RESYNC_SECONDS, Ending, PassResult
 from orchestrator.model.facts import Cluster, Facts
@@ -83,5 +83,5 @@ def _query_cluster(managed: ManagedCluster) -> tuple[Cluster | None, str]:
         raw = managed.health()
     except (StoreError, OSError, ValueError) as error:
         return None, f"{UNANSWERED} ({error})"
-    ceph_state = answers.parse_cluster(raw) if raw else None
+    ceph_state = fact_results.parse_cluster(raw) if raw else None
     return ceph_state, "" if ceph_state else UNANSWERED

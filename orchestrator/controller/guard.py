@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Protocol
 
 from orchestrator.ansible.arguments.variables import Variables
-from orchestrator.ansible.results import facts as answers
+from orchestrator.ansible.results import facts as fact_results
 from orchestrator.ansible.results.facts import Member
 from orchestrator.controller.tokens import Cancellation
 from orchestrator.model.facts import USUAL_QUERY, Facts, FactsQuery, StartObstacle
@@ -127,7 +127,9 @@ class ChildRunner:
         """Return the current facts from the API server and from Ceph."""
         self.cancellation.check()
         outcome = self.inner.gather_without_disks(self.cancellation.canceled, query)
-        return replace(answers.build_facts(self.inner.members(), outcome), namespace=self.namespace)
+        return replace(
+            fact_results.build_facts(self.inner.members(), outcome), namespace=self.namespace
+        )
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
         """Run a playbook that needs no disks. Raises CanceledError if the run was cancelled."""

@@ -104,10 +104,10 @@ class TrimmedWatchResponse:
 
     def stream(self, **_options: object) -> Iterator[bytes]:
         for line in filter(None, iter_resp_lines(self.response)):
-            event = pages.decode(line.encode(), self._cut_event)
+            event = pages.decode(line.encode(), self._trim_event)
             yield json.dumps(event).encode() + b"\n"
 
-    def _cut_event(self, event: dict[str, Any]) -> dict[str, Any]:
+    def _trim_event(self, event: dict[str, Any]) -> dict[str, Any]:
         return {**event, "object": self.trim(event["object"])}
 
     def __getattr__(self, name: str) -> Any:  # noqa: ANN401 - urllib3's own
@@ -145,12 +145,12 @@ class Source:
             _request_timeout=(CONNECT_SECONDS, self.resync_seconds + LATE_SECONDS),
         )
         # `trim_watched_object` drops oversized metadata, and `dict` keeps the whole object.
-        cut: pages.Cut = excerpts.trim_watched_object if self.watch_spec.metadata_only else dict
+        trim: pages.Cut = excerpts.trim_watched_object if self.watch_spec.metadata_only else dict
         if watching:
             # Bookmarks keep our resourceVersion current while nothing changes. The server would
             # refuse a version that is too old.
-            return TrimmedWatchResponse(request(allow_watch_bookmarks=True), cut)
-        items, version = pages.read_list(request, cut)
+            return TrimmedWatchResponse(request(allow_watch_bookmarks=True), trim)
+        items, version = pages.read_list(request, trim)
         self.failures = 0
         return Listing(items=items, metadata=Version(version))
 
@@ -178,8 +178,8 @@ class Informer:
     _source: Source = field(init=False)
     _informer: SharedInformer = field(init=False)
     _stopped: threading.Event = field(default_factory=threading.Event)
-    _connected: float = 0.0  # when the last watch began, on the monotonic clock
-    _expired: float = -math.inf  # when the last 410 Gone error occurred
+    _watch_began_at: float = 0.0  # when the last watch began, on the monotonic clock
+    _last_expiry_at: float = -math.inf  # when the last 410 Gone error occurred
     _expiries: int = 0  # the number of recent 410 Gone errors
     _stream: Any = None
     _was_served: bool = False  # a watch has connected before, so the kind was installed then
@@ -223,7 +223,8 @@ class Informer:
                 raise
             return self._simulate_empty_list(watching=watching)
         if watching:
-            self._stream, self._was_served = response, True
+            self._stream = response
+            self._was_served = True
         if self._stopped.is_set():
             _shut_down_stream(self._stream)
         return response
@@ -247,10 +248,10 @@ class Informer:
 
         Otherwise we would send too many requests if the server closes each watch immediately.
         """
-        early = self._connected + FIRST_PAUSE - time.monotonic()
-        if early > 0:
-            self._stopped.wait(early)
-        self._connected = time.monotonic()
+        remaining_seconds = self._watch_began_at + FIRST_PAUSE - time.monotonic()
+        if remaining_seconds > 0:
+            self._stopped.wait(remaining_seconds)
+        self._watch_began_at = time.monotonic()
 
     def _on_added_or_modified(self, raw: dict[str, Any]) -> None:
         self._source.failures = 0
@@ -300,8 +301,8 @@ class Informer:
         backoff.
         """
         now = time.monotonic()
-        self._expiries = self._expiries + 1 if now - self._expired < QUIET_SECONDS else 1
-        self._expired = now
+        self._expiries = self._expiries + 1 if now - self._last_expiry_at < QUIET_SECONDS else 1
+        self._last_expiry_at = now
         return self._expiries
 
 

@@ -40,7 +40,8 @@ class NamespaceGuard:
         None is added if the CephCluster is being deleted, or has Rook's do-not-reconcile label.
         `managed.source.latest` is the CephCluster as it was last read.
         """
-        view, namespace = cluster_view(managed.source.latest), managed.key.namespace
+        view = cluster_view(managed.source.latest)
+        namespace = managed.key.namespace
         _call_and_log_errors(lambda: data_protection.release_deleted(self.connection, namespace))
         if not (view.deleting or view.do_not_reconcile):
             _call_and_log_errors(lambda: data_protection.protect(self.connection, namespace))
@@ -73,7 +74,8 @@ class NamespaceGuard:
         """
         if not DeletionIntents(self.connection).is_terminating(managed.key.namespace):
             return
-        text, now = namespace_message(managed.key.namespace), managed.world.now()
+        text = namespace_message(managed.key.namespace)
+        now = managed.world.now()
         blocked = condition_times.deletion_condition(blocked=True, reason=INDIRECT, text=text)
 
         def with_deletion_conditions(before: dict[str, object]) -> dict[str, object]:

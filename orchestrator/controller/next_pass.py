@@ -72,5 +72,5 @@ def _classify_result(result: Result) -> PassResult:
         return PassResult(
             ending=Ending.BLOCKED, requeue_after=pause, text="" if is_harmless else text
         )
-    again = max(TRANSIENT_SECONDS, result.plan.replan_seconds or RESYNC_SECONDS)
-    return PassResult(ending=Ending.CONVERGED, requeue_after=min(RESYNC_SECONDS, again))
+    delay = max(TRANSIENT_SECONDS, result.plan.replan_seconds or RESYNC_SECONDS)
+    return PassResult(ending=Ending.CONVERGED, requeue_after=min(RESYNC_SECONDS, delay))

@@ -126,7 +126,8 @@ def serve(settings: Settings, ansible_for: AnsibleFor) -> None:
     """Run the operator until SIGTERM."""
     logs.set_up(settings.level)
     connection = connect(settings.kubeconfig)
-    signals, metrics = Signals(), Metrics()
+    signals = Signals()
+    metrics = Metrics()
     lease = Lease(
         connection,
         settings.operator_namespace,

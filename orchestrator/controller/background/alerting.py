@@ -80,13 +80,14 @@ class AlertingLoop:
         if facts and (operations := alerts.open_operations(cluster.spec, facts)) is not None:
             self.metrics.set_operations(managed.key, operations)
         # `raw` is from before the last status was written, so it may lack a new cluster's fsid.
-        exists = (facts and facts.cluster) or text_at(raw, "status", "ceph", "fsid")
+        exists = bool(facts and facts.cluster) or bool(text_at(raw, "status", "ceph", "fsid"))
         if exists and not cluster.spec.external.enable:
             self._update_objects(cluster, raw)
 
     def _update_objects(self, cluster: CephCluster, raw: Raw) -> None:
         """Write the cluster's monitoring objects, or delete them once if monitoring is off."""
-        alerting, monitoring = Alerting(self.connection, raw), cluster.spec.monitoring
+        alerting = Alerting(self.connection, raw)
+        monitoring = cluster.spec.monitoring
         if monitoring.enabled and not monitoring.metrics_disabled:
             self._cleared.discard(uid_of(raw))
             if alerting.is_served():  # the CRDs of the Prometheus operator are installed

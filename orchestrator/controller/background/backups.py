@@ -54,13 +54,14 @@ class Backups:
             self.write_event(cluster, NORMAL, "BackupSaved", f"saved in {file}", "backup")
 
     def _save(self, namespace: str) -> str:
-        wanted = destination.read(self.environment)
-        if wanted is None:
+        """Return the path of the new backup, or "" if none was saved."""
+        target = destination.read(self.environment)
+        if target is None:
             return ""
-        folder, recipients = str(wanted.folder), wanted.recipients
-        return str(
-            self.take_backup(namespace=namespace, folder=folder, recipients=recipients)["file"]
+        result = self.take_backup(
+            namespace=namespace, folder=str(target.folder), recipients=target.recipients
         )
+        return str(result["file"])
 
 
 def _has_own_mons(cluster: Raw) -> bool:

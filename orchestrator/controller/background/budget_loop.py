@@ -36,6 +36,7 @@ from orchestrator.stores.kubernetes.identities import owns_ceph_cluster
 
 PULSE_SECONDS = 2.0
 FAILURE_SECONDS = 10.0
+_AT_ONCE = 0.0  # a time that has always passed
 WATCHED_NAME_PREFIXES = (PDB_STATE, "rook-ceph-osd", "rook-ceph-mon-pdb")
 """The prefixes of the names of the budgets and of the OSDs' Deployments."""
 
@@ -55,7 +56,7 @@ class BudgetLoop:
     _lock: threading.Lock = field(default_factory=threading.Lock)
     _spec: CephClusterSpec | None = None
     _last_summary: object = None
-    _next_check: float = 0.0
+    _next_check: float = _AT_ONCE
 
     def start(self) -> None:
         """Start the thread. Reconcile passes then skip the budgets: their facts may be stale.
@@ -63,7 +64,8 @@ class BudgetLoop:
         Also add a hook before each step of a pass. It records the nodes on which the step stops
         daemons, and updates the budgets before OSDs stop.
         """
-        world, on_step = self.managed.world, self.managed.world.on_step
+        world = self.managed.world
+        on_step = world.on_step
 
         def before_step(plan: Plan, step: Step) -> None:
             nodes = frozenset(
@@ -76,7 +78,8 @@ class BudgetLoop:
                 self.update_budgets()
             on_step(plan, step)
 
-        world.memory.has_budget_loop, world.on_step = True, before_step
+        world.memory.has_budget_loop = True
+        world.on_step = before_step
         name = f"budgets of {self.managed.key}"
         threading.Thread(target=self._loop, name=name, daemon=True).start()
 
@@ -104,10 +107,10 @@ class BudgetLoop:
             is_due = self._woken.is_set() or self.clock() >= self._next_check
             if is_due:
                 self._woken.clear()
-                self._next_check = 0.0  # after an error, the next call tries again
+                self._next_check = _AT_ONCE  # after an error, the next call tries again
                 self._spec = self._read_spec()
             if self._spec is None:  # this cluster needs no budgets
-                if not self._next_check:
+                if self._next_check == _AT_ONCE:
                     self._next_check = self.clock() + RESYNC_SECONDS
                 return
             pulse = self.managed.child_runner.inner.pulse()  # asks the mons for the summary
@@ -115,7 +118,7 @@ class BudgetLoop:
                 return
             summary = _summarize_pulse(pulse, self._spec)
             if is_due or summary != self._last_summary:
-                self._next_check = 0.0  # if the write fails, the next call tries again
+                self._next_check = _AT_ONCE  # if the write fails, the next call tries again
                 began = self.clock()
                 self._next_check = began + self._write(self._spec)
                 self._last_summary = summary
@@ -123,11 +126,12 @@ class BudgetLoop:
     def _read_spec(self) -> CephClusterSpec | None:
         """Return the settings for budgets, or None if this cluster needs no budgets.
 
-        An error in another field of the spec must not matter. A cluster is `skipped` if it has
+        An error in another field of the spec must not matter. A cluster is skipped if it has
         Rook's do-not-reconcile label. If the user has switched the budgets off, the settings are
         still returned as long as the budgets' ConfigMap (`PDB_STATE`) exists.
         """
-        key, connection = self.managed.key, self.managed.source.connection
+        key = self.managed.key
+        connection = self.managed.source.connection
         raw = connection.get(CEPH_CLUSTER, key.namespace, key.name)
         if (
             not raw
@@ -185,6 +189,7 @@ def _summarize_pulse(pulse: Mapping[str, Any], spec: CephClusterSpec) -> object:
 
     It leaves out what changes all the time, such as the number of PGs that are being scrubbed.
     """
-    pgmap, pattern = pulse["pgmap"], spec.disruption_management.pg_healthy_regex
+    pgmap = pulse["pgmap"]
+    pattern = spec.disruption_management.pg_healthy_regex
     pg_health = ok_to_stop.have_all_copies(pgmap), ok_to_stop.are_pgs_healthy(pgmap, pattern)
     return pulse["osds"], pulse["hosts"], pg_health

@@ -20,6 +20,7 @@ from orchestrator.stores.kubernetes.drivers import Drivers
 CREATE = "CEPH_ORCHESTRATOR_CREATE_DRIVERS"
 """The environment variable that says whether the operator creates missing Drivers."""
 PAUSE_SECONDS = 5.0
+_PHASES_WITH_CONDITION = frozenset({"Ready", "Connected", "Progressing"})
 Served = tuple[str, str, str]
 """The status, reason and message of the condition VolumesServed."""
 
@@ -55,13 +56,14 @@ class DriverWatch:
             served = self._evaluate_drivers()
         except ForbiddenError as error:
             served = "Unknown", "DriversUnread", str(error)
+        status, _, _ = served
         for managed in self.clusters():
-            is_unconfigured = served[0] == "True" and not self.drivers.has_connection_to(
-                managed.key.namespace
-            )
-            text = "the drivers have no CephConnection or no ClientProfile of this cluster yet"
+            condition = served
+            if status == "True" and not self.drivers.has_connection_to(managed.key.namespace):
+                text = "the drivers have no CephConnection or no ClientProfile of this cluster yet"
+                condition = "False", "DriversNotReady", text
             with suppress(StoreError):  # one namespace without rights must not stop the others
-                _write(managed, ("False", "DriversNotReady", text) if is_unconfigured else served)
+                _write(managed, condition)
 
     def _evaluate_drivers(self) -> Served:
         """Create the missing Drivers if that is enabled, and return the condition for all."""
@@ -88,11 +90,7 @@ def _write(managed: ManagedCluster, served: Served) -> None:
     def with_condition(status: dict[str, Any]) -> dict[str, Any]:
         old_conditions = status.get("conditions") or []
         stamped = condition_times.add_or_keep_timestamps(entry, old_conditions, managed.world.now())
-        if stamped in old_conditions or status.get("phase") not in {
-            "Ready",
-            "Connected",
-            "Progressing",
-        }:
+        if stamped in old_conditions or status.get("phase") not in _PHASES_WITH_CONDITION:
             return status
         others = (
             condition for condition in old_conditions if condition.get("type") != VOLUMES_SERVED

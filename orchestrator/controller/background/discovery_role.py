@@ -15,12 +15,13 @@ from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.clusters import key_of
 from orchestrator.stores.kubernetes.connection import NODE, Connection, ForbiddenError, Kind, Object
 
-ROLE, NAME = Kind("rbac.authorization.k8s.io/v1", "Role"), "rook-discover"
+ROLE = Kind("rbac.authorization.k8s.io/v1", "Role")
+NAME = "rook-discover"
 RETRY_SECONDS, RESYNC_SECONDS = 10.0, 600.0
 
 
 def rules_for(nodes: Iterable[str]) -> list[Object]:
-    """Return the Role's rules. A rule without names would allow all names."""
+    """Return the Role's rules. Without nodes there is none: it would allow all names."""
     names = sorted(kube_names.object_name(kube_names.DISCOVERED_DISKS, node) for node in nodes)
     rule = {"apiGroups": [""], "resources": ["configmaps"], "verbs": ["create", "patch"]}
     return [{**rule, "resourceNames": names}] if names else []

@@ -1,4 +1,4 @@
-"""Keeps what Ceph's own modules say about the cluster current, in a thread for each cluster.
+"""Refreshes the data that Ceph's mgr modules show, in a thread for each cluster.
 
 That is the snapshot that `ceph orch` shows, and Rook's telemetry keys. No plan depends on either,
 so no reconcile pass waits for them.
@@ -58,9 +58,9 @@ class Snapshots:
                 if self._woken.is_set() or idle >= LONGEST_PAUSE:
                     self._woken.clear()
                     idle = 0.0
-                    self._update_logged()
+                    self._update_and_log_errors()
 
-    def _update_logged(self) -> None:
+    def _update_and_log_errors(self) -> None:
         try:
             self.update()
         except (CanceledError, SpecError):
@@ -84,15 +84,16 @@ class Snapshots:
         changed_keys = {} if keys == self._written_keys else keys
         records = self._snapshot(cluster)
         if records or changed_keys:
-            writing = variables.for_admin_host(
+            playbook_variables = variables.for_admin_host(
                 self.layout, "snapshot.yml", snapshot_records=records, snapshot_keys=changed_keys
             )
-            if self.managed.child_runner.apply(writing).ok:
+            if self.managed.child_runner.apply(playbook_variables).ok:
                 self._written_keys = keys
 
     def _snapshot(self, cluster: CephCluster) -> dict[str, Any]:
         if not orch_backend.is_requested(cluster.annotations):
             return {}
+        # The empty `only_claims` skips all ObjectBucketClaims.
         facts = self.managed.child_runner.facts(FactsQuery(only_claims=()))
         if not orch_backend.is_on(facts):
             return {}

@@ -13,6 +13,7 @@ from orchestrator.stores.kubernetes.connection import CONFIG_MAP, NODE, POD, Con
 from orchestrator.stores.kubernetes.drivers import DAEMON_SET, Drivers
 
 _CSI_DRIVERS = ("rbd", "cephfs", "nfs")
+_UNKNOWN = -1
 
 
 def read(connection: Connection, cluster: CephCluster, operator_namespace: str) -> dict[str, str]:
@@ -24,13 +25,13 @@ def read(connection: Connection, cluster: CephCluster, operator_namespace: str) 
     values = {
         "version": f"ceph-orchestrator-{__version__}",
         "kubernetes/version": connection.server_version(),
-        "cluster/mon/max-id": text_at(endpoints, "data", "maxMonId") or -1,
-        **_of_spec(cluster.spec),
+        "cluster/mon/max-id": text_at(endpoints, "data", "maxMonId") or _UNKNOWN,
+        **_spec_values(cluster.spec),
         "node/count/kubernetes-total": len(connection.list(NODE)),
         "node/count/with-ceph-daemons": (
-            -1 if cluster.spec.crash_collector.disable else len(collectors)
+            _UNKNOWN if cluster.spec.crash_collector.disable else len(collectors)
         ),
-        **dict(_of_drivers(Drivers(connection, operator_namespace or namespace))),
+        **dict(_driver_values(Drivers(connection, operator_namespace or namespace))),
     }
     return {
         f"rook/{key}": str(value).lower() if isinstance(value, bool) else str(value)
@@ -38,7 +39,7 @@ def read(connection: Connection, cluster: CephCluster, operator_namespace: str) 
     }
 
 
-def _of_spec(spec: CephClusterSpec) -> dict[str, object]:
+def _spec_values(spec: CephClusterSpec) -> dict[str, object]:
     device_sets = spec.storage.storage_class_device_sets
     portable = sum(device_set.portable for device_set in device_sets)
     stretch = spec.mon.stretch_cluster
@@ -55,7 +56,7 @@ def _of_spec(spec: CephClusterSpec) -> dict[str, object]:
     }
 
 
-def _of_drivers(drivers: Drivers) -> Iterator[tuple[str, object]]:
+def _driver_values(drivers: Drivers) -> Iterator[tuple[str, object]]:
     names = drivers.names() if drivers.are_kinds_served() else []
     for kind in _CSI_DRIVERS:
         plugins = [
@@ -67,11 +68,13 @@ def _of_drivers(drivers: Drivers) -> Iterator[tuple[str, object]]:
             mapping_at(plugin, "status").get("currentNumberScheduled", 0) for plugin in plugins
         )
         yield f"node/count/with-csi-{kind}-plugin", sum(counts)
-        yield from (("csi/version", tag) for plugin in plugins for tag in _tags(plugin, kind))
+        yield from (("csi/version", tag) for plugin in plugins for tag in _image_tags(plugin, kind))
 
 
-def _tags(plugin: Raw | None, kind: str) -> Iterator[str]:
+def _image_tags(plugin: Raw | None, kind: str) -> Iterator[str]:
     for container in mapping_at(plugin, "spec", "template", "spec").get("containers") or ():
-        tag = container["image"].partition("@")[0].rpartition("/")[2].partition(":")[2]
+        without_digest = container["image"].partition("@")[0]
+        name_and_tag = without_digest.rpartition("/")[2]
+        tag = name_and_tag.partition(":")[2]
         if tag and container["name"] == f"csi-{kind}plugin":
             yield tag
