@@ -50,7 +50,9 @@ class Connection(ConnectionBase):  # type: ignore[misc]  # Ansible has no types
     def exec_command(
         self, cmd: str, in_data: bytes | None = None, **_become: bool
     ) -> pod_commands.CommandResult:
-        namespace, pod, container = map(self.get_option, ("namespace", "pod", "container"))
+        namespace = self.get_option("namespace")
+        pod = self.get_option("pod")
+        container = self.get_option("container")
         try:
             return pod_commands.run(namespace, pod, container, cmd, in_data or b"")
         except api.KubernetesError as error:
@@ -63,7 +65,7 @@ class Connection(ConnectionBase):  # type: ignore[misc]  # Ansible has no types
         Path(out_path).write_bytes(self._output(f"cat < {shlex.quote(in_path)}"))
 
     def _output(self, script: str, stdin: bytes = b"") -> bytes:
-        ended = self.exec_command(script, stdin)
-        if ended.code:
-            raise AnsibleError(ended.stderr.decode(errors="replace"))
-        return ended.stdout
+        result = self.exec_command(script, stdin)
+        if result.code:
+            raise AnsibleError(result.stderr.decode(errors="replace"))
+        return result.stdout

@@ -131,8 +131,8 @@ def booting(
     - `booted`: maps each OSD id to the epoch of the previous boot
     """
     epochs = {f"osd.{osd}": epoch for osd, epoch in (booted or {}).items()}
-    last = {name: epochs.get(name, -1) for name in restarted}
-    return [{**osd, "booted_after": last.get(f"osd.{osd['id']}", -1)} for osd in osds]
+    previous_boots = {name: epochs.get(name, -1) for name in restarted}
+    return [{**osd, "booted_after": previous_boots.get(f"osd.{osd['id']}", -1)} for osd in osds]
 
 
 def classed(
@@ -196,12 +196,14 @@ def for_users(
 
     A user that could not be created has no key. A Secret that needs this user is left out.
     """
-    known = dict(_named_keys(keys))
-    return [
-        {**secret, "keys": {name: known[user] for name, user in (secret.get("keys") or {}).items()}}
-        for secret in secrets
-        if set((secret.get("keys") or {}).values()) <= set(known)
-    ]
+    keys_by_name = dict(_named_keys(keys))
+    filled_secrets = []
+    for secret in secrets:
+        users_by_field = secret.get("keys") or {}
+        if set(users_by_field.values()) <= set(keys_by_name):
+            values = {field: keys_by_name[user] for field, user in users_by_field.items()}
+            filled_secrets.append({**secret, "keys": values})
+    return filled_secrets
 
 
 def _named_keys(keys: Mapping[str, Any]) -> Iterator[tuple[str, str]]:

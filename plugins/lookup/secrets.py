@@ -75,7 +75,7 @@ class LookupModule(LookupBase):  # type: ignore[misc]  # Ansible has no types
         is_any_wanted = names is None or bool(names)
         secrets = Secrets(
             variables.get("ceph_secrets") if is_any_wanted else None,
-            lambda given: self._evaluate(given, variables),
+            lambda raw_value: self._evaluate(raw_value, variables),
             lambda name: names is None or name in names,
         )
         if options.get("required") and secrets.unreadable:
@@ -84,14 +84,14 @@ class LookupModule(LookupBase):  # type: ignore[misc]  # Ansible has no types
             raise AnsibleLookupError(f"{subject} be read: {unreadable['problem']}")
         return [secrets.facts() if options.get("facts") else secrets.values]
 
-    def _evaluate(self, given: object, variables: Mapping[str, Any]) -> object:
-        """Return `given` with its templates evaluated. Raise UnreadableError if that fails."""
-        alias = _VARIABLE.fullmatch(given) if isinstance(given, str) else None
+    def _evaluate(self, raw_value: object, variables: Mapping[str, Any]) -> object:
+        """Return `raw_value` with its templates evaluated. Raise UnreadableError if that fails."""
+        alias = _VARIABLE.fullmatch(raw_value) if isinstance(raw_value, str) else None
         if alias and isinstance(variables.get(alias[1]), Mapping):
             return variables[alias[1]]  # its values, too, are evaluated one by one
         try:
             with time_limit.limited(SECONDS):
-                value = self._templar.template(given)
+                value = self._templar.template(raw_value)
                 if not isinstance(value, (Mapping, list)):
                     str(value)  # this decrypts a vault value, or raises a deferred error
                 return value
@@ -108,8 +108,10 @@ def _cause(error: BaseException | None) -> str:
         messages.append(str(error))
         error = error.__cause__ or error.__context__
     text = " ".join(messages).lower()
-    other = "is a template that fails; write !unsafe before a value that only looks like one"
-    return next((cause for words, cause in _CAUSES.items() if words in text), other)
+    default_cause = (
+        "is a template that fails; write !unsafe before a value that only looks like one"
+    )
+    return next((cause for phrase, cause in _CAUSES.items() if phrase in text), default_cause)
 
 
 def _strings_in(value: object) -> Iterator[str]:

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     Policy = dict[str, Any]
 
 _QUERY = {"policy": ""}
-_ALLOWED = (
+_GUEST_ACTIONS = (
     "AbortMultipartUpload",
     "DeleteObject",
     "DeleteObjectVersion",
@@ -57,7 +57,7 @@ def add_grant(policy: Policy, bucket: str, user: str) -> Policy:
         "Sid": user,
         "Effect": "Allow",
         "Principal": {"AWS": [f"arn:aws:iam:::user/{user}"]},
-        "Action": [f"s3:{action}" for action in _ALLOWED],
+        "Action": [f"s3:{action}" for action in _GUEST_ACTIONS],
         "Resource": [f"arn:aws:s3:::{bucket}", f"arn:aws:s3:::{bucket}/*"],
     }
     return {"Version": "2012-10-17", **policy, "Statement": [*_statements(policy), statement]}
@@ -80,12 +80,11 @@ def replace_keeping_grants(policy: Policy, text: str, guests: Collection[str] = 
     wanted = json.loads(text) if text else {"Version": "2012-10-17"}
     statements = _statements(wanted)
     wanted_sids = [statement.get("Sid") for statement in statements if isinstance(statement, dict)]
-    named = ((str(statement.get("Sid")), statement) for statement in _statements(policy))
-    claim_grants = [
-        statement
-        for name, statement in named
-        if name.startswith(OBC_USER_PREFIXES) or name in guests
-    ]
+    claim_grants = []
+    for statement in _statements(policy):
+        sid = str(statement.get("Sid"))
+        if sid.startswith(OBC_USER_PREFIXES) or sid in guests:
+            claim_grants.append(statement)
     missing_grants = [grant for grant in claim_grants if grant["Sid"] not in wanted_sids]
     return {**wanted, "Statement": [*statements, *missing_grants]}
 
@@ -94,7 +93,7 @@ def update(owner: Client, bucket: str, change: Callable[[Policy], Policy]) -> bo
     """Apply `change` to the bucket's policy. Return whether the policy has changed."""
     before = read(owner, bucket)
     after = change(before)
-    if after == before or not (_statements(before) or _statements(after)):
+    if after == before or (not _statements(before) and not _statements(after)):
         return False
     if _statements(after):
         owner.bucket("PUT", bucket, _QUERY, json.dumps(after).encode())

@@ -30,7 +30,9 @@ _QUOTAS = {
     "user": {"maxObjects": "--max-objects", "maxSize": "--max-size"},
     "bucket": {"bucketMaxObjects": "--max-objects", "bucketMaxSize": "--max-size"},
 }
-_NO_LIMIT = _NO_BUCKETS = -1
+_NO_LIMIT = -1
+_NO_BUCKETS = -1
+"""The value of `--max-buckets` that forbids a user to create buckets."""
 
 
 class Provisioning:
@@ -43,20 +45,26 @@ class Provisioning:
     """
 
     def __init__(self, store: Store, records: BucketEntries, entry: Mapping[str, Any]) -> None:
-        self._store, self._records, self._entry = store, records, entry
+        self._store = store
+        self._records = records
+        self._entry = entry
         self._binding = dict(entry["binding"])
-        self._bucket, self._user = self._binding["bucket"], self._binding["user"]
+        self._bucket = self._binding["bucket"]
+        self._user_name = self._binding["user"]
 
     def check_and_read(self) -> tuple[User | None, str | None]:
         """Return the claim's user and the bucket's owner.
 
         Raise HostError if the claim is not allowed to have this user or this bucket.
         """
-        user, owner = self._store.user(self._user), self._store.owner(self._bucket)
+        user = self._store.user(self._user_name)
+        owner = self._store.owner(self._bucket)
         if user is None and not self._binding["own_user"]:
-            raise HostError(f"bucketOwner {self._user} is not a user of {self._store.name}")
+            raise HostError(f"bucketOwner {self._user_name} is not a user of {self._store.name}")
         if user and any(str(user.get(flag)).lower() == "true" for flag in ("system", "admin")):
-            raise HostError(f"user {self._user} administers the store, so no OBC gets its keys")
+            raise HostError(
+                f"user {self._user_name} administers the store, so no OBC gets its keys"
+            )
         if self._binding["granted"]:
             if owner is None:
                 raise HostError(f"its StorageClass names bucket {self._bucket}, which is missing")
@@ -75,7 +83,7 @@ class Provisioning:
         Comparing the bucket's owner with the claim's S3 user is not enough. With the setting
         `bucketOwner`, a claim uses an existing user, who may own unrelated buckets.
         """
-        return owner == self._user and bool(self._binding["own_user"] or self._entry["known"])
+        return owner == self._user_name and bool(self._binding["own_user"] or self._entry["known"])
 
     def apply(self) -> tuple[dict[str, str], dict[str, str]]:
         """Set up the S3 user and the bucket, and return what an application needs to connect.
@@ -94,7 +102,7 @@ class Provisioning:
         has_grant = existing_user and self._binding["ready"] and not self._entry.get("grant_again")
         if owner is None:
             permanent_settings.create(self._store, user, self._bucket, self._entry["config"])
-        elif owner != self._user and not has_grant:
+        elif owner != self._user_name and not has_grant:
             self._grant(owner)
         self._configure(user, changed)
         return self._finish(user)
@@ -106,7 +114,7 @@ class Provisioning:
 
     def _create_user(self) -> User:
         max_buckets = _NO_BUCKETS if self._binding["granted"] else 1
-        name_options = (f"--uid={self._user}", f"--display-name={self._user}")
+        name_options = (f"--uid={self._user_name}", f"--display-name={self._user_name}")
         output = self._store.run_change(
             "user", "create", *name_options, f"--max-buckets={max_buckets}"
         )
@@ -114,18 +122,18 @@ class Provisioning:
 
     def _ensure_user_has_key(self, user: User) -> User:
         if self._binding["own_user"]:
-            for command in object_users.key_commands(self._user, user):
+            for command in object_users.key_commands(self._user_name, user):
                 self._store.run_change(*command)
-                user = self._store.user(self._user) or user
+                user = self._store.user(self._user_name) or user
         return user
 
     def _grant(self, owner: str) -> None:
         owner_info = self._store.user(owner)
         if owner_info is None:
             raise HostError(f"bucket {self._bucket} belongs to no user who could grant access")
-        change = partial(policies.add_grant, bucket=self._bucket, user=self._user)
+        change = partial(policies.add_grant, bucket=self._bucket, user=self._user_name)
         if policies.update(self._store.s3(owner_info), self._bucket, change):
-            self._store.log_change(f"grant {self._user} access to bucket {self._bucket}")
+            self._store.log_change(f"grant {self._user_name} access to bucket {self._bucket}")
 
     def _configure(self, user: User, changed: Collection[str]) -> None:
         """Apply the changed settings.
@@ -145,18 +153,18 @@ class Provisioning:
                 undo.pop_all()
             self._set_quota("bucket", changed, f"--bucket={self._bucket}")
         if self._binding["own_user"]:
-            self._set_quota("user", changed, f"--uid={self._user}")
+            self._set_quota("user", changed, f"--uid={self._user_name}")
 
     def _set_policy(self, user: User, undo: ExitStack) -> None:
         """Set the bucket's policy, and add a callback to `undo` that restores the old policy."""
-        s3, text = self._store.s3(user), self._entry["config"].get("bucketPolicy", "")
+        s3 = self._store.s3(user)
+        text = self._entry["config"].get("bucketPolicy", "")
         # Other claims may have been granted access to this bucket. Their users keep that access.
         guests = self._records.guest_users(self._binding["store"], self._bucket)
         old_policy = policies.read(s3, self._bucket)
-        if policies.update(
-            s3, self._bucket, partial(policies.replace_keeping_grants, text=text, guests=guests)
-        ):
-            undo.callback(policies.update, s3, self._bucket, lambda _refused: old_policy)
+        change = partial(policies.replace_keeping_grants, text=text, guests=guests)
+        if policies.update(s3, self._bucket, change):
+            undo.callback(policies.update, s3, self._bucket, lambda _new_policy: old_policy)
             self._store.log_change(f"set the policy of bucket {self._bucket}")
 
     def _set_lifecycle(self, user: User) -> None:

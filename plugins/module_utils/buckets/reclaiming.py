@@ -87,12 +87,17 @@ def _end_access(store: Store, name: str) -> None:
     If the user still owns buckets, replace its keys, so that the old keys stop working.
     Otherwise delete the user.
     """
-    user, uid = store.user(name), f"--uid={name}"
+    user = store.user(name)
+    uid_option = f"--uid={name}"
     if user is None:
         return
     if not store.has_buckets(name):
-        store.run_change("user", "rm", uid)
+        store.run_change("user", "rm", uid_option)
         return
-    store.run_change("key", "create", uid, "--key-type=s3", "--gen-access-key", "--gen-secret")
+    store.run_change(
+        "key", "create", uid_option, "--key-type=s3", "--gen-access-key", "--gen-secret"
+    )
     for key in user.get("keys") or ():
-        store.run_change("key", "rm", uid, "--key-type=s3", f"--access-key={key['access_key']}")
+        store.run_change(
+            "key", "rm", uid_option, "--key-type=s3", f"--access-key={key['access_key']}"
+        )

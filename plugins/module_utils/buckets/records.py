@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
     from ..ceph.ceph_client import CephClient
 
-_CLAIMS = f"{managed_resources.PREFIX}ObjectBucketClaim/"
+_CLAIM_PREFIX = f"{managed_resources.PREFIX}ObjectBucketClaim/"
 
 
 class BucketEntries:
@@ -30,8 +30,9 @@ class BucketEntries:
 
     def __init__(self, ceph: CephClient, claim: str, binding: Mapping[str, Any]) -> None:
         self._ceph = ceph
-        bucket_path = f"{claim.partition('/')[0]}/{binding['store']}/{binding['bucket']}"
-        self._claim_key = f"{_CLAIMS}{claim}"
+        namespace = claim.partition("/")[0]
+        bucket_path = f"{namespace}/{binding['store']}/{binding['bucket']}"
+        self._claim_key = f"{_CLAIM_PREFIX}{claim}"
         self._retained_key = f"{managed_resources.PREFIX}RetainedBucket/{bucket_path}"
 
     def write(self, binding: Mapping[str, Any]) -> None:
@@ -55,11 +56,12 @@ class BucketEntries:
 
     def guest_users(self, store: str, bucket: str) -> set[str]:
         """Return the S3 users of the bucket claims that use this bucket but do not own it."""
-        claims = map(json.loads, self._ceph.command("config-key dump", key=_CLAIMS).values())
-        granted = (binding for binding in claims if binding["granted"])
+        dump = self._ceph.command("config-key dump", key=_CLAIM_PREFIX)
+        bindings = map(json.loads, dump.values())
+        guest_bindings = (binding for binding in bindings if binding["granted"])
         return {
             binding["user"]
-            for binding in granted
+            for binding in guest_bindings
             if (binding["store"], binding["bucket"]) == (store, bucket)
         }
 

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
     from ..ceph.ceph_client import CephClient
 
-_NO_BUCKET = ("(2) No such file", "(2002)", "NoSuchBucket")
+_NO_BUCKET_ERRORS = ("(2) No such file", "(2002)", "NoSuchBucket")
 
 
 class Store:
@@ -32,7 +32,9 @@ class Store:
     def __init__(
         self, ceph: CephClient, location: Mapping[str, Any], namespace: str, change_log: list[str]
     ) -> None:
-        self._ceph, self._location, self._change_log = ceph, location, change_log
+        self._ceph = ceph
+        self._location = location
+        self._change_log = change_log
         self._gateway = access.EndpointSearch(ceph, location, namespace)
         self._exists = False
         self.name = str(location["store"])
@@ -46,9 +48,10 @@ class Store:
         if not self._exists:
             zone = self._location.get("zone") or self.name
             pools = {pool["pool_name"] for pool in self._ceph.command("osd dump")["pools"]}
-            self._exists = f"{zone}.rgw.meta" in pools or (
-                ".rgw.root" in pools and zone in (self._query("zone", "list").get("zones") or ())
-            )
+            if f"{zone}.rgw.meta" in pools:
+                self._exists = True
+            elif ".rgw.root" in pools:
+                self._exists = zone in (self._query("zone", "list").get("zones") or ())
         return self._exists
 
     def endpoint(self) -> client.Endpoint:
@@ -71,7 +74,7 @@ class Store:
         try:
             return str(self._query("metadata", "get", f"bucket:{bucket}")["data"]["owner"])
         except HostError as error:
-            if any(words in str(error) for words in _NO_BUCKET):
+            if any(phrase in str(error) for phrase in _NO_BUCKET_ERRORS):
                 return None
             raise
 
@@ -110,12 +113,14 @@ class Store:
         buckets = answer.get("buckets", answer) if isinstance(answer, dict) else answer
         return bool(buckets)
 
-    def run_change(self, *words: str) -> str:
+    def run_change(self, *arguments: str) -> str:
         """Run a `radosgw-admin` command that changes the store. Its output may contain keys."""
         if not self._is_master:
             raise HostError(f"{self.name} is in a secondary zone, where OBCs are not supported")
-        output = self._run(words)
-        self.log_change(" ".join(word for word in words if not word.startswith("--access-key")))
+        output = self._run(arguments)
+        self.log_change(
+            " ".join(argument for argument in arguments if not argument.startswith("--access-key"))
+        )
         return output
 
     @cached_property
@@ -136,11 +141,11 @@ class Store:
     def s3(self, user: Mapping[str, Any]) -> client.Client:
         return client.Client(self.endpoint(), access.first_active_keys(user))
 
-    def _query(self, *words: str) -> Any:  # noqa: ANN401 - JSON
-        return object_stores.parse_json(self._run(words))
+    def _query(self, *arguments: str) -> Any:  # noqa: ANN401 - JSON
+        return object_stores.parse_json(self._run(arguments))
 
-    def _run(self, words: tuple[str, ...]) -> str:
-        return object_stores.run_for_user(self._location, words)
+    def _run(self, arguments: tuple[str, ...]) -> str:
+        return object_stores.run_for_user(self._location, arguments)
 
 
 class ExternalStore(Store):
@@ -164,11 +169,11 @@ class ExternalStore(Store):
         del bucket
         return ""
 
-    def _run(self, words: tuple[str, ...]) -> str:
-        if "--quota-scope=bucket" in words:  # the API also wants the owner
-            bucket = words[2].removeprefix("--bucket=")  # as in `quota set --bucket=NAME`
-            words += (f"--uid={self.owner(bucket)}",)
-        return user_commands.run(self._location, words)
+    def _run(self, arguments: tuple[str, ...]) -> str:
+        if "--quota-scope=bucket" in arguments:  # the API also wants the owner
+            bucket = arguments[2].removeprefix("--bucket=")  # as in `quota set --bucket=NAME`
+            arguments += (f"--uid={self.owner(bucket)}",)
+        return user_commands.run(self._location, arguments)
 
 
 def _read_bucket(zone: str, bucket: str, connection: object) -> Any:  # noqa: ANN401 - JSON

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
 _LENGTH = struct.Struct(">I")
-_REFUSED = b"ERROR:"
+_ERROR_PREFIX = b"ERROR:"
 
 
 def send_command(path: str, command: Mapping[str, Any], timeout: float = 2.0) -> Any:  # noqa: ANN401 - JSON
@@ -26,19 +26,19 @@ def send_command(path: str, command: Mapping[str, Any], timeout: float = 2.0) ->
 
     A JSON answer is parsed. Any other answer stays text. Raise CephError if the command fails.
     """
-    until = time.monotonic() + timeout
+    deadline = time.monotonic() + timeout
     try:
         with socket.socket(socket.AF_UNIX, socket.SOCK_STREAM) as connection:
             connection.settimeout(timeout)
             connection.connect(path)
             connection.sendall(json.dumps({"format": "json", **command}).encode() + b"\0")
-            (length,) = _LENGTH.unpack(_receive_exactly(connection, _LENGTH.size, until))
-            answer = _receive_exactly(connection, length, until)
+            (length,) = _LENGTH.unpack(_receive_exactly(connection, _LENGTH.size, deadline))
+            answer = _receive_exactly(connection, length, deadline)
     except (TimeoutError, socket.timeout):  # two classes until Python 3.10
         raise CephError(errno.ETIMEDOUT, f"{path}: no answer within {timeout:g} s") from None
     except OSError as error:
         raise CephError(error.errno or errno.EIO, f"{path}: {error.strerror or error}") from error
-    if answer.startswith(_REFUSED):
+    if answer.startswith(_ERROR_PREFIX):
         raise CephError(errno.EINVAL, f"{path}: {answer.decode('utf-8', 'replace')}")
     return decode_output(answer)
 
@@ -46,10 +46,10 @@ def send_command(path: str, command: Mapping[str, Any], timeout: float = 2.0) ->
 def _receive_exactly(connection: socket.socket, count: int, deadline: float) -> bytes:
     received = bytearray()
     while len(received) < count:
-        left = deadline - time.monotonic()
-        if left <= 0:
+        seconds_left = deadline - time.monotonic()
+        if seconds_left <= 0:
             raise TimeoutError
-        connection.settimeout(left)
+        connection.settimeout(seconds_left)
         part = connection.recv(min(count - len(received), 1 << 20))
         if not part:
             raise OSError(errno.ECONNRESET, "the daemon closed the connection")

@@ -34,7 +34,7 @@ _PAUSE_SECONDS = 0.5
 # After one of these errors it is unknown whether the cluster ran the command.
 _OUTCOME_UNKNOWN = (errno.ETIMEDOUT, errno.EPIPE, errno.ENOTCONN, errno.EINTR, errno.EIO)
 # Matches the lines of ceph.conf that locate the mons.
-_MONS = re.compile(r"mon[ _-](?:host|initial[ _-]members|dns[ _-]srv[ _-]name)|\[mon\.")
+_MON_SETTINGS = re.compile(r"mon[ _-](?:host|initial[ _-]members|dns[ _-]srv[ _-]name)|\[mon\.")
 _TIMEOUTS = ("client_mount_timeout", "rados_mon_op_timeout", "rados_osd_op_timeout")
 
 
@@ -133,8 +133,8 @@ class CephClient:
 
         If Ceph rejects a command because it has already taken effect, that counts as success.
         """
-        given = {"inbuf": inbuf, "target": target, **arguments}
-        (answer,) = self.together([(prefix, given)])
+        options = {"inbuf": inbuf, "target": target, **arguments}
+        (answer,) = self.together([(prefix, options)])
         if isinstance(answer, CephError):
             raise answer
         return answer
@@ -154,7 +154,9 @@ class CephClient:
 
         Raise CephError if the connection is lost. Then nobody knows which commands were executed.
         """
-        batches = (commands[at : at + _AT_ONCE] for at in range(0, len(commands), _AT_ONCE))
+        batches = (
+            commands[start : start + _AT_ONCE] for start in range(0, len(commands), _AT_ONCE)
+        )
         return [answer for batch in batches for answer in self._send_batch(batch)]
 
     def call(self, work: Callable[[Any], Any], seconds: float = 0) -> Any:  # noqa: ANN401 - what `work` returns
@@ -184,7 +186,7 @@ class CephClient:
         names = ", ".join(dict.fromkeys(prefix for prefix, __ in commands))
         try:
             self._child.channel.send(
-                [_encode_command(prefix, **given) for prefix, given in commands]
+                [_encode_command(prefix, **options) for prefix, options in commands]
             )
             return list(self._receive_answer())
         except child.ChildGoneError as error:
@@ -193,22 +195,22 @@ class CephClient:
             raise _prefix_error(names, error) from error
 
     def _send_batch(self, commands: Sequence[tuple[str, Mapping[str, Any]]]) -> Iterator[Any]:
-        for (prefix, given), answer in zip(commands, self._exchange(commands)):
+        for (prefix, options), answer in zip(commands, self._exchange(commands)):
             if not isinstance(answer, CephError):
                 yield decode_output(answer)
                 continue
-            if answer.errno == errno.ETIMEDOUT and given.get("target") == "mgr":
+            if answer.errno == errno.ETIMEDOUT and options.get("target") == "mgr":
                 self._awaits_late_answer = True
-            if self._has_taken_effect(prefix, given, answer):
+            if self._has_taken_effect(prefix, options, answer):
                 yield ""
             else:
                 yield _prefix_error(prefix, answer)
 
-    def _has_taken_effect(self, prefix: str, given: Mapping[str, Any], error: CephError) -> bool:
+    def _has_taken_effect(self, prefix: str, options: Mapping[str, Any], error: CephError) -> bool:
         """Return whether a command failed only because librados has sent it twice."""
         try:
             return repeated_commands.has_taken_effect(
-                self._query_or_none, prefix, given, error.errno
+                self._query_or_none, prefix, options, error.errno
             )
         except (CephError, KeyError, TypeError):
             return False  # without proof, the command's own error stands
@@ -284,7 +286,7 @@ def _serve(channel: child.Channel, settings: dict[str, Any]) -> None:
     except CephError as error:
         channel.send(error)
         return
-    channel.send(b"")
+    channel.send(b"")  # tells the parent that the connection is open
     while True:
         channel.send(_execute_all(cluster, channel.receive()))
 
@@ -314,8 +316,10 @@ def _execute_one(
 ) -> bytes | CephError:
     kind, __, name = target.partition(".")
     send = getattr(cluster, f"{kind}_command")
-    if name:
-        send = partial(send, target=name) if kind == "mon" else partial(send, int(name))
+    if name and kind == "mon":
+        send = partial(send, target=name)
+    elif name:
+        send = partial(send, int(name))  # an OSD's id
     try:
         code, output, message = send(text, inbuf)
     except Exception as error:  # noqa: BLE001 - rados' tree of errors is only known after its import
@@ -338,10 +342,10 @@ def _connect(settings: dict[str, Any]) -> Any:  # noqa: ANN401 - rados.Rados
     conf: str | None = settings["conf"] if os.path.exists(settings["conf"]) else None  # noqa: PTH110
     if not conf and not settings["mon_host"]:
         raise CephError(errno.ENOENT, f"{settings['conf']} does not exist")
-    options = {option: str(max(1, round(settings["timeout"]))) for option in _TIMEOUTS}
-    options |= {name: settings[name] for name in ("keyring", "mon_host") if settings[name]}
+    conf_options = {option: str(max(1, round(settings["timeout"]))) for option in _TIMEOUTS}
+    conf_options |= {name: settings[name] for name in ("keyring", "mon_host") if settings[name]}
     try:
-        cluster = rados.Rados(name=settings["name"], conffile=conf, conf=options)
+        cluster = rados.Rados(name=settings["name"], conffile=conf, conf=conf_options)
         cluster.connect(timeout=max(1, round(settings["timeout"])))
     except Exception as error:  # noqa: BLE001 - rados' tree of errors is only known after its import
         number = abs(getattr(error, "errno", 0) or errno.EIO)
@@ -378,7 +382,7 @@ def _conf_problem(conf: str) -> str:
         return ""
     if not text.strip():
         return "is empty"
-    return "" if _MONS.search(text) else "names no mon"
+    return "" if _MON_SETTINGS.search(text) else "names no mon"
 
 
 def _timeout_message(seconds: float) -> str:

@@ -25,8 +25,9 @@ TYPES = {1: "aes", 2: "aes256k"}
 """Maps the type number in a key's first two bytes to the type's name."""
 
 _NUMBER_BYTES = 2
-_SECONDS, _PAUSE = 30.0, 0.5
-_MONS = "mon."
+_RETRY_SECONDS = 30.0
+_PAUSE = 0.5
+_MON_ENTITY = "mon."
 
 
 def type_of(key: str) -> str:
@@ -77,9 +78,9 @@ def choose_entity_name(existing_keys: Mapping[str, str], user: Mapping[str, Any]
     if not user["generations"]:
         return base
     newest = newest_generation(existing_keys, base)
-    least = user.get("least_generation", 0)
-    if least and _generation(newest, base) < least:
-        return f"{base}.{least}"
+    lowest_generation = user.get("least_generation", 0)
+    if lowest_generation and _generation(newest, base) < lowest_generation:
+        return f"{base}.{lowest_generation}"
     if not newest:
         return base
     wanted_type = user["key_type"] if user["renewed"] else ""
@@ -98,7 +99,10 @@ def accepted_types(monmap: Mapping[str, Any]) -> list[str]:
 
 def read_all_keys(client: CephClient) -> dict[str, str]:
     """Return the keys of all users, including the mons' key."""
-    listed = [*client.command("auth ls")["auth_dump"], *client.command("auth get", entity=_MONS)]
+    listed = [
+        *client.command("auth ls")["auth_dump"],
+        *client.command("auth get", entity=_MON_ENTITY),
+    ]
     return {str(user["entity"]): str(user["key"]) for user in listed}
 
 
@@ -113,10 +117,9 @@ def types_to_accept(
     """
     accepted = accepted_types(monmap)
     used = {type_of(key) for key in existing_keys.values()}
-    mon_ciphers = (
-        monmap.get(f"auth_{purpose}_cipher") or {} for purpose in ("service", "preferred")
-    )
-    used |= {str(cipher.get("name") or "") for cipher in mon_ciphers}
+    for field in ("auth_service_cipher", "auth_preferred_cipher"):
+        cipher = monmap.get(field) or {}
+        used.add(str(cipher.get("name") or ""))
     return [
         key_type
         for key_type in TYPES.values()
@@ -129,12 +132,12 @@ def retry_while_type_refused(command: Callable[[], Any]) -> Any:  # noqa: ANN401
 
     After a key type is allowed, the mons still refuse it for a few seconds.
     """
-    end = time.monotonic() + _SECONDS
+    deadline = time.monotonic() + _RETRY_SECONDS
     while True:
         try:
             return command()
         except CephError as error:
-            if not is_key_type_refused(error) or time.monotonic() > end:
+            if not is_key_type_refused(error) or time.monotonic() > deadline:
                 raise
         time.sleep(_PAUSE)
 

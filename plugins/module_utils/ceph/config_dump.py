@@ -17,15 +17,17 @@ if TYPE_CHECKING:
 
 COMMAND = "config dump"
 _SECTION = "mgr"
-_MODULES = "mgr/"
-_STORED = f"config/{_SECTION}/"
-_MAJOR = re.compile(r"ceph version (17|18)\.")
+_MODULE_OPTION_PREFIX = "mgr/"
+_KEY_PREFIX = f"config/{_SECTION}/"
+_AFFECTED_RELEASES = re.compile(r"ceph version (17|18)\.")
 
 
 def read_options(client: CephClient) -> list[dict[str, Any]]:
     dump: list[dict[str, Any]] = client.command(COMMAND)
     if any(_is_mgr_module_option(option) for option in dump) and _may_shorten_names(client):
-        return restore_full_names(dump, client.command("config-key dump", key=_STORED + _MODULES))
+        return restore_full_names(
+            dump, client.command("config-key dump", key=_KEY_PREFIX + _MODULE_OPTION_PREFIX)
+        )
     return dump
 
 
@@ -36,17 +38,17 @@ def restore_full_names(
 
     The full names come from `config_key_dump`, the output of `ceph config-key dump`.
     """
-    modules = [
-        {"section": _SECTION, "mask": "", "name": key[len(_STORED) :], "value": value}
+    module_options = [
+        {"section": _SECTION, "mask": "", "name": key[len(_KEY_PREFIX) :], "value": value}
         for key, value in sorted(config_key_dump.items())
     ]
-    return [option for option in dump if not _is_mgr_module_option(option)] + modules
+    return [option for option in dump if not _is_mgr_module_option(option)] + module_options
 
 
 def _is_mgr_module_option(option: Mapping[str, Any]) -> bool:
-    of_all = option["section"] == _SECTION and not option.get("mask")
-    return of_all and str(option["name"]).startswith(_MODULES)
+    is_for_all_mgrs = option["section"] == _SECTION and not option.get("mask")
+    return is_for_all_mgrs and str(option["name"]).startswith(_MODULE_OPTION_PREFIX)
 
 
 def _may_shorten_names(client: CephClient) -> bool:
-    return bool(_MAJOR.match(str(client.command("version").get("version"))))
+    return bool(_AFFECTED_RELEASES.match(str(client.command("version").get("version"))))

@@ -41,29 +41,27 @@ def _describe_setting(
     A secret value is replaced by its digest. The caller can compare this digest with the
     digest of the desired value.
     """
-    section, mask, name = (
-        str(setting["section"]),
-        str(setting.get("mask") or ""),
-        str(setting["name"]),
-    )
+    section = str(setting["section"])
+    mask = str(setting.get("mask") or "")
+    name = str(setting["name"])
     value = str(setting["value"])
     who = f"{section}/{mask}" if mask else section
-    hidden = (
+    is_secret = (
         redact.is_secret(name)
         or (who, name) in secret_names
         or owned.digest(value) in secrets
         or f"{who}/{name}" in secrets
     )
-    shown = owned.digest(value) if hidden else value
-    return {"section": section, "mask": mask, "name": name, "value": shown}
+    reported_value = owned.digest(value) if is_secret else value
+    return {"section": section, "mask": mask, "name": name, "value": reported_value}
 
 
-def normalize_record(written: object) -> dict[str, Any]:
+def normalize_record(record: object) -> dict[str, Any]:
     """Return the stored record of our Ceph config settings in its standard format.
 
     The result may be empty.
     """
-    return owned.OwnedConfig(written).document()
+    return owned.OwnedConfig(record).document()
 
 
 def login_entry(username: str, password: str) -> dict[str, str]:
@@ -72,10 +70,10 @@ def login_entry(username: str, password: str) -> dict[str, str]:
     The dashboard drops line breaks at the end of a password, so the entry does too. It has them
     under `line_break`, because the plan compares the password with that of the Secret.
     """
-    typed = password.rstrip(_LINE_BREAKS)
-    entry = {"username": username, "password": typed}
-    if typed != password:
-        entry["line_break"] = password[len(typed) :]
+    stripped = password.rstrip(_LINE_BREAKS)
+    entry = {"username": username, "password": stripped}
+    if stripped != password:
+        entry["line_break"] = password[len(stripped) :]
     return entry
 
 
@@ -85,8 +83,8 @@ def password_as_in_secret(login: Mapping[str, Any]) -> str:
     An older entry may have the line break inside `password`. It is dropped here, so that the entry
     differs from the Secret and is written again.
     """
-    typed = str(login.get("password") or "").rstrip(_LINE_BREAKS)
-    return typed + str(login.get("line_break") or "")
+    stripped = str(login.get("password") or "").rstrip(_LINE_BREAKS)
+    return stripped + str(login.get("line_break") or "")
 
 
 def describe_dashboard(dashboard_state: Mapping[str, Any] | None) -> dict[str, Any] | None:
@@ -100,7 +98,8 @@ def describe_dashboard(dashboard_state: Mapping[str, Any] | None) -> dict[str, A
     """
     if dashboard_state is None:
         return None
-    accounts, login = dashboard_state["accounts"] or {}, dashboard_state["login"] or {}
+    accounts = dashboard_state["accounts"] or {}
+    login = dashboard_state["login"] or {}
     chain_facts = {}
     if chain := dashboard_state.get("chain"):
         chain_facts = {
@@ -123,13 +122,13 @@ def read_dashboard(client: ceph_client.CephClient, mgr_dump: object) -> dict[str
     """
     if not isinstance(mgr_dump, dict) or "dashboard" not in (mgr_dump.get("modules") or ()):
         return None
-    certificate = any(
+    has_certificate = any(
         config_keys.exists(client, DASHBOARD + name)
         for name in ("crt", f"{mgr_dump.get('active_name')}/crt")
     )
     return {
-        "certificate": certificate,
-        "chain": dashboard_certificate(client) if certificate else "",
+        "certificate": has_certificate,
+        "chain": dashboard_certificate(client) if has_certificate else "",
         "accounts": config_keys.get(client, f"{DASHBOARD}accessdb_v2"),
         "login": config_keys.get(client, owned.DASHBOARD),
     }

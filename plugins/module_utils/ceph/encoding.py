@@ -25,7 +25,9 @@ class Reader:
     """Reads the fields of one structure, in order."""
 
     def __init__(self, data: bytes, version: int = 0) -> None:
-        self._data, self._at, self.version = data, 0, version
+        self._data = data
+        self._offset = 0
+        self.version = version
 
     def number(self, code: str) -> int:
         """Read an integer. `code` is its letter in the module `struct`."""
@@ -42,10 +44,10 @@ class Reader:
 
         `newest` is the highest version of the structure that the caller can parse.
         """
-        version, needed = self._take(2)
-        if needed > newest:
+        version, struct_compat = self._take(2)
+        if struct_compat > newest:
             raise EncodingError(
-                f"Ceph stores version {needed} of a structure, and {newest} is known"
+                f"Ceph stores version {struct_compat} of a structure, and {newest} is known"
             )
         return Reader(self._take(self.number("I")), version)
 
@@ -62,7 +64,8 @@ class Reader:
             self.structure()
 
     def _take(self, count: int) -> bytes:
-        start, self._at = self._at, self._at + count
-        if self._at > len(self._data):
+        start = self._offset
+        self._offset += count
+        if self._offset > len(self._data):
             raise EncodingError("a structure of Ceph ends too early")
-        return self._data[start : self._at]
+        return self._data[start : self._offset]

@@ -21,16 +21,16 @@ if TYPE_CHECKING:
     from .ceph_client import CephClient
 
 _PART_BYTES = 60_000
-_MOST_BYTES = 64 * 1024
-_INDEX = "stored_in_parts"
-_DAMAGED = "a part of this entry is missing"
+_MAX_ENTRY_BYTES = 64 * 1024
+_INDEX_FIELD = "stored_in_parts"
+_DAMAGED_TEXT = "a part of this entry is missing"
 _PART_KEY = re.compile(r"#[0-9a-f]{12}\.\d+$")
 
 
 def put(client: CephClient, key: str, document: Mapping[str, Any]) -> None:
     """Store the document under `key`, and remove the parts of the one that it replaces."""
     text = json.dumps(document, sort_keys=True)  # ASCII, so a character is a byte
-    if len(text) <= _MOST_BYTES:
+    if len(text) <= _MAX_ENTRY_BYTES:
         had_parts = _is_index(config_keys.get(client, key))
         config_keys.put(client, key, document)
         if had_parts:
@@ -42,8 +42,8 @@ def put(client: CephClient, key: str, document: Mapping[str, Any]) -> None:
         names.append(f"{digest}.{number}")
         part = text[start : start + _PART_BYTES]
         client.command("config-key set", inbuf=part.encode(), key=f"{key}#{names[-1]}")
-    config_keys.put(client, key, {_INDEX: names})
-    _remove_parts(client, key, but=digest)
+    config_keys.put(client, key, {_INDEX_FIELD: names})
+    _remove_parts(client, key, keep_digest=digest)
 
 
 def get(client: CephClient, key: str) -> Any:  # noqa: ANN401 - JSON
@@ -53,7 +53,7 @@ def get(client: CephClient, key: str) -> Any:  # noqa: ANN401 - JSON
         return document
     # One dump has the index and its parts from the same moment.
     text = join_parts(client.command("config-key dump", key=key)).get(key)
-    return text if text in (None, _DAMAGED) else json.loads(str(text))
+    return text if text in (None, _DAMAGED_TEXT) else json.loads(str(text))
 
 
 def remove(client: CephClient, key: str) -> None:
@@ -73,19 +73,19 @@ def join_parts(dump: Mapping[str, str]) -> dict[str, str]:
         if _PART_KEY.search(key):
             continue
         whole[key] = text
-        if str(text).startswith(f'{{"{_INDEX}"'):
-            part_keys = [f"{key}#{name}" for name in json.loads(text)[_INDEX]]
+        if str(text).startswith(f'{{"{_INDEX_FIELD}"'):
+            part_keys = [f"{key}#{name}" for name in json.loads(text)[_INDEX_FIELD]]
             is_complete = all(part_key in dump for part_key in part_keys)
-            whole[key] = "".join(map(dump.__getitem__, part_keys)) if is_complete else _DAMAGED
+            whole[key] = "".join(dump[part] for part in part_keys) if is_complete else _DAMAGED_TEXT
     return whole
 
 
 def _is_index(document: object) -> bool:
-    return isinstance(document, dict) and _INDEX in document
+    return isinstance(document, dict) and _INDEX_FIELD in document
 
 
-def _remove_parts(client: CephClient, key: str, but: str = "") -> None:
-    """Remove the parts under `key`, except those of the document with the digest `but`."""
+def _remove_parts(client: CephClient, key: str, keep_digest: str = "") -> None:
+    """Remove the parts under `key`, except those of the document with the digest `keep_digest`."""
     for part_key in client.command("config-key dump", key=f"{key}#"):
-        if not part_key.startswith(f"{key}#{but}."):
+        if not part_key.startswith(f"{key}#{keep_digest}."):
             client.command("config-key rm", key=part_key)

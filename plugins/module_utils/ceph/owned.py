@@ -51,16 +51,15 @@ class OwnedConfig:
         self.clients = _names(fields.get("clients"))
 
     def document(self) -> dict[str, Any]:
-        return {
+        document: dict[str, Any] = {
             "mutes": sorted(self.mutes),
             "secrets": copy.deepcopy(self.secrets),
             "settings": copy.deepcopy(self.settings),
-            **{
-                name: copy.deepcopy(value)
-                for name, value in self._optional_fields().items()
-                if value
-            },
         }
+        for name, value in self._optional_fields().items():
+            if value:
+                document[name] = copy.deepcopy(value)
+        return document
 
     def _optional_fields(self) -> dict[str, Any]:
         return {"replaced": self.replaced, "users": self.users, "clients": sorted(self.clients)}

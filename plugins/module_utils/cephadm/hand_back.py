@@ -33,7 +33,7 @@ if TYPE_CHECKING:
 
     from ..ceph.ceph_client import CephClient
 
-_IMAGE = "container_image"
+_IMAGE_OPTION = "container_image"
 _REFRESH_SECONDS = 2.0
 
 
@@ -89,19 +89,19 @@ def _set_image(client: CephClient) -> None:
 
     A value that is another name (alias) of the same image is left as it is.
     """
-    stored = host_image.read_state_file()
-    image_names = (host_image.name(), *stored.get("aliases", ()))
-    present = {
+    image_state = host_image.read_state_file()
+    image_names = (host_image.name(), *image_state.get("aliases", ()))
+    images_by_section = {
         option["section"]: option["value"]
         for option in client.command("config dump")
-        if option["name"] == _IMAGE
+        if option["name"] == _IMAGE_OPTION
     }
-    for who, image in {"global": "", **present}.items():
+    for who, image in {"global": "", **images_by_section}.items():
         is_for_ceph_daemons = who == "global" or who.startswith(
             ("mon", "mgr", "osd", "mds", "client.rgw")
         )
         if is_for_ceph_daemons and image not in image_names:
-            client.command("config set", who=who, name=_IMAGE, value=image_names[0])
+            client.command("config set", who=who, name=_IMAGE_OPTION, value=image_names[0])
 
 
 def _forget_former_hosts(client: CephClient, hosts: Mapping[str, Any]) -> None:
@@ -113,15 +113,14 @@ def _forget_former_hosts(client: CephClient, hosts: Mapping[str, Any]) -> None:
     inventory = state.parse_entry(keys, "inventory")
     names = _cephadm_host_names(inventory, hosts).values()
     if inventory.keys() - names:
-        config_keys.put(
-            client, f"{state.PREFIX}inventory", {n: inventory[n] for n in inventory if n in names}
-        )
+        remaining = {name: host for name, host in inventory.items() if name in names}
+        config_keys.put(client, f"{state.PREFIX}inventory", remaining)
 
 
 def _cephadm_host_names(inventory: Mapping[str, Any], hosts: Mapping[str, Any]) -> dict[str, str]:
     """Map each of our host names to cephadm's name for that host, which may have a domain."""
-    short = {name.partition(".")[0].lower(): name for name in inventory}
-    return {name: short.get(name.partition(".")[0].lower(), name) for name in hosts}
+    by_short_name = {name.partition(".")[0].lower(): name for name in inventory}
+    return {name: by_short_name.get(name.partition(".")[0].lower(), name) for name in hosts}
 
 
 def resume(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
@@ -144,18 +143,7 @@ def resume(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
         parameters, lambda new_client: _describe_daemon_mismatch(new_client, expected_daemons)
     )
     takeover = stored_requests.read_all(client).get(CEPHADM_KEY, {})
-    daemons = [
-        daemon for daemon in run_orch_command(client, "ps") if daemon["daemon_type"] != "agent"
-    ]
-    stored_specs = state.specs(keys)
-    for name, spec in _changed_specs(daemons, stored_specs, parameters):
-        run_orch_command(client, "apply", inbuf=json.dumps(spec).encode(), format="plain")
-        actions.append(f"ceph orch apply: {name}")
-    services_with_daemons = {daemon["service_name"] for daemon in daemons}
-    empty_services = stored_specs.keys() - services_with_daemons
-    # `changed_services` has the services whose stored spec no longer fits their daemons.
-    for name in sorted(empty_services & set(parameters["changed_services"])):
-        run_orch_command(client, "rm", service_name=name)
+    actions += _update_specs(client, keys, parameters)
     # If cephadm never managed this cluster, make it put the admin keyring on the admin hosts.
     if not takeover and not state.parse_entry(keys, "client_keyrings"):
         run_orch_command(
@@ -165,6 +153,26 @@ def resume(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
     if not takeover.get("paused"):
         run_orch_command(client, "resume")
         actions.append("ceph orch resume")
+    return actions
+
+
+def _update_specs(
+    client: CephClient, keys: Mapping[str, str], parameters: Mapping[str, Any]
+) -> list[str]:
+    """Apply the specs that have changed, and remove changed services that have no daemons."""
+    daemons = [
+        daemon for daemon in run_orch_command(client, "ps") if daemon["daemon_type"] != "agent"
+    ]
+    stored_specs = state.specs(keys)
+    actions = []
+    for name, spec in _changed_specs(daemons, stored_specs, parameters):
+        run_orch_command(client, "apply", inbuf=json.dumps(spec).encode(), format="plain")
+        actions.append(f"ceph orch apply: {name}")
+    services_with_daemons = {daemon["service_name"] for daemon in daemons}
+    empty_services = stored_specs.keys() - services_with_daemons
+    # `changed_services` has the services whose stored spec no longer fits their daemons.
+    for name in sorted(empty_services & set(parameters["changed_services"])):
+        run_orch_command(client, "rm", service_name=name)
     return actions
 
 

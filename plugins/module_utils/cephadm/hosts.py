@@ -27,7 +27,8 @@ def options_only_in_conf() -> dict[str, dict[str, str]]:
     These are the options that we added to the host's ceph.conf, by daemon. Options that make sense
     only in a file (`_ONLY_FOR_FILES`) are left out.
     """
-    conf_text, options = layout.read_text_or_empty(layout.CONF), {}
+    conf_text = layout.read_text_or_empty(layout.CONF)
+    options = {}
     for daemon in layout.daemons_with_data_folder():
         entity = daemon_types.by_name(daemon.type).entity(daemon.id)
         # Compare with the config that the daemon had before us. For a container that we created,
@@ -52,9 +53,8 @@ def write_service_names(services: Mapping[str, str]) -> list[str]:
     """
     actions = []
     for daemon in layout.containers():
-        if (wanted := services.get(daemon.name)) and wanted != container_facts.cephadm_service_name(
-            daemon
-        ):
+        wanted = services.get(daemon.name)
+        if wanted and wanted != container_facts.cephadm_service_name(daemon):
             meta = container_unit.read_unit_meta(daemon)
             file = container_unit.unit_file(
                 daemon, "meta", json.dumps({**meta, "service_name": wanted})

@@ -23,7 +23,7 @@ _HTTP_DISCOVERY = re.compile(
     r"http_sd_configs:(\s{1,80})- url: (http://\S{1,300}/sd/prometheus/sd-config\?service=([\w-]+))"
     r"(?:\s{1,80}- url: \S{1,400})*"
 )
-_MGRS = "mgr-prometheus"
+_MGR_SERVICE = "mgr-prometheus"
 _SECONDS = 30.0
 
 
@@ -31,22 +31,22 @@ def _servers() -> list[layout.Place]:
     return [
         daemon
         for daemon in layout.containers()
-        if daemon.type == "prometheus" and _conf(daemon).exists()
+        if daemon.type == "prometheus" and _conf_path(daemon).exists()
     ]
 
 
-def _conf(server: layout.Place) -> Path:
+def _conf_path(server: layout.Place) -> Path:
     return server.folder / "etc/prometheus/prometheus.yml"
 
 
-def _targets(server: layout.Place, service: str) -> Path:
-    return _conf(server).with_name(f"targets-{service}.json")
+def _targets_path(server: layout.Place, service: str) -> Path:
+    return _conf_path(server).with_name(f"targets-{service}.json")
 
 
 def facts() -> dict[str, Any]:
     """Return the mgr addresses in the saved targets as `scraped_mgrs`, or {} if none are saved."""
     for server in _servers():
-        if text := layout.read_text_or_empty(_targets(server, _MGRS)):
+        if text := layout.read_text_or_empty(_targets_path(server, _MGR_SERVICE)):
             return {
                 "scraped_mgrs": [
                     target for group in json.loads(text) for target in group["targets"]
@@ -62,15 +62,15 @@ def freeze_targets(mgrs: Sequence[str], active: str) -> list[str]:
     """
     actions = []
     for server in _servers():
-        old_conf = layout.read_text_or_empty(_conf(server))
+        old_conf = layout.read_text_or_empty(_conf_path(server))
         new_files = {
-            _targets(server, service): _fetch_targets(url, active)
+            _targets_path(server, service): _fetch_targets(url, active)
             for __, url, service in _HTTP_DISCOVERY.findall(old_conf)
         }
         if new_files:
-            new_files[_conf(server).with_suffix(".cephadm")] = old_conf
-        new_files[_targets(server, _MGRS)] = json.dumps([{"targets": list(mgrs)}])
-        new_files[_conf(server)] = _HTTP_DISCOVERY.sub(
+            new_files[_conf_path(server).with_suffix(".cephadm")] = old_conf
+        new_files[_targets_path(server, _MGR_SERVICE)] = json.dumps([{"targets": list(mgrs)}])
+        new_files[_conf_path(server)] = _HTTP_DISCOVERY.sub(
             r"file_sd_configs:\1- files: [targets-\3.json]", old_conf
         )
         actions += _write(server, new_files)
@@ -81,10 +81,10 @@ def restore_target_discovery() -> list[str]:
     """Restore cephadm's `prometheus.yml` from our copy, and delete the saved targets."""
     actions = []
     for server in _servers():
-        copy = _conf(server).with_suffix(".cephadm")
-        if copy.exists():
-            actions += _write(server, {_conf(server): layout.read_text_or_empty(copy)})
-        for path in (*copy.parent.glob("targets-*.json"), copy):
+        saved_conf = _conf_path(server).with_suffix(".cephadm")
+        if saved_conf.exists():
+            actions += _write(server, {_conf_path(server): layout.read_text_or_empty(saved_conf)})
+        for path in (*saved_conf.parent.glob("targets-*.json"), saved_conf):
             path.unlink(missing_ok=True)
     return actions
 

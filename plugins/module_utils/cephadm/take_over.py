@@ -31,10 +31,8 @@ def pause(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
     """
     if not state.is_module_enabled(client.command("mgr dump")):
         return []
-    cephadm_entries, options = (
-        state.read_with_live_removal_queue(client),
-        client.command("config dump"),
-    )
+    cephadm_entries = state.read_with_live_removal_queue(client)
+    options = client.command("config dump")
     if blocker := next(state.takeover_blockers(cephadm_entries, options), ""):
         raise CephError(errno.EBUSY, f"cephadm keeps the cluster: {blocker}")
     # If our entry exists in the mons' config-key store, an earlier run has saved the original
@@ -63,10 +61,12 @@ def _send_pause(client: CephClient) -> str:
 
 def drop_osds(daemons: Mapping[str, Mapping[str, str]]) -> dict[str, dict[str, str]]:
     """Drop the OSDs from `daemons`, which has cephadm's service name by host and daemon name."""
-    return {
-        host: {name: service for name, service in services.items() if not name.startswith("osd.")}
-        for host, services in daemons.items()
-    }
+    remaining = {}
+    for host, services in daemons.items():
+        remaining[host] = {
+            name: service for name, service in services.items() if not name.startswith("osd.")
+        }
+    return remaining
 
 
 def disable(client: CephClient, parameters: Mapping[str, Any]) -> list[str]:
@@ -85,18 +85,16 @@ def wait_for_new_mgrs(parameters: Mapping[str, Any], before: Mapping[str, Any]) 
 
     def blocker(client: CephClient) -> str:
         now = client.command("mgr dump")
-        is_back = now["available"] and now["active_gid"] != before["active_gid"]
-        return (
-            ""
-            if is_back and len(now["standbys"]) >= len(before["standbys"])
-            else "a mgr is not back"
-        )
+        is_active_back = now["available"] and now["active_gid"] != before["active_gid"]
+        if is_active_back and len(now["standbys"]) >= len(before["standbys"]):
+            return ""
+        return "a mgr is not back"
 
     wait_while_blocked(parameters, blocker)
 
 
-def run_orch_command(client: CephClient, words: str, **arguments: Any) -> Any:  # noqa: ANN401 - JSON
-    return client.command(f"orch {words}", target="mgr", **arguments)
+def run_orch_command(client: CephClient, subcommand: str, **arguments: Any) -> Any:  # noqa: ANN401 - JSON
+    return client.command(f"orch {subcommand}", target="mgr", **arguments)
 
 
 def wait_while_blocked(parameters: Mapping[str, Any], blocker: Callable[[CephClient], str]) -> None:
@@ -108,10 +106,11 @@ def wait_while_blocked(parameters: Mapping[str, Any], blocker: Callable[[CephCli
     def probe() -> readiness.ProbeResult:
         try:
             with cluster.connect(parameters) as client:
-                why = blocker(client)
+                reason = blocker(client)
         except CephError as error:
-            why = error.message
-        return readiness.ProbeResult([why] if why else [], {})
+            reason = error.message
+        return readiness.ProbeResult([reason] if reason else [], {})
 
-    if missing := readiness.wait_until_ready(probe, parameters["wait"])[0].missing:
-        raise CephError(errno.ETIMEDOUT, f"after {parameters['wait']:g} s: {missing[0]}")
+    last_probe = readiness.wait_until_ready(probe, parameters["wait"])[0]
+    if last_probe.missing:
+        raise CephError(errno.ETIMEDOUT, f"after {parameters['wait']:g} s: {last_probe.missing[0]}")

@@ -29,22 +29,22 @@ if TYPE_CHECKING:
 FORMAT = 1
 RECORD = "backup/last"
 """The config-key entry that describes the last backup, below `stored_requests.PREFIX`."""
-_AS_JSON = {
+_JSON_COMMANDS = {
     "users.json": "auth ls",
     "options.json": "config dump",
     "mons.json": "mon dump",
     "osds.json": "osd dump",
     "filesystems.json": "fs dump",
 }
-_IN_NATIVE_FORMAT = {
+_NATIVE_FORMAT_COMMANDS = {
     "keyring": "auth export",
     "monmap": "mon getmap",
     "crushmap": "osd getcrushmap",
 }
-_LEFT_OUT = ("config-history/", locks.PREFIX)
-_BINARY = "<<< binary blob of length "
+_EXCLUDED_PREFIXES = ("config-history/", locks.PREFIX)
+_BINARY_PLACEHOLDER = "<<< binary blob of length "
 """What `config-key dump` shows for a value that is not printable ASCII, such as one with an é."""
-_AGE_SECONDS = 60
+_ENCRYPT_SECONDS = 60
 
 
 def collect(
@@ -55,7 +55,7 @@ def collect(
     `objects` are the Kubernetes objects to include. `osds` are the uuids of the OSDs whose
     encryption keys are in these objects.
     """
-    documents = {name: client.command(prefix) for name, prefix in _AS_JSON.items()}
+    documents = {name: client.command(prefix) for name, prefix in _JSON_COMMANDS.items()}
     documents["modules.json"] = client.command("mgr dump")["modules"]
     texts, binaries = _config_keys(client)
     documents |= {"config-keys.json": texts, "config-keys.base64.json": binaries}
@@ -75,7 +75,7 @@ def collect(
         name: json.dumps(document, indent=1).encode()
         for name, document in {"backup.json": summary, **documents}.items()
     }
-    files |= {name: client.read_bytes(prefix) for name, prefix in _IN_NATIVE_FORMAT.items()}
+    files |= {name: client.read_bytes(prefix) for name, prefix in _NATIVE_FORMAT_COMMANDS.items()}
     return {**files, "mon.keyring": mon_keyring}, summary
 
 
@@ -104,18 +104,17 @@ def _digest(documents: Mapping[str, Any], mon_keyring: bytes) -> str:
 
 def matches_last_backup(client: CephClient, summary: Mapping[str, Any]) -> bool:
     """Return whether the last backup that is recorded in the mons has the same content."""
-    return summary["digest"] in stored_requests.dump(client).get(
-        stored_requests.PREFIX + RECORD, ""
-    )
+    record_text = stored_requests.dump(client).get(stored_requests.PREFIX + RECORD, "")
+    return summary["digest"] in record_text
 
 
 def _config_keys(client: CephClient) -> tuple[dict[str, str], dict[str, str]]:
     """Return the config-keys with text values, and those with binary values in base64."""
     texts, binaries = {}, {}
     for key, value in client.command("config-key dump").items():
-        if key.startswith(_LEFT_OUT):
+        if key.startswith(_EXCLUDED_PREFIXES):
             continue
-        if not value.startswith(_BINARY):
+        if not value.startswith(_BINARY_PLACEHOLDER):
             texts[key] = value
             continue
         try:
@@ -131,33 +130,37 @@ def pack(files: Mapping[str, bytes]) -> bytes:
     with tarfile.open(fileobj=packed, mode="w:gz") as archive:
         for name, content in files.items():
             entry = tarfile.TarInfo(name)
-            entry.size, entry.mode, entry.mtime = len(content), 0o600, int(time.time())
+            entry.size = len(content)
+            entry.mode = 0o600
+            entry.mtime = int(time.time())
             archive.addfile(entry, io.BytesIO(content))
     return packed.getvalue()
 
 
 def unpack_base64(text: str) -> dict[str, bytes]:
     """Return the files of a decrypted archive, which is given in base64."""
+    files = {}
     with tarfile.open(fileobj=io.BytesIO(base64.b64decode(text))) as archive:
-        return {
-            member.name: file.read() for member in archive if (file := archive.extractfile(member))
-        }
+        for member in archive:
+            if file := archive.extractfile(member):
+                files[member.name] = file.read()
+    return files
 
 
 def encrypt(archive: bytes, recipients: Sequence[str]) -> str:
     program.require(["age"])
     try:
-        done = subprocess.run(
+        result = subprocess.run(
             ["age", "--encrypt", "--armor", *(f"--recipient={key}" for key in recipients)],
             input=archive,
             capture_output=True,
             env=program.environment_with({}),
-            timeout=_AGE_SECONDS,
+            timeout=_ENCRYPT_SECONDS,
             check=False,
         )
     except subprocess.TimeoutExpired:
-        raise HostError(f"age: not finished after {_AGE_SECONDS} s") from None
-    if done.returncode:
-        stderr = done.stderr.decode("utf-8", "replace").partition("\n")[0]
-        raise HostError(stderr or f"age: rc {done.returncode}")
-    return done.stdout.decode("ascii")
+        raise HostError(f"age: not finished after {_ENCRYPT_SECONDS} s") from None
+    if result.returncode:
+        stderr = result.stderr.decode("utf-8", "replace").partition("\n")[0]
+        raise HostError(stderr or f"age: rc {result.returncode}")
+    return result.stdout.decode("ascii")

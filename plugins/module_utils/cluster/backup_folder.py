@@ -18,8 +18,8 @@ if TYPE_CHECKING:
 NEWEST = 10
 GRACE = timedelta(days=14)
 """How long a backup is retained after the next backup. A bad change may be noticed late."""
-_TIME = "%Y%m%dT%H%M%SZ"
-_NAME = re.compile(r"-(\d{8}T\d{6}Z)-[0-9a-f]{12}\.age")
+_TIME_FORMAT = "%Y%m%dT%H%M%SZ"
+_NAME_SUFFIX = re.compile(r"-(\d{8}T\d{6}Z)-[0-9a-f]{12}\.age")
 
 
 def write_new(path: Path, text: str) -> None:
@@ -48,10 +48,11 @@ def save_if_changed(
     files = _by_time(folder, prefix)
     created = _parse_time(re.sub("[-:]", "", summary["made"]))
     if files:
-        if files[max(files)].name.endswith(f"-{fingerprint}.age"):
+        newest = max(files)
+        if files[newest].name.endswith(f"-{fingerprint}.age"):
             return ""
-        created = max(created, max(files) + timedelta(seconds=1))  # a clock may have been set back
-    files[created] = folder / f"{prefix}-{created:{_TIME}}-{fingerprint}.age"
+        created = max(created, newest + timedelta(seconds=1))  # a clock may have been set back
+    files[created] = folder / f"{prefix}-{created:{_TIME_FORMAT}}-{fingerprint}.age"
     _write_atomically(files[created], folder / f".{prefix}.partial", archive)
     for moment in _expired(sorted(files)):
         files[moment].unlink(missing_ok=True)
@@ -71,9 +72,12 @@ def _expired(times: Sequence[datetime]) -> list[datetime]:
 
 
 def _by_time(folder: Path, prefix: str) -> dict[datetime, Path]:
-    candidates = (path for path in folder.iterdir() if path.name.startswith(prefix))
-    named = ((_NAME.fullmatch(path.name, len(prefix)), path) for path in candidates)
-    return {_parse_time(name[1]): path for name, path in named if name}
+    files = {}
+    for path in folder.iterdir():
+        suffix = _NAME_SUFFIX.fullmatch(path.name, pos=len(prefix))
+        if path.name.startswith(prefix) and suffix:
+            files[_parse_time(suffix[1])] = path
+    return files
 
 
 def _parse_time(text: str) -> datetime:

@@ -47,7 +47,8 @@ def connect(parameters: Mapping[str, Any]) -> Iterator[CephClient]:
     layout.CALLER.fsid = parameters["fsid"]
     with ExitStack() as stack:
         client = _connect(stack, parameters["timeout"])
-        wanted, actual = parameters["fsid"], fsid_of(client)
+        wanted = parameters["fsid"]
+        actual = fsid_of(client)
         if wanted and wanted != actual:
             raise CephError(
                 errno.EPERM,

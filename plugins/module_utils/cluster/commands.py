@@ -20,8 +20,8 @@ class Command:
 
     @property
     def command_line(self) -> str:
-        given = (f"{name}={value}" for name, value in self.arguments.items())
-        return " ".join((self.prefix, *given))
+        options = (f"{name}={value}" for name, value in self.arguments.items())
+        return " ".join((self.prefix, *options))
 
 
 def result(sent_commands: Sequence[str]) -> dict[str, Any]:

@@ -39,9 +39,11 @@ def begin(client: CephClient, group: str, users: Sequence[str], generation: int)
 
     Repeated calls with the same `generation` return the same keys.
     """
-    records, keys = stored_requests.read_all(client), {}
+    records = stored_requests.read_all(client)
+    keys = {}
     for user in users:
-        name, key = f"keys/{group}/{user}", active_key(client, user)
+        name = f"keys/{group}/{user}"
+        key = active_key(client, user)
         record = records.get(name, {})
         if record.get("keyGeneration") != generation:
             record = {"keyGeneration": generation, "oldKey": owned.digest(key)}
@@ -96,13 +98,14 @@ def finish_groups(client: CephClient, groups: Mapping[str, Sequence[str]], gener
     - `generation`: the number of the rotation
     """
     records = stored_requests.read_all(client)
-    for group, names in groups.items():
+    for group, users in groups.items():
         prefix = f"keys/{group}/"
-        if all(_is_done(records.get(prefix + name, {}), generation) for name in names):
-            key = active_key(client, names[0]) if names else ""
+        if all(_is_done(records.get(prefix + user, {}), generation) for user in users):
+            key = active_key(client, users[0]) if users else ""
             stored_requests.put(client, f"keys/{group}", _status(client, generation, key))
-            for name in (entry for entry in records if entry.startswith(prefix)):
-                stored_requests.remove(client, name)
+            for record_name in records:
+                if record_name.startswith(prefix):
+                    stored_requests.remove(client, record_name)
 
 
 def prefer_type(client: CephClient, key_type: str) -> None:
@@ -146,8 +149,8 @@ def _is_done(record: Mapping[str, Any], generation: int) -> bool:
 
 def _status(client: CephClient, generation: int, key: str) -> dict[str, Any]:
     """Return a key's generation number, Ceph version and type, named as in Rook's status."""
-    printed = str(client.command("version")["version"])
-    version = re.search(r"(?<!\d)(\d+\.\d+\.\d+)(?:-(\d+))?", printed)
+    version_text = str(client.command("version")["version"])
+    version = re.search(r"(?<!\d)(\d+\.\d+\.\d+)(?:-(\d+))?", version_text)
     fields = {
         "keyGeneration": generation,
         "keyCephVersion": f"{version[1]}-{version[2] or 0}" if version else "",
@@ -189,7 +192,7 @@ def _tell(daemon: str, command: str, key: str) -> None:
     """
     argv = ["ceph", "--ms-client-mode=secure", "tell", daemon, command, "-i", "-"]
     try:
-        done = subprocess.run(
+        result = subprocess.run(
             argv,
             input=key,
             text=True,
@@ -200,5 +203,5 @@ def _tell(daemon: str, command: str, key: str) -> None:
         )
     except (OSError, subprocess.TimeoutExpired) as error:
         raise CephError(errno.EIO, f"{daemon} did not take its new key: {error}") from error
-    if done.returncode:
-        raise CephError(errno.EIO, f"{daemon} did not take its new key: {done.stderr}")
+    if result.returncode:
+        raise CephError(errno.EIO, f"{daemon} did not take its new key: {result.stderr}")

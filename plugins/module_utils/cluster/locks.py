@@ -89,11 +89,9 @@ def parse_claims(config_key_dump: Any) -> dict[str, LockAttempt]:  # noqa: ANN40
 def describe_host_lock(now: float) -> dict[str, object] | None:
     """Describe the lock on this host. Return None if nobody holds it."""
     claim = HostStore(FILE).read_claim()
-    return (
-        lock_attempts.describe_claim(claim, now)
-        if claim and lock_attempts.seconds_left(claim, now)
-        else None
-    )
+    if claim and lock_attempts.seconds_left(claim, now):
+        return lock_attempts.describe_claim(claim, now)
+    return None
 
 
 def describe_cluster_locks(config_key_dump: Any, now: float) -> list[dict[str, object]]:  # noqa: ANN401 - JSON
@@ -101,9 +99,9 @@ def describe_cluster_locks(config_key_dump: Any, now: float) -> list[dict[str, o
 
     There is at most one, unless the hosts' clocks are wrong.
     """
-    granted = [
+    active_claims = [
         claim
         for claim in parse_claims(config_key_dump).values()
         if claim.held and lock_attempts.seconds_left(claim, now)
     ]
-    return [lock_attempts.describe_claim(claim, now) for claim in granted]
+    return [lock_attempts.describe_claim(claim, now) for claim in active_claims]

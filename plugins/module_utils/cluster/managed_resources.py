@@ -48,7 +48,11 @@ class OwnerMark:
     def __init__(
         self, client: CephClient, kind: str, name: str, parent: int, *, check: bool
     ) -> None:
-        self._entry_address, self._parent, self._check = (client, kind, name), str(parent), check
+        self._client = client
+        self._kind = kind
+        self._name = name
+        self._parent = str(parent)
+        self._check = check
         self.is_adopted = False
 
     def claim(self, *, exists: bool, differences: Sequence[str] = ()) -> None:
@@ -73,15 +77,17 @@ class OwnerMark:
 
     def read(self) -> str:
         """Return the entry, or "" if there is none that is valid."""
-        client, kind, name = self._entry_address
-        text = str(config_keys.get(client, f"{PREFIX}{kind}/{name}") or "").strip('"')
+        key = f"{PREFIX}{self._kind}/{self._name}"
+        text = str(config_keys.get(self._client, key) or "").strip('"')
         return text if text.rpartition("-")[2] == self._parent else ""
 
     def write(self, settings_hash: str = "") -> None:
         """Write the resource's entry to the config-key store. Do nothing in check mode."""
         text = f"{settings_hash}-{self._parent}" if settings_hash else self._parent
+        if self.is_adopted:
+            text = f"{TAKEN_PREFIX}{text}"
         if not self._check:
-            write_record(*self._entry_address, f"{TAKEN_PREFIX}{text}" if self.is_adopted else text)
+            write_record(self._client, self._kind, self._name, text)
 
 
 def write_record(client: CephClient, kind: str, name: str, record: str) -> None:

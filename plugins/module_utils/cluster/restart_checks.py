@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
     from ..ceph.ceph_client import CephClient
 
-_PAUSE = 1.0
+_PAUSE_SECONDS = 1.0
 _SERVICES = {"rgw": "rgw", "rbd-mirror": "rbd-mirror", "fs-mirror": "cephfs-mirror"}
 """Maps our name of a daemon type to the name that Ceph's service map uses.
 
@@ -32,11 +32,11 @@ def wait_until_stoppable(parameters: Mapping[str, Any], daemons: Sequence[str]) 
 def wait_for_new_process(parameters: Mapping[str, Any], daemon: str, before: Iterable[str]) -> None:
     """Wait until Ceph lists a new process of the daemon. `before` has its earlier `process_ids`."""
 
-    def why_not(client: CephClient) -> str:
+    def blocker(client: CephClient) -> str:
         new = process_ids(client, daemon) - set(before)
         return "" if new else "Ceph lists no new process of it; read its log"
 
-    _wait(parameters, f"{daemon} is not back after its restart", why_not)
+    _wait(parameters, f"{daemon} is not back after its restart", blocker)
 
 
 def _wait(
@@ -48,15 +48,15 @@ def _wait(
     Each attempt uses a new connection, because a mon election may be in progress.
     """
 
-    def ask() -> str:
+    def check_once() -> str:
         try:
             with cluster.connect(parameters) as client:
                 return blocker(client)
         except CephError as error:
             return error.message
 
-    if why := polling.wait_while(ask, parameters["wait"], _PAUSE):
-        raise CephError(errno.EBUSY, f"{failure}: {why}")
+    if reason := polling.wait_while(check_once, parameters["wait"], _PAUSE_SECONDS):
+        raise CephError(errno.EBUSY, f"{failure}: {reason}")
 
 
 def batch_of(daemon: str, other_osds: Sequence[str]) -> list[str]:
@@ -76,14 +76,12 @@ def restart_blocker(client: CephClient, daemons: Sequence[str]) -> str:
     if kind != "mon":
         return ""
     status = client.command("quorum_status")
-    members, quorum = {mon["name"] for mon in status["monmap"]["mons"]}, set(status["quorum_names"])
-    requests = stored_requests.read_all(client).values()
-    in_maintenance = {
-        mon
-        for request in requests
-        if request.get("goal") == "maintenance"
-        for mon in request.get("mons", ())
-    }
+    members = {mon["name"] for mon in status["monmap"]["mons"]}
+    quorum = set(status["quorum_names"])
+    in_maintenance: set[str] = set()
+    for request in stored_requests.read_all(client).values():
+        if request.get("goal") == "maintenance":
+            in_maintenance.update(request.get("mons", ()))
     remaining = quorum - in_maintenance - {name}
     has_majority = 2 * len(remaining) > len(members)
     if name not in quorum or has_majority:

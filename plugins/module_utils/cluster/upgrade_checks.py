@@ -36,10 +36,12 @@ def why_not_rejoined(client: CephClient, daemons: Sequence[str], version: str) -
 
 def _first_unlisted(client: CephClient, daemons: Sequence[str]) -> str:
     """Return the first daemon that Ceph's maps do not show as running, or ""."""
-    up = pg_copies.boot_epochs(client.command("osd dump")) if _osd_ids(daemons) else {}
+    up_since = pg_copies.boot_epochs(client.command("osd dump")) if _osd_ids(daemons) else {}
     for daemon in daemons:
         kind, __, name = daemon.partition(".")
-        is_listed = int(name) in up if kind == "osd" else restart_checks.process_ids(client, daemon)
+        is_listed = (
+            int(name) in up_since if kind == "osd" else restart_checks.process_ids(client, daemon)
+        )
         if not is_listed:
             return daemon
     return ""
@@ -68,19 +70,22 @@ def why_next_osds_wait(client: CephClient, restarted: Sequence[str], osds: Seque
     for osd in _osd_ids(restarted):
         if osd not in up_since or not _has_reported_since(client, osd, up_since[osd]):
             return f"the placement groups of osd.{osd} have not reported since its restart"
-    return stoppable.check_until_ok(client, osds, 1, _OK_TO_STOP_SECONDS, osd_map)[-1]["reason"]
+    results = stoppable.check_until_ok(
+        client, osds, max_osds=1, timeout=_OK_TO_STOP_SECONDS, osd_map=osd_map
+    )
+    return results[-1]["reason"]
 
 
 def peering_pgs(client: CephClient, osds: Sequence[int]) -> list[str]:
     """Return the placement groups that have not finished peering since these OSDs came up."""
     up_since = pg_copies.boot_epochs(client.command("osd dump"))
-    return [
-        pg["pgid"]
-        for osd in up_since.keys() & osds
-        for pg in stoppable.read_pg_reports(client, osd)
-        if int(pg["reported_epoch"]) < up_since[osd]
-        or {"peering", "activating", "stale"} & set(pg["state"].split("+"))
-    ]
+    pgids = []
+    for osd in up_since.keys() & osds:
+        for pg in stoppable.read_pg_reports(client, osd):
+            is_old_report = int(pg["reported_epoch"]) < up_since[osd]
+            if is_old_report or {"peering", "activating", "stale"} & set(pg["state"].split("+")):
+                pgids.append(pg["pgid"])
+    return pgids
 
 
 def request_pg_reports(client: CephClient, restarted: Sequence[str]) -> None:

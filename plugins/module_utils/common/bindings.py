@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
     Work = Callable[[child.Channel], None]
 
-_START = (
+_START_SCRIPT = (
     f"import sys; sys.path.append(sys.argv[1]); import {__name__} as b; b.resume(*sys.argv[2:])"
 )
 
@@ -62,15 +62,21 @@ def _exec_image_python(image: Path, work: bytes, channel: child.Channel) -> None
     # `sources` is the folder from which this module's top-level package can be imported.
     sources = Path(__file__).parents[__name__.count(".")]
     image_view.enter(image)  # from here on, this process sees the image's files
-    words = ["python3", "-I", "-c", _START, *map(str, (sources, work_fd, channel.end.fileno()))]
-    os.execvpe(words[0], words, {**os.environ, **image_view.ENVIRONMENT})  # noqa: S606
+    argv = [
+        "python3",
+        "-I",
+        "-c",
+        _START_SCRIPT,
+        *map(str, (sources, work_fd, channel.end.fileno())),
+    ]
+    os.execvpe(argv[0], argv, {**os.environ, **image_view.ENVIRONMENT})  # noqa: S606
 
 
-def resume(work_fd: str, end: str) -> None:
+def resume(work_fd: str, socket_fd: str) -> None:
     """Run the pickled function. This is the entry point in the image's Python."""
     with os.fdopen(int(work_fd), "rb") as stream:
         work = pickle.load(stream)  # noqa: S301 - written by our parent
     try:
-        work(child.Channel(socket.socket(fileno=int(end))))
+        work(child.Channel(socket.socket(fileno=int(socket_fd))))
     finally:
         os._exit(0)  # librados may hang while Python ends

@@ -33,7 +33,7 @@ _LENGTH = struct.Struct(">Q")
 _REAP_SECONDS = 0.05
 _SLOW_SECONDS = 0.2
 _MAX_CHILDREN = 32
-_MORE_PATH = ":/usr/local/sbin:/usr/sbin:/sbin:/usr/bin:/bin"
+_SYSTEM_PATH = ":/usr/local/sbin:/usr/sbin:/sbin:/usr/bin:/bin"
 
 
 class ChildGoneError(Exception):
@@ -55,9 +55,9 @@ class Channel:
 
     def receive(self, timeout: float | None = None) -> Any:  # noqa: ANN401 - whatever was sent
         """Wait for the next value and return it. Raise TimeoutError if none arrives in time."""
-        until = None if timeout is None else time.monotonic() + timeout
-        (length,) = _LENGTH.unpack(self._receive_exactly(_LENGTH.size, until))
-        return pickle.loads(self._receive_exactly(length, until))  # noqa: S301 - sent by our own fork
+        deadline = None if timeout is None else time.monotonic() + timeout
+        (length,) = _LENGTH.unpack(self._receive_exactly(_LENGTH.size, deadline))
+        return pickle.loads(self._receive_exactly(length, deadline))  # noqa: S301 - sent by our own fork
 
     def _receive_exactly(self, count: int, deadline: float | None) -> bytes:
         received = bytearray()
@@ -128,7 +128,8 @@ def call(function: Callable[[], Any], timeout: float) -> Any:  # noqa: ANN401 - 
 
     Raise TimeoutError if it does not finish in time.
     """
-    answer = call_for_each([""], lambda _item: function(), timeout)[""]
+    only_item = ""
+    answer = call_for_each([only_item], lambda _item: function(), timeout)[only_item]
     if isinstance(answer, Exception):
         raise answer
     return answer
@@ -144,11 +145,11 @@ def run(command: Sequence[str]) -> tuple[int, str, str]:
 
     Use this function only inside a child process, which has its own time limit.
     """
-    environment = {**os.environ, "LC_ALL": "C", "PATH": os.environ.get("PATH", "") + _MORE_PATH}
+    environment = {**os.environ, "LC_ALL": "C", "PATH": os.environ.get("PATH", "") + _SYSTEM_PATH}
     # On a host that runs Ceph in containers, the program may come from Ceph's image.
     options = host_image.start_options(command[0], environment)
-    done = subprocess.run(command, check=False, capture_output=True, **options)
-    return done.returncode, decode_output(done.stdout), decode_output(done.stderr)
+    result = subprocess.run(command, check=False, capture_output=True, **options)
+    return result.returncode, decode_output(result.stdout), decode_output(result.stderr)
 
 
 def decode_output(raw: bytes) -> str:
@@ -176,10 +177,10 @@ class _Pool:
         items: Iterable[str],
         function: Callable[[str], Any],
         seconds: float,
-        at_once: int,
+        workers: int,
     ) -> None:
         self._waiting = collections.deque(items)
-        self._at_once = at_once
+        self._workers = workers
         self._function = function
         self._seconds = seconds
         self._idle: list[Child] = []
@@ -209,7 +210,7 @@ class _Pool:
         """Return whether to start another child. Slow calls do not count as one of the workers."""
         slow_since = time.monotonic() - _SLOW_SECONDS
         fast_calls = sum(since > slow_since for _item, since in self._busy.values())
-        return fast_calls < self._at_once and len(self._busy) < _MAX_CHILDREN
+        return fast_calls < self._workers and len(self._busy) < _MAX_CHILDREN
 
     def _serve(self, channel: Channel) -> None:
         while True:

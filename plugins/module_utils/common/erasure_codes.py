@@ -97,7 +97,8 @@ class Lrc(Code):
 
 def code_of_pool(pool: Mapping[str, Any], osd_map: Mapping[str, Any]) -> Code:
     profile = osd_map.get("erasure_code_profiles", {}).get(pool.get("erasure_code_profile"), {})
-    size, data = int(pool["size"]), int(profile.get("k", 0))
+    size = int(pool["size"])
+    data = int(profile.get("k", 0))
     if profile.get("plugin") == "shec":
         return Shec(size, data, int(profile["c"]))
     if profile.get("plugin") != "lrc":
@@ -114,8 +115,8 @@ def _simple_lrc(data: int, coding: int, locality: int) -> Lrc:
     global_layer = f"{'D' * (data // groups)}{'c' * (coding // groups)}_" * groups
     other_group = "_" * (locality + 1)
     local_layers = (
-        f"{other_group * at}{'D' * locality}c{other_group * (groups - at - 1)}"
-        for at in range(groups)
+        f"{other_group * index}{'D' * locality}c{other_group * (groups - index - 1)}"
+        for index in range(groups)
     )
     return Lrc(
         len(global_layer), data, global_layer.replace("c", "_"), (global_layer, *local_layers)

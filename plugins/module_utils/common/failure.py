@@ -30,7 +30,8 @@ class Failure:
     """
 
     def __init__(self, name: str, why: Exception | str, code: str = "Failed") -> None:
-        self.object, self.message = name, describe(why)
+        self.object = name
+        self.message = describe(why)
         self.code = "NotEmpty" if isinstance(why, NotEmptyError) else code
 
     def __str__(self) -> str:
@@ -42,8 +43,12 @@ def describe(why: Exception | str) -> str:
     text = str(why)
     if isinstance(why, Exception) and "module_utils" not in type(why).__module__:
         text = redact.redact(f"{type(why).__name__}: {text}")
-    half = _MAX_MESSAGE_LENGTH // 2  # the cause comes after a program's arguments
-    return text if len(text) <= _MAX_MESSAGE_LENGTH else f"{text[:half]} … {text[3 - half :]}"
+    if len(text) <= _MAX_MESSAGE_LENGTH:
+        return text
+    # Cut out the middle, because the cause comes after a program's arguments.
+    head_length = _MAX_MESSAGE_LENGTH // 2
+    tail_length = head_length - len(" … ")
+    return f"{text[:head_length]} … {text[-tail_length:]}"
 
 
 @contextmanager

@@ -67,7 +67,8 @@ def content_after_removal(service: str, path: str) -> str | None:
 
     Return None if we created the file. The caller must then delete it.
     """
-    entries, text = _read(service), managed_file.read(path)
+    entries = _read(service)
+    text = managed_file.read(path)
     if entries is None:
         return text  # perhaps the file is not ours, so it stays
     entry = entries.get(path)
@@ -80,7 +81,8 @@ def _entry(
     service: str, file: managed_file.ManagedFile, previous_entry: Entry | None
 ) -> Entry | None:
     """Return the entry to store for a keyring that we are about to write, or None for no entry."""
-    exists, text = Path(file.path).exists(), managed_file.read(file.path)
+    exists = Path(file.path).exists()
+    text = managed_file.read(file.path)
     # An early version has set up the service, and wrote no record of its keyrings.
     predates_record = (
         exists and not previous_entry and records.state_file_path("service", service).exists()

@@ -25,7 +25,9 @@ RUN = Path("/run/ceph")
 UNITS = Path("/etc/systemd/system")
 CONF = Path("/etc/ceph/ceph.conf")
 FSID = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-ENGINES = PODMAN, DOCKER = "podman", "docker"
+PODMAN = "podman"
+DOCKER = "docker"
+ENGINES = (PODMAN, DOCKER)
 _CONTAINER_UNIT = re.compile(r"ceph-([0-9a-f-]{36})@(.+)\.service")
 _CEPHADM_TYPES = {"fs-mirror": "cephfs-mirror"}
 _SAME_AS_CEPHADM = ("mon", "mgr", "osd", "mds", "rgw")
@@ -136,8 +138,9 @@ def accepts_containers() -> bool:
 
 def engines_in_use() -> Iterator[str]:
     """Yield the engine of each container."""
-    scripts = (read_text_or_empty(place.folder / "unit.run") for place in containers())
-    return (name for script in scripts for name in ENGINES if f"{name} run " in script)
+    for place in containers():
+        script = read_text_or_empty(place.folder / "unit.run")
+        yield from (name for name in ENGINES if f"{name} run " in script)
 
 
 def engine() -> str:
@@ -148,7 +151,8 @@ def engine() -> str:
 
 def find_daemon(kind: str, daemon_id: str) -> Place:
     """Return the current location of a daemon: as a container, or as a packaged daemon."""
-    container, packaged = Place(kind, daemon_id, container_cluster_fsid()), Place(kind, daemon_id)
+    container = Place(kind, daemon_id, container_cluster_fsid())
+    packaged = Place(kind, daemon_id)
     if not container.is_container:
         return packaged
     if container.folder.exists():
@@ -206,11 +210,9 @@ def parse_unit_name(unit: str) -> tuple[str, str] | None:
     if not match:
         return daemon_types.parse_unit_name(unit)
     place = _parse_cephadm_name(match[2], match[1])
-    return (
-        (place.type, place.id)
-        if place.fsid == container_cluster_fsid() and is_managed(place)
-        else None
-    )
+    if place.fsid == container_cluster_fsid() and is_managed(place):
+        return place.type, place.id
+    return None
 
 
 def to_host_path(path: str) -> str:

@@ -163,14 +163,13 @@ def conf_file(
     edited = _edited_conf(path, text, _non_empty_settings(settings))
     if removed:
         edited = ceph_conf.remove_options(edited, removed)
-    missing_defaults = {
-        section: {
+    missing_defaults = {}
+    for section, options in _non_empty_settings(defaults or {}).items():
+        missing_defaults[section] = {
             name: value
             for name, value in options.items()
             if ceph_conf.option_name(name) not in existing.get(section, {})
         }
-        for section, options in _non_empty_settings(defaults or {}).items()
-    }
     content = _edited_conf(path, edited, missing_defaults)
     edit_record = ManagedFile(conf_record.PATH, conf_record.updated_record(text, content))
     return ManagedFile(
@@ -199,11 +198,13 @@ def run_and_exit(
 
 
 def _non_empty_settings(settings: Mapping[str, Any]) -> dict[str, dict[str, str]]:
-    return {
+    non_empty = {}
+    for section, options in settings.items():
         # A YAML block scalar ends with a line break, which is not part of the value.
-        section: {name: str(value).rstrip("\n") for name, value in (options or {}).items() if value}
-        for section, options in settings.items()
-    }
+        non_empty[section] = {
+            name: str(value).rstrip("\n") for name, value in (options or {}).items() if value
+        }
+    return non_empty
 
 
 def _attributes(file: ManagedFile) -> tuple[int, int, int]:

@@ -95,11 +95,11 @@ def run(
     require(argv[:1])
     with _start(argv, environment) as process:
         try:
-            out, errors = (
-                text.decode("utf-8", "replace") for text in _wait(process, argv, seconds)
-            )
+            raw_out, raw_errors = _wait(process, argv, seconds)
         finally:
             process.kill()
+    out = raw_out.decode("utf-8", "replace")
+    errors = raw_errors.decode("utf-8", "replace")
     if process.returncode:
         last_lines = last_output_lines(errors or out)
         raise ProgramError(
@@ -129,7 +129,7 @@ def _wait(
     A program that writes to the cluster is also given up early if the cluster is full.
     """
     deadline = time.monotonic() + seconds
-    writes = argv[0] == "radosgw-admin" or (
+    may_hang_when_full = argv[0] == "radosgw-admin" or (
         argv[0] in _CLIENTS and _SUBCOMMANDS_OK_WHEN_FULL.isdisjoint(argv)
     )
     while True:
@@ -137,7 +137,7 @@ def _wait(
             return process.communicate(timeout=min(deadline - time.monotonic(), _SLOW_SECONDS))
         if time.monotonic() >= deadline:
             raise HostError(f"{shlex.join(argv)}: not finished after {seconds:g} s")
-        if writes and _stays_full() and process.poll() is None:
+        if may_hang_when_full and _stays_full() and process.poll() is None:
             raise HostError(f"{shlex.join(argv)}: {_CLUSTER_FULL_MESSAGE}")
 
 

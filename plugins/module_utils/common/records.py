@@ -16,7 +16,8 @@ from ..shared import daemon_types
 
 FOLDER = Path("/var/lib/ceph-orchestrator")
 SYS = Path("/sys/class/block")
-_PREPARES_OSD, _HAS_TIMEOUT = b"\nExecStartPre=", b"\nTimeoutStartSec="
+_START_PRE_SETTING = b"\nExecStartPre="
+_TIMEOUT_SETTING = b"\nTimeoutStartSec="
 _TIMEOUT_TOO_SHORT = "gives the start of an OSD 90 s, and opening volumes can take longer"
 
 
@@ -59,7 +60,9 @@ class SetupRecord:
 
     def describe_drift(self) -> list[str]:
         """Describe each file that has changed or disappeared since we wrote it."""
-        changed_files = [f"{path}: {state}" for path, state in _file_problems(self.files) if state]
+        changed_files = [
+            f"{path}: {problem}" for path, problem in _problems_by_path(self.files) if problem
+        ]
         return [self.read_error, *changed_files] if self.read_error else changed_files
 
 
@@ -87,22 +90,23 @@ def _parse_record(document: Any) -> SetupRecord:  # noqa: ANN401 - JSON
     if not isinstance(document, dict) or not isinstance(document.get("files", {}), dict):
         raise ValueError("not a record")  # noqa: TRY004 - the content is damaged, like broken JSON
     files = {str(path): str(digest) for path, digest in document.get("files", {}).items()}
-    was_on, described = document.get("was_on"), document.get("described")
+    was_on = document.get("was_on")
+    settings = document.get("described")
+    if not isinstance(settings, dict):
+        settings = {}
     return SetupRecord(
         config_hash=str(document.get("record") or ""),
         files=files,
-        applied_settings={name: str(described[name]) for name in described}
-        if isinstance(described, dict)
-        else {},
+        applied_settings={name: str(value) for name, value in settings.items()},
         was_on_before_setup=was_on if isinstance(was_on, bool) else None,
     )
 
 
-def _file_problems(files: dict[str, str]) -> list[tuple[str, str]]:
-    return [(path, _state(Path(path), digest)) for path, digest in sorted(files.items())]
+def _problems_by_path(files: dict[str, str]) -> list[tuple[str, str]]:
+    return [(path, _file_problem(Path(path), digest)) for path, digest in sorted(files.items())]
 
 
-def _state(path: Path, digest: str) -> str:
+def _file_problem(path: Path, digest: str) -> str:
     """Return what is wrong with a file that we wrote, such as `missing`, or "" if nothing is."""
     try:
         content = path.read_bytes()
@@ -121,6 +125,6 @@ def _needs_timeout(content: bytes) -> bool:
     Opening logical volumes can be slow. So on a host with logical volumes, an OSD needs more
     time to start than systemd allows by default.
     """
-    if _PREPARES_OSD not in content or _HAS_TIMEOUT in content:
+    if _START_PRE_SETTING not in content or _TIMEOUT_SETTING in content:
         return False
     return any(uuid_file.read_text().startswith("LVM-") for uuid_file in SYS.glob("*/dm/uuid"))

@@ -52,12 +52,11 @@ def edit(text: str, settings: Mapping[str, Mapping[str, str | None]]) -> str:
     All other text stays exactly as it is. Raise ConfSyntaxError for a section, name or value that
     cannot be written in the file's syntax.
     """
-    wanted = {
-        section: {option_name(name): value for name, value in options.items()}
-        for section, options in settings.items()
-    }
+    wanted = {}
+    for section, options in settings.items():
+        wanted[section] = {option_name(name): value for name, value in options.items()}
     lines: list[str] = []
-    last_line: dict[str, int] = {}
+    section_ends: dict[str, int] = {}
     present: set[tuple[str, str]] = set()
     for entry in _entries(text):
         line = _edit_entry(entry, wanted.get(entry.section, {}))
@@ -65,8 +64,8 @@ def edit(text: str, settings: Mapping[str, Mapping[str, str | None]]) -> str:
         if line:
             lines.append(line)
         if entry.section and entry.text.strip():
-            last_line[entry.section] = len(lines)
-    return _add_missing_lines(lines, last_line, _missing_lines(wanted, present))
+            section_ends[entry.section] = len(lines)
+    return _add_missing_lines(lines, section_ends, _missing_lines(wanted, present))
 
 
 def remove_options(text: str, settings: Mapping[str, Iterable[str]]) -> str:
@@ -127,27 +126,28 @@ def _edit_entry(entry: Entry, options: Mapping[str, str | None]) -> str:
 def _missing_lines(
     wanted: Mapping[str, Mapping[str, str | None]], present: set[tuple[str, str]]
 ) -> dict[str, list[str]]:
-    return {
-        section: [
+    missing = {}
+    for section, options in wanted.items():
+        missing[section] = [
             conf_syntax.option(name, value) + "\n"
             for name, value in options.items()
             if value is not None and (section, name) not in present
         ]
-        for section, options in wanted.items()
-    }
+    return missing
 
 
 def _add_missing_lines(
-    lines: list[str], last_line: Mapping[str, int], missing: Mapping[str, list[str]]
+    lines: list[str], section_ends: Mapping[str, int], missing: Mapping[str, list[str]]
 ) -> str:
     """Insert the new lines at the end of their sections, and append the new sections."""
     if lines and not lines[-1].endswith("\n"):
         lines[-1] += "\n"
-    existing = [section for section in missing if section in last_line]
-    for section in sorted(existing, key=lambda name: last_line[name], reverse=True):
-        lines[last_line[section] : last_line[section]] = missing[section]
+    existing = [section for section in missing if section in section_ends]
+    for section in sorted(existing, key=lambda name: section_ends[name], reverse=True):
+        end = section_ends[section]
+        lines[end:end] = missing[section]
     for section, added in missing.items():
-        if added and section not in last_line:
+        if added and section not in section_ends:
             if lines:
                 lines.append("\n")
             lines += [conf_syntax.heading(section) + "\n", *added]
@@ -156,18 +156,21 @@ def _add_missing_lines(
 
 def _entries(text: str) -> Iterator[Entry]:
     """Split the text into entries. Lines that end with a backslash are joined with the next."""
-    section, original_text, joined = "", "", ""
+    section = ""
+    original_text = joined = ""
     for line in _LINE.findall(text):
         original_text += line
         line_text = line.rstrip("\r\n")
         # Ceph preserves the indentation of a continuation line. After a comma or a space it has no
         # effect, so drop it there.
-        line_text = line_text.lstrip(" \t") if joined.endswith((",", " ", "\t")) else line_text
+        if joined.endswith((",", " ", "\t")):
+            line_text = line_text.lstrip(" \t")
         is_continued = line_text == conf_syntax.before_comment(line_text) + "\\"
         joined += line_text[:-1] if is_continued else line_text
         if not is_continued:
             entry = _entry(original_text, joined, section)
-            section, original_text, joined = entry.section, "", ""
+            section = entry.section
+            original_text = joined = ""
             yield entry
     if original_text:
         yield _entry(original_text, joined, section)
@@ -175,7 +178,7 @@ def _entries(text: str) -> Iterator[Entry]:
 
 def _entry(text: str, joined: str, section: str) -> Entry:
     if header := _SECTION.match(joined):
-        return Entry(text, conf_syntax.unescape(header[1]), "", "")
+        return Entry(text, section=conf_syntax.unescape(header[1]), name="", value="")
     if option := _OPTION.match(joined):
         return Entry(text, section, option_name(option[1]), conf_syntax.read_value(option[2]))
-    return Entry(text, section, "", "")
+    return Entry(text, section, name="", value="")

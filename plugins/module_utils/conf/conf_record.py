@@ -31,7 +31,7 @@ WRITTEN: Mapping[str, tuple[str, ...]] = {
 `mon.*` stands for the section of any mon.
 """
 
-_WRITTEN_BY_US = re.compile(r"\[global\]\nfsid = \S+\n(mon_host = \[?v[12]:.*\n|\s*(\[|\Z))")
+_GENERATED_FILE_START = re.compile(r"\[global\]\nfsid = \S+\n(mon_host = \[?v[12]:.*\n|\s*(\[|\Z))")
 
 Entries = dict[str, dict[str, dict[str, Any]]]
 """The lines that we wrote in ceph.conf, by section and option name.
@@ -47,7 +47,8 @@ def updated_record(old_conf: str, new_conf: str) -> str:
     The arguments are the text of ceph.conf before and after our edit.
     """
     entries = _entries(old_conf)
-    old_options, lines = ceph_conf.parse(old_conf), ceph_conf.option_lines(old_conf)
+    old_options = ceph_conf.parse(old_conf)
+    lines = ceph_conf.option_lines(old_conf)
     for section, options in ceph_conf.parse(new_conf).items():
         for name, value in options.items():
             if old_options.get(section, {}).get(name) != value:
@@ -67,16 +68,14 @@ def revert_our_lines(text: str) -> str:
     If somebody has changed one of our lines, the line is kept. Return "" if nothing is left.
     """
     current = ceph_conf.parse(text)
-    original_lines = {
-        section: {
-            name: entry["before"]
-            for name, entry in options.items()
+    original_lines: dict[str, dict[str, str | None]] = {}
+    for section, options in _entries(text).items():
+        original_lines[section] = {}
+        for name, entry in options.items():
             # Our earlier releases did not escape values, and recorded them as written in the file.
-            if current.get(section, {}).get(name)
-            in (entry["value"], conf_syntax.read_value(entry["value"]))
-        }
-        for section, options in _entries(text).items()
-    }
+            our_values = (entry["value"], conf_syntax.read_value(entry["value"]))
+            if current.get(section, {}).get(name) in our_values:
+                original_lines[section][name] = entry["before"]
     reverted = ceph_conf.replace_lines(text, original_lines)
     return reverted if ceph_conf.has_content(reverted) else ""
 
@@ -88,13 +87,13 @@ def remove_daemon_options(text: str, settings: Mapping[str, Sequence[str]]) -> s
     options that we wrote are deleted. Otherwise all listed options are deleted, because no
     daemon reads them any more.
     """
-    if Path(PATH).exists():
-        known = _entries(text)
-        settings = {
-            section: [name for name in names if name in known.get(section, {})]
-            for section, names in settings.items()
-        }
-    return ceph_conf.remove_options(text, settings)
+    if not Path(PATH).exists():
+        return ceph_conf.remove_options(text, settings)
+    entries = _entries(text)
+    written_by_us = {}
+    for section, names in settings.items():
+        written_by_us[section] = [name for name in names if name in entries.get(section, {})]
+    return ceph_conf.remove_options(text, written_by_us)
 
 
 def _entries(text: str) -> Entries:
@@ -109,27 +108,27 @@ def _entries(text: str) -> Entries:
 
 
 def _valid_entries(document: Mapping[str, Any]) -> Entries:
-    return {
-        str(section): {
-            str(name): {"value": str(entry["value"]), "before": entry.get("before")}
-            for name, entry in options.items()
-            if isinstance(entry, dict) and "value" in entry
-        }
-        for section, options in document.items()
-        if isinstance(options, dict)
-    }
+    entries: Entries = {}
+    for section, options in document.items():
+        if isinstance(options, dict):
+            entries[str(section)] = {
+                str(name): {"value": str(entry["value"]), "before": entry.get("before")}
+                for name, entry in options.items()
+                if isinstance(entry, dict) and "value" in entry
+            }
+    return entries
 
 
 def _guess_entries(text: str) -> Entries:
-    if not _WRITTEN_BY_US.match(text):
+    if not _GENERATED_FILE_START.match(text):
         return {}
-    return {
-        section: {
-            name: {"value": value, "before": None}
-            for name, value in options.items()
-            if name in WRITTEN[pattern]
-        }
-        for section, options in ceph_conf.parse(text).items()
-        for pattern in WRITTEN
-        if re.fullmatch(pattern.replace("*", ".+"), section)
-    }
+    entries: Entries = {}
+    for section, options in ceph_conf.parse(text).items():
+        for pattern, our_options in WRITTEN.items():
+            if re.fullmatch(pattern.replace("*", ".+"), section):
+                entries[section] = {
+                    name: {"value": value, "before": None}
+                    for name, value in options.items()
+                    if name in our_options
+                }
+    return entries

@@ -30,21 +30,23 @@ def restore_original_layout(original: str, current: str, *added: Sections) -> st
         for section, options in sections.items():
             wanted.setdefault(section, {}).update(options)
     base = original if _comments(current) <= _comments(original) else current
-    base_options, lines = ceph_conf.parse(base), ceph_conf.option_lines(current)
-    removed = {
-        section: names
-        for section, options in base_options.items()
-        if (names := options.keys() - wanted.get(section, {}).keys())
-    }
+    base_options = ceph_conf.parse(base)
+    current_lines = ceph_conf.option_lines(current)
+    removed = {}
+    for section, options in base_options.items():
+        if unwanted_names := options.keys() - wanted.get(section, {}).keys():
+            removed[section] = unwanted_names
     text = ceph_conf.remove_options(base, removed)
     if _options(ceph_conf.parse(text)) == _options(wanted):
         return text
     # If somebody has edited a line, copy the line unchanged, including its quotes.
-    edited: dict[str, dict[str, str]] = {}
+    edited_lines: dict[str, dict[str, str]] = {}
     edited_options = _options(ceph_conf.parse(current)) - _options(base_options)
     for section, name, __ in edited_options & _options(wanted):
-        edited.setdefault(section, {})[name] = lines[section, name].rstrip("\n") + "\n"
-    return ceph_conf.replace_lines(ceph_conf.edit(text, wanted), edited)
+        edited_lines.setdefault(section, {})[name] = (
+            current_lines[section, name].rstrip("\n") + "\n"
+        )
+    return ceph_conf.replace_lines(ceph_conf.edit(text, wanted), edited_lines)
 
 
 def _options(sections: Sections) -> set[tuple[str, str, str]]:

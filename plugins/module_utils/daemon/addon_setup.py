@@ -62,20 +62,14 @@ class Addon:
         if self.entry["unit"]:
             texts[f"{systemctl.FOLDER}/{self.unit}"] = self.entry["unit"]
         values = self.given["secrets"]
-        secret_texts = {
-            path: "".join(f"{values[source['name']][source['key']]}\n" for source in sources)
-            for path, sources in self.entry["given_files"].items()
-        }
-        return [
-            *(
-                ManagedFile(path, text, 0o755 if text.startswith("#!") else 0o644)
-                for path, text in texts.items()
-            ),
-            *(
-                ManagedFile(path, text, 0o400, self.entry["owner"], secret=True)
-                for path, text in secret_texts.items()
-            ),
+        files = [
+            ManagedFile(path, text, 0o755 if text.startswith("#!") else 0o644)
+            for path, text in texts.items()
         ]
+        for path, sources in self.entry["given_files"].items():
+            text = "".join(f"{values[source['name']][source['key']]}\n" for source in sources)
+            files.append(ManagedFile(path, text, 0o400, self.entry["owner"], secret=True))
+        return files
 
     def is_current(self) -> bool:
         """Return whether the add-on matches its state file and `entry`, and its unit runs.
@@ -169,23 +163,25 @@ class Addon:
 
         def probe() -> readiness.ProbeResult:
             active = systemctl.show([self.unit])[self.unit].active
-            why = (
-                found_addons.probe_url(self.entry["probe"])
-                if active == "active"
-                else f"it is {active}"
-            )
-            return readiness.ProbeResult([why] if why else [], {})
+            problem = f"it is {active}"
+            if active == "active":
+                problem = found_addons.probe_url(self.entry["probe"])
+            return readiness.ProbeResult([problem] if problem else [], return_values={})
 
-        if missing := readiness.wait_until_ready(probe, _SECONDS)[0].missing:
+        last_probe, __ = readiness.wait_until_ready(probe, _SECONDS)
+        if missing := last_probe.missing:
             log = self._hide_secrets(systemctl.journal_tail(self.unit, since=began))
             raise HostError(f"{self.name} does not serve: {missing[0]}\n{log}")
 
     def _hide_secrets(self, text: str) -> str:
         """Hide secret values in the program's output, because its errors may quote them."""
-        words = (word for file in self.files() if file.secret for word in file.content.split())
-        values = (word.strip("\"'[]{},") for word in words if not word.endswith(":"))
-        for value in (value for value in values if len(value) >= _SHORTEST_SECRET):
-            text = text.replace(value, redact.HIDDEN)
+        secret_files = [file for file in self.files() if file.secret]
+        for file in secret_files:
+            for word in file.content.split():
+                value = word.strip("\"'[]{},")
+                is_key_name = word.endswith(":")
+                if not is_key_name and len(value) >= _SHORTEST_SECRET:
+                    text = text.replace(value, redact.HIDDEN)
         return text
 
     def _digests(self) -> dict[str, str]:
@@ -213,9 +209,8 @@ def _refuse_used_address(address: str) -> None:
     program.run(["ip", "neighbour", "flush", address], _SECONDS)
     with suppress(OSError):
         socket.create_connection((address, 9), 1.0).close()
-    if "REACHABLE" in (
-        neighbour_entry := program.run(["ip", "neighbour", "show", address], _SECONDS)
-    ):
+    neighbour_entry = program.run(["ip", "neighbour", "show", address], _SECONDS)
+    if "REACHABLE" in neighbour_entry:
         raise HostError(
             f"another machine has the virtual IP ({neighbour_entry.strip()}); choose a free one"
         )

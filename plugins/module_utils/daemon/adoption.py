@@ -2,7 +2,7 @@
 
 An option is removed from ceph.conf after it has moved to the mons' config database.
 
-`as_found` reads and writes the host's state at the time of the adoption, which is called `record`.
+`as_found` reads and writes the host's state at the time of the adoption.
 """
 
 from __future__ import annotations
@@ -35,9 +35,9 @@ def facts(errors: list[str]) -> dict[str, Any]:
     """Return the section `adoption` of the host's facts. Only files are read."""
     section: dict[str, Any] = {"recorded": as_found.record_path().exists()}
     try:
-        record = as_found.read() or as_found.HostAsFound()
-        section["moved"] = record.moved
-        section["dependent_osds"] = osds_needing_drop_in(record)
+        original_state = as_found.read() or as_found.HostAsFound()
+        section["moved"] = original_state.moved
+        section["dependent_osds"] = osds_needing_drop_in(original_state)
         section["other_units"] = _other_units()
         section["start_commands"] = _drop_ins_with_start_commands()
     except (OSError, managed_file.HostError) as error:
@@ -56,16 +56,19 @@ def original_state_files() -> list[managed_file.ManagedFile]:
         *Path(cluster.CONF).parent.glob("*keyring"),
         *layout.DATA.glob("*/*/keyring"),
     )
-    # Compared with an empty record, every OSD that has our drop-in counts as created by us. An
+    # Compared with an empty state, every OSD that has our drop-in counts as created by us. An
     # earlier `orchestrator release` leaves the drop-ins of such OSDs in place.
     created_by_us = osds_needing_drop_in(as_found.HostAsFound())
-    record = as_found.HostAsFound(
+    original_state = as_found.HostAsFound(
         daemons={name: uuid for name, uuid in daemon_uuids().items() if name not in created_by_us},
         keyrings=sorted(map(str, keyrings)),
         links=boot_links(),
     )
     text = managed_file.read(cluster.CONF)
-    return [managed_file.ManagedFile(str(as_found.conf_copy_path()), text, 0o600), record.file()]
+    return [
+        managed_file.ManagedFile(str(as_found.conf_copy_path()), text, 0o600),
+        original_state.file(),
+    ]
 
 
 def files_after_option_move(
@@ -81,7 +84,8 @@ def files_after_option_move(
     An option is removed only if it has the same value in ceph.conf and in `moved`. Return [] if
     there is nothing to remove.
     """
-    text, record = managed_file.read(cluster.CONF), as_found.read() or as_found.HostAsFound()
+    text = managed_file.read(cluster.CONF)
+    original_state = as_found.read() or as_found.HostAsFound()
     current = ceph_conf.parse(text)
     to_remove = {
         section: dict(options.items() & current.get(section, {}).items())
@@ -89,9 +93,11 @@ def files_after_option_move(
     }
     if not any(to_remove.values()):
         return []
-    all_moved = {name: {**record.moved.get(name, {}), **to_remove[name]} for name in to_remove}
+    all_moved = {
+        name: {**original_state.moved.get(name, {}), **to_remove[name]} for name in to_remove
+    }
     return [
-        replace(record, moved={**record.moved, **all_moved}).file(),
+        replace(original_state, moved={**original_state.moved, **all_moved}).file(),
         managed_file.ManagedFile(
             cluster.CONF, ceph_conf.remove_options(text, to_remove), keep_attributes=True
         ),
@@ -114,7 +120,7 @@ def boot_links() -> list[str]:
     return sorted(map(str, unit_states.ETC.glob("*.wants/ceph*")))
 
 
-def osds_needing_drop_in(record: as_found.HostAsFound) -> list[str]:
+def osds_needing_drop_in(original_state: as_found.HostAsFound) -> list[str]:
     """List the OSDs that need our systemd drop-in to start.
 
     There are two cases:
@@ -122,9 +128,9 @@ def osds_needing_drop_in(record: as_found.HostAsFound) -> list[str]:
     - The OSD was created after the adoption. The drop-in finds the OSD's disk at boot.
     - The OSD's key was rotated. The drop-in installs the new key.
 
-    The OSDs in containers that we created are listed too. `record` is the host before adoption.
+    The OSDs in containers that we created are listed too.
     """
-    own_containers = [
+    our_containers = [
         osd.name
         for osd in layout.daemons_with_data_folder("osd")
         if container_unit.has_our_start_script(osd)
@@ -135,11 +141,11 @@ def osds_needing_drop_in(record: as_found.HostAsFound) -> list[str]:
         drop_in = unit_states.ETC / f"ceph-osd@{number}.service.d" / DROP_IN
         if kind != "osd" or not drop_in.exists():
             continue
-        is_new = record.daemons.get(name) != uuid
+        is_new = original_state.daemons.get(name) != uuid
         rotated_keyring = found_daemons.data_dir(kind, number) / f"keyring.{uuid}"
         if is_new or rotated_keyring.exists():
             packaged_osds.append(name)
-    return own_containers + sorted(packaged_osds)
+    return our_containers + sorted(packaged_osds)
 
 
 def _other_units() -> list[str]:

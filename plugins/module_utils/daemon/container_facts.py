@@ -33,7 +33,8 @@ def collect() -> dict[str, Any]:
     - `own_confs`: whether any container has its own copy of ceph.conf
     - `obstacles`: what blocks a takeover
     """
-    saved_images, places = host_image.read_state_file(), layout.containers()
+    saved_images = host_image.read_state_file()
+    places = layout.containers()
     if not layout.accepts_containers():
         return {}
     image = _image_if_on_host(saved_images.get("image"))
@@ -122,7 +123,8 @@ def why_outdated(place: layout.Place, unit: Unit) -> str:
     if container_setup.has_old_image(place):
         return "its image is not that of the manifest"
     module = Path(container_unit.ORCH_MODULE, "module.py")
-    if place.is_container and place.type == "mgr" and unit.active == "active" and module.exists():
+    is_running_mgr = place.is_container and place.type == "mgr" and unit.active == "active"
+    if is_running_mgr and module.exists():
         # The host has our mgr module for `ceph orch`. Check whether the running container sees it.
         with suppress(OSError):
             if not any(Path(f"/proc/{pid}/root{module}").exists() for pid in unit.processes()):

@@ -60,15 +60,11 @@ def adapt_to_containers(service: Service) -> Service:
         )
     # Adapt the logrotate configuration: containers log to a folder named after the fsid.
     logs = f"/var/log/ceph/{layout.conf_fsid()}/"
-    files = (
-        replace(
-            file,
-            content=file.content.replace("/var/log/ceph/", logs).replace(
-                "su root ceph", "su root root"
-            ),
-        )
-        for file in service.files
-    )
+    files = []
+    for file in service.files:
+        content = file.content.replace("/var/log/ceph/", logs)
+        content = content.replace("su root ceph", "su root root")
+        files.append(replace(file, content=content))
     return replace(service, files=tuple(files))
 
 

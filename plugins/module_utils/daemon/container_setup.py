@@ -61,11 +61,14 @@ def _is_set_up(packaged: Place) -> bool:
 
 def missing_files(places: Sequence[Place]) -> list[ManagedFile]:
     """Return the files that the containers lack. Files from cephadm or an admin are preserved."""
-    files = (file for place in places if place.is_container for file in _missing_files(place))
+    files: list[ManagedFile] = []
+    for place in places:
+        if place.is_container:
+            files.extend(_files_lacked_by(place))
     return list(dict.fromkeys(files))
 
 
-def _missing_files(place: Place) -> Iterator[ManagedFile]:
+def _files_lacked_by(place: Place) -> Iterator[ManagedFile]:
     image = (
         place.image
         or host_image.read_state_file().get("image", {}).get("digest")
@@ -79,7 +82,8 @@ def _missing_files(place: Place) -> Iterator[ManagedFile]:
     )
     yield from (file for file in files if not layout.read_text_or_empty(Path(file.path)))
     # A start script from cephadm lacks the line (HOOK) that loads our settings. Add that line.
-    if (script := container_unit.read_start_script(place)) and container_unit.HOOK not in script:
+    script = container_unit.read_start_script(place)
+    if script and container_unit.HOOK not in script:
         try:
             yield container_unit.unit_file(place, "run", container_unit.add_hook(script))
         except HostError as error:
@@ -124,12 +128,15 @@ def has_old_image(place: Place) -> bool:
 
 def switch_to_host_image(place: Place) -> None:
     """Update a container's scripts, so that it uses the host's image from its next start."""
-    old, new = place.image, host_image.name()
+    old_image = place.image
+    new_image = host_image.name()
     if not has_old_image(place):
         return
     for name in ("run", "poststop", "image"):
         text = layout.read_text_or_empty(place.folder / f"unit.{name}")
-        managed_file.write(container_unit.unit_file(place, name, text.replace(old, new)))
+        managed_file.write(
+            container_unit.unit_file(place, name, text.replace(old_image, new_image))
+        )
 
 
 def install_commands() -> None:
@@ -159,11 +166,8 @@ def mask_packaged_rule() -> None:
 
 def rule_masks() -> list[Path]:
     """Return the path of the udev rule's mask if we wrote it: it then has only our marker line."""
-    return (
-        [_RULE_MASK]
-        if layout.read_text_or_empty(_RULE_MASK).strip() == container_unit.FILE_HEADER.strip()
-        else []
-    )
+    is_ours = layout.read_text_or_empty(_RULE_MASK).strip() == container_unit.FILE_HEADER.strip()
+    return [_RULE_MASK] if is_ours else []
 
 
 def _stable_python_path() -> str:

@@ -32,7 +32,7 @@ ORCH_MODULE = f"/{MGR_MODULES}/ceph_orchestrator"
 HOOK = '[ ! -e "${0%/*}/unit.more" ] || . "${0%/*}/unit.more"\n'
 _RUN_WITH_OPTIONS = ' run "${options[@]}" '
 _STOP_SECONDS = 90
-_TEMPLATE = """\
+_SERVICE_TEMPLATE = """\
 [Unit]
 Description=Ceph %i for {fsid}
 Wants=network-online.target local-fs.target time-sync.target{needs}
@@ -64,7 +64,7 @@ _UNIT_SETTINGS_BY_ENGINE = {
     layout.PODMAN: {"needs": "", "kind": "Type=forking\nPIDFile=%t/%n-pid\nDelegate=yes"},
     layout.DOCKER: {"needs": " docker.service", "kind": "Type=simple"},
 }
-_TARGET = """\
+_TARGET_TEMPLATE = """\
 [Unit]
 Description=Ceph cluster {fsid}
 PartOf=ceph.target
@@ -76,7 +76,7 @@ WantedBy=multi-user.target ceph.target
 ROOT_TARGET = (
     f"{FILE_HEADER}[Unit]\nDescription=All of Ceph\n\n[Install]\nWantedBy=multi-user.target\n"
 )
-_LOGROTATE = """\
+_LOGROTATE_TEMPLATE = """\
 /var/log/ceph/{fsid}/*.log {{
     daily
     rotate 7
@@ -94,9 +94,9 @@ _LOGROTATE = """\
 
 def cluster_files(fsid: str) -> list[ManagedFile]:
     texts = {
-        f"{layout.UNITS}/ceph-{fsid}@.service": _TEMPLATE,
-        f"{layout.UNITS}/ceph-{fsid}.target": _TARGET,
-        f"/etc/logrotate.d/ceph-{fsid}": _LOGROTATE,
+        f"{layout.UNITS}/ceph-{fsid}@.service": _SERVICE_TEMPLATE,
+        f"{layout.UNITS}/ceph-{fsid}.target": _TARGET_TEMPLATE,
+        f"/etc/logrotate.d/ceph-{fsid}": _LOGROTATE_TEMPLATE,
     }
     values = {"fsid": fsid, "home": layout.DATA / fsid, **_UNIT_SETTINGS_BY_ENGINE[layout.engine()]}
     return [ManagedFile(path, FILE_HEADER + text.format(**values)) for path, text in texts.items()]
@@ -128,7 +128,8 @@ def unit_file(place: Place, name: str, text: str) -> ManagedFile:
 
 
 def daemon_files(place: Place, image: str, uid_gid: tuple[int, int]) -> list[ManagedFile]:
-    engine, name = layout.engine(), shlex.quote(place.container_name)
+    engine = layout.engine()
+    name = shlex.quote(place.container_name)
     stop = f"{FILE_HEADER}podman stop --ignore {name} > /dev/null\n"
     if engine == layout.DOCKER:
         stop = (
@@ -141,7 +142,7 @@ def daemon_files(place: Place, image: str, uid_gid: tuple[int, int]) -> list[Man
         **dict.fromkeys(("stop", "poststop"), stop),
         "run": add_hook(_start_script(place, image, uid_gid, engine)),
     }
-    return [unit_file(place, name, text) for name, text in texts.items()]
+    return [unit_file(place, suffix, text) for suffix, text in texts.items()]
 
 
 def _service_name(place: Place) -> str:
@@ -231,7 +232,8 @@ def _arguments(place: Place, engine: str) -> Iterator[str]:
     elif place.type != "nfs":
         yield from ("-n", daemon_types.by_name(place.type).entity(place.id), "-f")
         yield from ("--setuser", "ceph", "--setgroup", "ceph")
-        for log in ("log", "mon-cluster-log") if place.type == "mon" else ("log",):
+        logs = ("log", "mon-cluster-log") if place.type == "mon" else ("log",)
+        for log in logs:
             for destination in ("file", "stderr", "journald"):
                 yield f"--default-{log}-to-{destination}={json.dumps(destination == sink)}"
 
@@ -257,9 +259,9 @@ def shell_line_in_image(place: Place, command: Sequence[str]) -> str:
     wrapper's folder is one of our Python scripts. The container finds it under `/rootfs`.
     """
     is_script = command[0].startswith(image_view.PROGRAM.rpartition("/")[0])
-    words = ("python3", f"/rootfs{command[0]}", *command[1:]) if is_script else command
+    argv = ("python3", f"/rootfs{command[0]}", *command[1:]) if is_script else command
     image = shlex.quote(f"{place.folder}/unit.image")
-    arguments = shlex.join((f"{place.folder}:{place.folder_in_container}", *words))
+    arguments = shlex.join((f"{place.folder}:{place.folder_in_container}", *argv))
     return f'{image_view.PROGRAM} "$(< {image})" {arguments}'
 
 

@@ -40,31 +40,34 @@ def check(daemon: Daemon) -> None:
         raise HostError(
             f"{daemon.name} was left as it is: systemd knows no {daemon.unit}; install its package"
         )
-    old, new = layout.find_daemon(daemon.type, daemon.id).folder, daemon.place.folder
-    new_parent = next(path for path in new.parents if path.exists())
-    has_data_on_disk = old.exists() and not mounts.is_tmpfs(str(old))
+    source = layout.find_daemon(daemon.type, daemon.id).folder
+    target = daemon.place.folder
+    target_parent = next(path for path in target.parents if path.exists())
+    has_data_on_disk = source.exists() and not mounts.is_tmpfs(str(source))
     if has_data_on_disk and (
-        os.path.ismount(old) or old.lstat().st_dev != new_parent.stat().st_dev
+        os.path.ismount(source) or source.lstat().st_dev != target_parent.stat().st_dev
     ):
         raise HostError(
-            f"{daemon.name} was left as it is: {old} is on another filesystem than {new_parent}. "
-            "Mount that disk elsewhere, and make the daemon's folder a link to its data"
+            f"{daemon.name} was left as it is: {source} is on another filesystem than "
+            f"{target_parent}. Mount that disk elsewhere, and make the daemon's folder a link to "
+            "its data"
         )
-    if old.exists() and new.exists() and any(new.iterdir()):
-        raise HostError(f"{daemon.name} was left as it is: {new} is not empty; move it away")
+    if source.exists() and target.exists() and any(target.iterdir()):
+        raise HostError(f"{daemon.name} was left as it is: {target} is not empty; move it away")
 
 
 def move(daemon: Daemon) -> None:
     """Stop the daemon, remove its old unit files, and move its data folder to the new path."""
-    old, new = layout.find_daemon(daemon.type, daemon.id), daemon.place
+    old = layout.find_daemon(daemon.type, daemon.id)
+    new = daemon.place
     # Remove the daemon at its old place, but keep its data and the file that records its setup.
     # A tmpfs is unmounted further down, so that its keyrings can be saved first.
-    former = [
+    daemon_at_old_place = [
         replace(
             daemon, fsid=old.fsid, data_dir=str(old.folder), settings=(), data_on_removal="keep"
         )
     ]
-    changes = removal.difference(removal.observe(former), former)
+    changes = removal.difference(removal.observe(daemon_at_old_place), daemon_at_old_place)
     removal.apply(replace(changes, state_files=[], unmount=[]), _STOP_SECONDS)
     if changes.stop and not old.is_container:
         with suppress(HostError):  # ceph-volume enables its OSDs until the next boot

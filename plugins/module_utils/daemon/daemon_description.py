@@ -177,12 +177,12 @@ class Daemon:
         options = container_confs.effective_options(
             self.entity, layout.read_text_or_empty(layout.CONF)
         )
-        words = re.split(r"[\s=,]", " ".join({**options, **dict(self.settings)}.values()))
+        tokens = re.split(r"[\s=,]", " ".join({**options, **dict(self.settings)}.values()))
         # Leave out the paths that the start script already has: the container engine refuses a
         # second mount at the same path.
         script = container_unit.read_start_script(self.place)
         named_in_options = {
-            word for word in words if word.startswith(_HOST_FOLDERS) and word not in script
+            token for token in tokens if token.startswith(_HOST_FOLDERS) and token not in script
         }
         return [*files_by_type.get(self.type, ()), *sorted(named_in_options)]
 
@@ -248,11 +248,12 @@ def systemd_limits(resources: Mapping[str, str]) -> list[str]:
     `memory_limit` is in bytes, and `cpu_limit` is in thousandths of a CPU. The limits apply to the
     running process as soon as systemd has read them, without a restart.
     """
-    memory, cpu = int(resources.get("memory_limit", 0)), int(resources.get("cpu_limit", 0))
-    return [
-        *([f"MemoryMax={memory}"] if memory else []),
-        *([f"CPUQuota={max(1, round(cpu / 10))}%"] if cpu else []),
-    ]
+    lines = []
+    if memory_bytes := int(resources.get("memory_limit", 0)):
+        lines.append(f"MemoryMax={memory_bytes}")
+    if millicpus := int(resources.get("cpu_limit", 0)):
+        lines.append(f"CPUQuota={max(1, round(millicpus / 10))}%")
+    return lines
 
 
 def translate_to_host_paths(entry: Mapping[str, Any], place: layout.Place) -> Mapping[str, Any]:
@@ -274,7 +275,8 @@ def parse(entry: Mapping[str, Any], files: Sequence[ManagedFile] = ()) -> Daemon
 
     `files` lists the files that all daemons share.
     """
-    is_nfs, nfs_settings = entry["type"] == "nfs", entry.get("about") or {}
+    is_nfs = entry["type"] == "nfs"
+    nfs_settings = entry.get("about") or {}
     place = layout.Place(entry["type"], entry["id"], entry.get("fsid", ""))
     nfs_files = host_server.files(place, entry["data_dir"], nfs_settings) if is_nfs else ()
     return Daemon(
@@ -284,8 +286,8 @@ def parse(entry: Mapping[str, Any], files: Sequence[ManagedFile] = ()) -> Daemon
         program=entry["program"] or daemon_types.by_name(entry["type"]).program,
         data_dir=entry["data_dir"],
         owner=entry["owner"],
-        init_commands=tuple(_step(step) for step in entry["init"]),
-        before_start_commands=tuple(_step(step) for step in entry["before_start"]),
+        init_commands=tuple(_parse_setup_command(step) for step in entry["init"]),
+        before_start_commands=tuple(_parse_setup_command(step) for step in entry["before_start"]),
         files=(*files, *nfs_files),
         environment=sorted_pairs(entry["environment"]),
         settings=sorted_pairs(entry["settings"]),
@@ -304,7 +306,7 @@ def parse_file(entry: Mapping[str, Any]) -> ManagedFile:
     return ManagedFile(entry["path"], entry["content"], int(entry["mode"], 8))
 
 
-def _step(step: Mapping[str, Any]) -> SetupCommand:
+def _parse_setup_command(step: Mapping[str, Any]) -> SetupCommand:
     argv = tuple(str(word) for word in step["argv"])
     staging = str(PurePosixPath(step["staging"])) if step["staging"] else ""
     return SetupCommand(argv, step["creates"], staging)

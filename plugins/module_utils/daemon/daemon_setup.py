@@ -36,7 +36,8 @@ if TYPE_CHECKING:
 _INIT_SECONDS = 300.0
 _FOLDER_MODE = 0o750
 _ROOT_TARGET = "ceph.target"
-_CONFIG_HASH_KEY, _RESTART_HASH_KEY = "record", "process"
+_CONFIG_HASH_KEY = "record"
+_RESTART_HASH_KEY = "process"
 
 
 @dataclass(frozen=True)
@@ -124,7 +125,10 @@ def _conf(conf: Conf, daemons: Sequence[daemon_description.Daemon]) -> ManagedFi
     for daemon in daemons:
         if daemon.settings:
             settings.setdefault(daemon.entity, {}).update(daemon.settings)
-    removed = {daemon.entity: names for daemon in daemons if (names := _former_options(daemon))}
+    removed = {}
+    for daemon in daemons:
+        if former_options := _former_options(daemon):
+            removed[daemon.entity] = former_options
     return managed_file.conf_file(cluster.CONF, settings, conf.defaults, removed)
 
 
@@ -145,6 +149,11 @@ def _former_options(daemon: daemon_description.Daemon) -> list[str]:
 
 def _saved_restart_hash(daemon: daemon_description.Daemon) -> str:
     return str(_read_state_file(daemon).get(_RESTART_HASH_KEY, ""))
+
+
+def _needs_restart(daemon: daemon_description.Daemon, saved_hash: str) -> bool:
+    """Return whether the restart hash has changed. A daemon that we never set up has none."""
+    return saved_hash not in ("", daemon.restart_hash)
 
 
 def _was_set_up_by_us(daemon: daemon_description.Daemon) -> bool:
@@ -170,7 +179,7 @@ def daemons_with_postponed_restart(
     changed = [
         daemon
         for daemon in daemons
-        if not daemon.may_restart and _saved_restart_hash(daemon) not in ("", daemon.restart_hash)
+        if not daemon.may_restart and _needs_restart(daemon, _saved_restart_hash(daemon))
     ]
     units = systemctl.show([daemon.unit for daemon in changed])
     return [daemon for daemon in changed if units[daemon.unit].running]
@@ -193,12 +202,12 @@ def fill_from_state_file(daemon: daemon_description.Daemon) -> daemon_descriptio
         "environment": daemon_description.sorted_pairs(stored.get("environment")),
         "resources": daemon_description.sorted_pairs(stored.get("resources")),
     }
-    given_settings = {
+    explicit_settings = {
         name: getattr(daemon, name) for name in saved_settings if getattr(daemon, name)
     }
-    are_unchanged = given_settings.items() <= saved_settings.items()
+    are_unchanged = explicit_settings.items() <= saved_settings.items()
     config_hash = str(stored[_CONFIG_HASH_KEY]) if are_unchanged else ""
-    return replace(daemon, config_hash=config_hash, **{**saved_settings, **given_settings})
+    return replace(daemon, config_hash=config_hash, **{**saved_settings, **explicit_settings})
 
 
 def difference(
@@ -243,7 +252,7 @@ def _add_daemon_changes(changes: Changes, state: State, daemon: daemon_descripti
     if not unit.running:
         changes.start.append(daemon.unit)
     elif (
-        state.saved_restart_hashes[daemon.name] not in ("", daemon.restart_hash)
+        _needs_restart(daemon, state.saved_restart_hashes[daemon.name])
         or daemon.unit in state.stuck_units
     ):
         changes.restart.append(daemon.unit)
@@ -389,9 +398,9 @@ def check(state: State, daemons: Sequence[daemon_description.Daemon]) -> None:
 
 
 def diff(state: State, changes: Changes) -> list[dict[str, Any]]:
-    shown: list[dict[str, Any]] = [*managed_file.diff([*changes.files, *changes.state_files])]
+    diffs: list[dict[str, Any]] = [*managed_file.diff([*changes.files, *changes.state_files])]
     touched = [*changes.start, *changes.restart]
     if touched:
         before = {name: state.units[name].active for name in touched}
-        shown.append({"before": before, "after": dict.fromkeys(touched, "active")})
-    return shown
+        diffs.append({"before": before, "after": dict.fromkeys(touched, "active")})
+    return diffs

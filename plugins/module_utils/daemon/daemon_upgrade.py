@@ -23,11 +23,12 @@ def outdated_units(daemons: Sequence[str]) -> list[str]:
     `daemons` has names such as `mon.a`.
     """
     installed = _without_suffix(SUPERVISOR.version([])) if daemons else ""
-    return [
-        SUPERVISOR.unit(kind, daemon_id)
-        for kind, __, daemon_id in (name.partition(".") for name in daemons)
-        if _without_suffix(running_version.ask_daemon(kind, daemon_id)) != installed
-    ]
+    units = []
+    for name in daemons:
+        kind, __, daemon_id = name.partition(".")
+        if _without_suffix(running_version.ask_daemon(kind, daemon_id)) != installed:
+            units.append(SUPERVISOR.unit(kind, daemon_id))
+    return units
 
 
 def _without_suffix(version: str) -> str:
@@ -57,10 +58,8 @@ def wait_until_ended(units: Sequence[str], seconds: float) -> list[str]:
 
     def probe() -> readiness.ProbeResult:
         states = systemctl.show(units)
-        # The first argument, `missing`, lists the units that we still wait for.
-        return readiness.ProbeResult(
-            [unit for unit in units if states[unit].sub != "auto-restart"], {}
-        )
+        not_ended = [unit for unit in units if states[unit].sub != "auto-restart"]
+        return readiness.ProbeResult(missing=not_ended, return_values={})
 
     last_probe, __ = readiness.wait_until_ready(probe, seconds)
     return [unit for unit in units if unit not in last_probe.missing]
@@ -73,7 +72,8 @@ def wait_for_installed_version(daemons: Sequence[str], seconds: float) -> None:
     check could mistake them for the new processes.
     """
     last_probe, __ = readiness.wait_until_ready(
-        lambda: readiness.ProbeResult(outdated_units(daemons), {}), _STOP_SECONDS + seconds
+        lambda: readiness.ProbeResult(missing=outdated_units(daemons), return_values={}),
+        _STOP_SECONDS + seconds,
     )
     if last_probe.missing:
         raise HostError(

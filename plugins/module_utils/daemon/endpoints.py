@@ -28,13 +28,13 @@ def configured_endpoints(kind: str, daemon_id: str, data_dir: str) -> list[Endpo
 
 def missing_files(frontends: str) -> list[str]:
     """Return the certificates and keys that `rgw_frontends` names, and that this host lacks."""
-    return [
-        path
-        for name, path in rgw_frontends.settings(frontends)
-        if name in ("ssl_certificate", "ssl_private_key")
-        # Skip values that refer to the config-key store, or have variables that only the gateway
+    missing = []
+    for name, value in rgw_frontends.settings(frontends):
+        if name not in ("ssl_certificate", "ssl_private_key"):
+            continue
+        # A value may also refer to the config-key store, or have variables that only the gateway
         # can expand.
-        and path.startswith("/")
-        and "$" not in path
-        and not Path(path).exists()
-    ]
+        is_plain_path = value.startswith("/") and "$" not in value
+        if is_plain_path and not Path(value).exists():
+            missing.append(value)
+    return missing

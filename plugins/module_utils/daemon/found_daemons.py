@@ -41,8 +41,9 @@ _UNKNOWN = "unknown"
 _REMOVED_FOLDER_NAME = re.compile(
     rf"{ASIDE_PREFIX}(.+?)(?:-([0-9a-f]{{8}}(?:-[0-9a-f]{{4,12}}){{4}}))?-\d+"
 )
-_STOPPED = ("inactive", "failed", _UNKNOWN)
-_STARTING_SECONDS, _PAUSE = 20.0, 0.5
+_STOPPED_STATES = ("inactive", "failed", _UNKNOWN)
+_STARTING_SECONDS = 20.0
+_PAUSE = 0.5
 _NOBODY_LISTENS = (errno.ENOENT, errno.ECONNREFUSED)
 
 
@@ -182,7 +183,7 @@ def _stopped_mon_ids(
         daemon.id
         for daemon in daemons
         if daemon.type == "mon"
-        and (daemon.active in _STOPPED or SUPERVISOR.unit(daemon.type, daemon.id) in pausing)
+        and (daemon.active in _STOPPED_STATES or SUPERVISOR.unit(daemon.type, daemon.id) in pausing)
     }
 
 
@@ -199,19 +200,18 @@ def removed_with_kept_data() -> list[dict[str, str]]:
 
     Each entry also has the fsid of the daemon's cluster, if it is known.
     """
-    removed = {
-        (daemon_type.name, daemon_id, match[2] or "")
-        for daemon_type in daemon_types.TYPES.values()
-        for cluster in (
-            "",
-            layout.container_cluster_fsid(),
-        )  # "" for packaged daemons, the fsid for containers
-        for folder in (layout.removed_daemons_folder(cluster) / daemon_type.folder).glob(
-            f"{ASIDE_PREFIX}*"
-        )
-        if (match := _REMOVED_FOLDER_NAME.fullmatch(folder.name))
-        and (daemon_id := daemon_types.extract_id(match[1], daemon_type.data(daemon_types.ANY)))
-    }
+    removed = set()
+    for daemon_type in daemon_types.TYPES.values():
+        # The cluster is "" for packaged daemons, and the fsid for containers.
+        for cluster in ("", layout.container_cluster_fsid()):
+            parent = layout.removed_daemons_folder(cluster) / daemon_type.folder
+            for folder in parent.glob(f"{ASIDE_PREFIX}*"):
+                match = _REMOVED_FOLDER_NAME.fullmatch(folder.name)
+                if not match:
+                    continue
+                daemon_id = daemon_types.extract_id(match[1], daemon_type.data(daemon_types.ANY))
+                if daemon_id:
+                    removed.add((daemon_type.name, daemon_id, match[2] or ""))
     return [{"type": kind, "id": name, "fsid": fsid} for kind, name, fsid in sorted(removed)]
 
 
@@ -245,7 +245,8 @@ def _all_identities(
 
 
 def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | None) -> Daemon:
-    place, record = layout.find_daemon(kind, daemon_id), records.read(kind, daemon_id)
+    place = layout.find_daemon(kind, daemon_id)
+    record = records.read(kind, daemon_id)
     folder = place.folder
     fallback_unit = unit_states.Unit(
         active=_UNKNOWN if states is None else "inactive", enabled=False
@@ -266,7 +267,8 @@ def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | 
         version=running_version.ask_daemon(kind, daemon_id) if unit.active == "active" else "",
     )
     if place.is_container:
-        daemon.unit, daemon.image = place.unit, place.image
+        daemon.unit = place.unit
+        daemon.image = place.image
         daemon.drifted += container_facts.drift(place) if record.config_hash else []
     elif kind == "osd" and host_image.is_ceph_ansible_container(place):
         daemon.data = daemon.keyring = True  # only its container sees the folder's content
@@ -276,12 +278,17 @@ def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | 
     if isinstance(daemon, (Mon, Server)):
         daemon.running_seconds = unit.running_seconds()
     if isinstance(daemon, Osd):
-        daemon.fsid, daemon.osd_uuid = _read_text(folder / "ceph_fsid"), _read_text(folder / "fsid")
-        key = keyring.key_of(_read_text(folder / "keyring"), f"osd.{daemon_id}")
-        daemon.key_digest = owned.digest(key) if key else ""
-        daemon.changed_at = record.unit_changed_at()
-        daemon.grown, daemon.growth_error = osd_sizes.check_growth(daemon_id)
+        _fill_osd_fields(daemon, folder, record)
     return daemon
+
+
+def _fill_osd_fields(osd: Osd, folder: Path, record: records.SetupRecord) -> None:
+    osd.fsid = _read_text(folder / "ceph_fsid")
+    osd.osd_uuid = _read_text(folder / "fsid")
+    key = keyring.key_of(_read_text(folder / "keyring"), f"osd.{osd.id}")
+    osd.key_digest = owned.digest(key) if key else ""
+    osd.changed_at = record.unit_changed_at()
+    osd.grown, osd.growth_error = osd_sizes.check_growth(osd.id)
 
 
 def _read_text(path: Path) -> str:
@@ -300,9 +307,12 @@ def _fill_mon_status(mon: Mon, stopped_mon_ids: set[str], errors: list[str]) -> 
         view = _read_mon_view(mon, stopped_mon_ids)
     except CephError as error:
         errors.append(f"mon.{mon.id}: {error.message}")
-        mon.problem, mon.store = error.message, store_problem.classify_errno(error.errno)
+        mon.problem = error.message
+        mon.store = store_problem.classify_errno(error.errno)
         return monmap.MonView()
-    mon.fsid, mon.mon_state, mon.monmap_epoch = view.fsid, view.state, view.epoch
+    mon.fsid = view.fsid
+    mon.mon_state = view.state
+    mon.monmap_epoch = view.epoch
     mon.unreached = mon_reach.unreachable_peers(mon.id, view)
     mon.monmap_age = view.age(datetime.now(timezone.utc))
     mon.monmap = tuple(
@@ -341,8 +351,11 @@ def reserved_ports(
 ) -> Iterator[listeners.HeldPort]:
     """Yield the ports that daemons are configured to use, but do not listen on at the moment."""
     open_ports = {(listener.daemon, listener.port) for listener in listening}
-    for daemon in (daemon for daemon in daemons if daemon.enabled or daemon.active == "active"):
-        name, folder = f"{daemon.type}.{daemon.id}", str(data_dir(daemon.type, daemon.id))
+    for daemon in daemons:
+        if not daemon.enabled and daemon.active != "active":
+            continue
+        name = f"{daemon.type}.{daemon.id}"
+        folder = str(data_dir(daemon.type, daemon.id))
         for port, address, _tls in endpoints.configured_endpoints(daemon.type, daemon.id, folder):
             if (name, port) not in open_ports:
                 yield listeners.HeldPort(port, address, daemon=name, listens=False)

@@ -16,10 +16,10 @@ if TYPE_CHECKING:
     from ..ceph.ceph_client import CephClient
 
 _FIRST_PAUSE = 0.1
-_LAST_PAUSE = 1.0
+_MAX_PAUSE = 1.0
 _SOCKET_SECONDS = 1.0
 _ELECTION_SECONDS = 0.6
-_FLAGS = ("noup", "noin", "pauserd")
+_BLOCKING_OSD_FLAGS = ("noup", "noin", "pauserd")
 
 
 class ProbeResult(NamedTuple):
@@ -38,26 +38,27 @@ def wait_until_ready(check: Callable[[], ProbeResult], timeout: float) -> tuple[
 
     The pauses between checks grow. Return the last result and the elapsed time.
     """
-    start, pause = time.monotonic(), _FIRST_PAUSE
+    start = time.monotonic()
+    pause = _FIRST_PAUSE
     while True:
         result = check()
         waited = time.monotonic() - start
         if not result.missing or waited >= timeout:
             return result, waited
         time.sleep(min(pause, max(0.0, timeout - waited)))
-        pause = min(pause * 1.5, _LAST_PAUSE)
+        pause = min(pause * 1.5, _MAX_PAUSE)
 
 
 def check_local_quorum(names: Sequence[str], fsid: str) -> ProbeResult:
     """Check whether the given mons are in the quorum, by asking the mons on this host.
 
-    A mon answers this question even if there is no quorum.
+    A mon answers this question even if there is no quorum. An empty `fsid` accepts any cluster.
     """
     views = [view for view in map(_read_mon_view, mon_store.local_ids()) if view]
-    of_cluster = [view for view in views if fsid in ("", view.fsid)]
-    if not of_cluster:
+    cluster_views = [view for view in views if fsid in ("", view.fsid)]
+    if not cluster_views:
         return ProbeResult(["an answer of a mon on this host"], {})
-    ready = {name for view in of_cluster for name in view.quorum_names}
+    ready = {name for view in cluster_views for name in view.quorum_names}
     return ProbeResult([f"mon.{name}" for name in names if name not in ready], {})
 
 
@@ -103,7 +104,7 @@ def restart_stuck_election_once(mon_id: str) -> None:
     We try this only once. An election may also be slow because it waits for a dead mon, and
     each new election would start that wait again.
     """
-    wait_until_ready(lambda: check_local_quorum([mon_id], ""), _ELECTION_SECONDS)
+    wait_until_ready(lambda: check_local_quorum([mon_id], fsid=""), _ELECTION_SECONDS)
     view = _read_mon_view(mon_id)
     if view and view.state == "electing":
         _call_election(mon_id)
@@ -117,16 +118,12 @@ def _call_election(mon_id: str) -> None:
 
 def check_mons(dump: Mapping[str, Any], names: Sequence[str]) -> ProbeResult:
     quorum = set(dump["quorum"])
-    mons = [
-        {
-            "name": mon["name"],
-            "addrs": [
-                f"{address['type']}:{address['addr']}" for address in mon["public_addrs"]["addrvec"]
-            ],
-            "in_quorum": mon["rank"] in quorum,
-        }
-        for mon in dump["mons"]
-    ]
+    mons = []
+    for mon in dump["mons"]:
+        addrs = [
+            f"{address['type']}:{address['addr']}" for address in mon["public_addrs"]["addrvec"]
+        ]
+        mons.append({"name": mon["name"], "addrs": addrs, "in_quorum": mon["rank"] in quorum})
     ready = {mon["name"] for mon in mons if mon["in_quorum"]}
     return ProbeResult([f"mon.{name}" for name in names if name not in ready], {"mons": mons})
 
@@ -140,10 +137,10 @@ def check_mgrs(mgr_dump: Mapping[str, Any], names: Sequence[str]) -> ProbeResult
 
 
 def mgr_names(mgr_dump: Mapping[str, Any]) -> set[str]:
-    return {mgr_dump["active_name"], *map(_name, mgr_dump["standbys"])}
+    return {mgr_dump["active_name"], *map(_standby_name, mgr_dump["standbys"])}
 
 
-def _name(standby: Any) -> str:  # noqa: ANN401 - an object, or in some builds its name alone
+def _standby_name(standby: Any) -> str:  # noqa: ANN401 - an object, or in some builds its name alone
     return str(standby["name"] if isinstance(standby, dict) else standby)
 
 
@@ -158,11 +155,11 @@ def check_osds(dump: Mapping[str, Any], wanted: Sequence[Mapping[str, Any]]) -> 
     known = {int(osd["osd"]): osd for osd in dump["osds"]}
     in_map = [osd for osd in wanted if _is_known(known.get(osd["id"]), osd)]
     missing = [f"osd.{osd['id']}" for osd in in_map if not _is_ready(known[osd["id"]], osd)]
-    flags = [flag for flag in _FLAGS if flag in str(dump.get("flags", "")).split(",")]
+    flags = [flag for flag in _BLOCKING_OSD_FLAGS if flag in str(dump.get("flags", "")).split(",")]
     if missing and flags:
         missing.append(f"flags that are set: {', '.join(flags)}")
     details = {
-        "osds": [_osd(known[osd["id"]]) for osd in in_map],
+        "osds": [_describe_osd(known[osd["id"]]) for osd in in_map],
         "unknown_osds": [
             {"id": osd["id"], "uuid": osd["uuid"]} for osd in wanted if osd not in in_map
         ],
@@ -175,11 +172,11 @@ def _is_known(osd: Mapping[str, Any] | None, wanted: Mapping[str, Any]) -> bool:
 
 
 def _is_ready(osd: Mapping[str, Any], wanted: Mapping[str, Any]) -> bool:
-    booted = bool(osd["up"]) and int(osd.get("up_from", 0)) > wanted["booted_after"]
-    return booted and (bool(osd["in"]) or not wanted["joined"])
+    has_booted = bool(osd["up"]) and int(osd.get("up_from", 0)) > wanted["booted_after"]
+    return has_booted and (bool(osd["in"]) or not wanted["joined"])
 
 
-def _osd(osd: Mapping[str, Any]) -> dict[str, Any]:
+def _describe_osd(osd: Mapping[str, Any]) -> dict[str, Any]:
     return {
         "id": int(osd["osd"]),
         "uuid": osd["uuid"],

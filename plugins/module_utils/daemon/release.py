@@ -74,25 +74,16 @@ def changes(returning_options: Sections, *, mons_changed: bool) -> Changes:
     # Undo our additions to the start scripts (`unit.run`) of cephadm's containers: mainly a hook
     # that sources our settings from `unit.more`.
     for container in layout.containers():
-        if (
-            script := container_unit.read_start_script(container)
-        ) and not container_unit.has_our_start_script(container):
+        script = container_unit.read_start_script(container)
+        if script and not container_unit.has_our_start_script(container):
             original = container_unit.unit_file(
                 container, "run", container_unit.remove_hook(script)
             )
             files += managed_file.outdated_files([original])
             remove.append(container.folder / "unit.more")
-    # The copy of ceph.conf from the adoption is empty if the host had none. Remove ours then,
-    # unless the admin keyring stays.
-    had_no_conf = as_found.conf_copy_path().exists() and not layout.read_text_or_empty(
-        as_found.conf_copy_path()
-    )
-    if layout.containers() and original_state and had_no_conf:
-        admin_keyring = Path(cluster.ADMIN_KEYRING)
-        keeps_admin_keyring = admin_keyring.exists() and admin_keyring not in remove
-        if not keeps_admin_keyring:
-            remove.append(Path(cluster.CONF))
-    forget = [
+    if _must_remove_conf(original_state, remove):
+        remove.append(Path(cluster.CONF))
+    state_files = [
         *sorted(records.FOLDER.glob("*.json")),
         as_found.conf_copy_path(),
         as_found.record_path(),
@@ -101,8 +92,20 @@ def changes(returning_options: Sections, *, mons_changed: bool) -> Changes:
         files=files,
         stop=list(_services_started_by_us()),
         remove=[path for path in dict.fromkeys(remove) if path.is_symlink() or path.exists()],
-        state_files_to_delete=[path for path in forget if path.exists()],
+        state_files_to_delete=[path for path in state_files if path.exists()],
     )
+
+
+def _must_remove_conf(
+    original_state: as_found.HostAsFound | None, paths_to_remove: Collection[Path]
+) -> bool:
+    """Return whether a container host had no ceph.conf before, and keeps no admin keyring."""
+    conf_copy = as_found.conf_copy_path()
+    had_no_conf = conf_copy.exists() and not layout.read_text_or_empty(conf_copy)
+    if layout.containers() and original_state and had_no_conf:
+        admin_keyring = Path(cluster.ADMIN_KEYRING)
+        return not admin_keyring.exists() or admin_keyring in paths_to_remove
+    return False
 
 
 def apply(planned: Changes) -> None:
@@ -137,17 +140,15 @@ def _restored_conf(
     without_our_lines = (
         conf_record.revert_our_lines(text) if Path(conf_record.PATH).exists() else text
     )
-    sections = {_section(name) for name in new_daemons}
-    needed = {
-        section: {
-            name: value
-            for name, value in options.items()
-            if section in sections
-            or name in returning.get(section, {})  # it is in the file already: keep that value
-            or (mons_changed and name in ("mon_host", "public_addrv"))
-        }
-        for section, options in ceph_conf.parse(text).items()
-    }
+    new_daemon_sections = {_section(name) for name in new_daemons}
+    needed: dict[str, dict[str, str]] = {}
+    for section, options in ceph_conf.parse(text).items():
+        needed[section] = {}
+        for name, value in options.items():
+            is_returning = name in returning.get(section, {})  # the file's value wins
+            is_new_mon_address = mons_changed and name in ("mon_host", "public_addrv")
+            if section in new_daemon_sections or is_returning or is_new_mon_address:
+                needed[section][name] = value
     original_text = managed_file.read(str(as_found.conf_copy_path())) or without_our_lines
     restored = conf_restore.restore_original_layout(
         original_text, without_our_lines, returning, needed
@@ -198,9 +199,11 @@ def _added_keyrings(
     - The host got a new mon after the adoption.
     """
     kinds = {name.partition(".")[0] for name in original_state.daemons}
-    had_mon = "mon" in kinds and not any(name.startswith("mon.") for name in new_daemons)
+    may_delete_admin_keyring = "mon" in kinds and not any(
+        name.startswith("mon.") for name in new_daemons
+    )
     candidates = [cluster.MON_KEYRING, CRASH_KEYRING]
-    if had_mon:
+    if may_delete_admin_keyring:
         candidates.append(cluster.ADMIN_KEYRING)
     for path in candidates:
         if path in original_state.keyrings:

@@ -220,9 +220,13 @@ def apply(changes: Changes, seconds: float, fsid: str = "") -> None:
 
 def _verify_stopped(units: Sequence[str]) -> None:
     states = systemctl.show(list(units))
-    up = [name for name, unit in states.items() if unit.active not in ("inactive", "failed")]
-    if up:
-        raise HostError(f"{', '.join(up)}: still there after it was stopped; nothing was removed")
+    still_running = [
+        name for name, unit in states.items() if unit.active not in ("inactive", "failed")
+    ]
+    if still_running:
+        raise HostError(
+            f"{', '.join(still_running)}: still there after it was stopped; nothing was removed"
+        )
     systemctl.run(
         "reset-failed", [name for name, unit in states.items() if unit.active == "failed"]
     )
@@ -256,9 +260,9 @@ def delete_tree(path: Path) -> None:
 
     Raise HostError if something is mounted in the folder.
     """
-    inside = mounts.mount_points_in(str(path.resolve()))
-    if inside:
-        raise HostError(f"{path}: {', '.join(inside)} is mounted there, so it is left alone")
+    mount_points = mounts.mount_points_in(str(path.resolve()))
+    if mount_points:
+        raise HostError(f"{path}: {', '.join(mount_points)} is mounted there, so it is left alone")
     try:
         if path.is_dir():
             shutil.rmtree(path.resolve())
@@ -268,11 +272,11 @@ def delete_tree(path: Path) -> None:
 
 
 def diff(state: State, changes: Changes) -> list[dict[str, Any]]:
-    shown: list[dict[str, Any]] = [*managed_file.diff(changes.conf)]
+    diffs: list[dict[str, Any]] = [*managed_file.diff(changes.conf)]
     for path in (*changes.files, *changes.state_files):
         header = {"before_header": path, "after_header": path}
-        shown.append({**header, "before": managed_file.read(path), "after": ""})
+        diffs.append({**header, "before": managed_file.read(path), "after": ""})
     if changes.stop:
         before = {name: state.units[name].active for name in changes.stop}
-        shown.append({"before": before, "after": dict.fromkeys(changes.stop, "inactive")})
-    return shown
+        diffs.append({"before": before, "after": dict.fromkeys(changes.stop, "inactive")})
+    return diffs

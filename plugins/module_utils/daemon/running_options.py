@@ -32,9 +32,10 @@ def collect(daemons: Iterable[str]) -> dict[str, dict[str, dict[str, str]]]:
     Values from the mons' config database and Ceph's defaults are not included. A daemon that
     does not answer in time is left out.
     """
-    until, options = time.monotonic() + _SECONDS, {}
+    deadline = time.monotonic() + _SECONDS
+    options = {}
     for name in daemons:
-        if time.monotonic() > until:
+        if time.monotonic() > deadline:
             break
         try:
             options[name] = parse(ask_admin_socket(name, {"prefix": "config diff"})["diff"])
@@ -45,11 +46,12 @@ def collect(daemons: Iterable[str]) -> dict[str, dict[str, dict[str, str]]]:
 
 def parse(diff: Mapping[str, Mapping[str, Any]]) -> dict[str, dict[str, str]]:
     """Read the answer to `config diff`. A secret value is replaced by its digest."""
-    return {
-        name: {"value": _value_or_digest(name, values["final"]), "source": sources[0]}
-        for name, values in diff.items()
-        if (sources := [source for source in SOURCES if source in values])
-    }
+    options = {}
+    for name, values in diff.items():
+        sources = [source for source in SOURCES if source in values]
+        if sources:
+            options[name] = {"value": _value_or_digest(name, values["final"]), "source": sources[0]}
+    return options
 
 
 def set_at_runtime(daemon: str, name: str, value: str) -> None:

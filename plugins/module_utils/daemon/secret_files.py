@@ -62,8 +62,10 @@ def _problems(entry: Mapping[str, Any], texts: Mapping[str, Any]) -> Iterator[st
     for path in entry["mounts"].values():
         if not Path("/", path).exists():
             yield f"this host lacks {path}. Create it, or correct additionalVolumeMounts"
-    if "certificate" in texts and (why := _tls_problem(texts["certificate"], texts.get("key", ""))):
-        yield f"{entry['given_files']['certificate']['name']} of ceph_secrets {why}"
+    if "certificate" in texts:
+        problem = _tls_problem(texts["certificate"], texts.get("key", ""))
+        if problem:
+            yield f"{entry['given_files']['certificate']['name']} of ceph_secrets {problem}"
     if "cabundle" in texts and "BEGIN CERTIFICATE" not in texts["cabundle"]:
         yield f"{entry['given_files']['cabundle']['name']} of ceph_secrets has no certificate"
 

@@ -28,21 +28,26 @@ def collect(daemons: Iterable[found_daemons.Daemon], ports: Sequence[HeldPort]) 
     for name, path in _paths(daemons):
         with suppress(OSError):
             in_file = certificates.first_in(path.read_text("ascii", "replace"))
-            presented = (probes.certificate_at(*listener) for listener in _listeners(name, ports))
-            served[name] = next(filter(None, presented), in_file)
+            served[name] = _presented_certificate(name, ports) or in_file
     return served
+
+
+def _presented_certificate(name: str, ports: Sequence[HeldPort]) -> str:
+    for address, port in _listeners(name, ports):
+        if certificate := probes.certificate_at(address, port):
+            return certificate
+    return ""
 
 
 def _listeners(name: str, ports: Sequence[HeldPort]) -> list[tuple[str, int]]:
     """Return the addresses and ports at which a gateway or proxy accepts TLS."""
     kind, __, daemon_id = name.partition(".")
     if kind == "rgw":
-        # The TLS ports in the gateway's `rgw_frontends`. Only NFS needs the third argument.
-        tls_ports = {
-            port for port, __, tls in endpoints.configured_endpoints(kind, daemon_id, "") if tls
-        }
-        own_ports = (port for port in ports if port.daemon == name and port.port in tls_ports)
-        return [(port.address or "127.0.0.1", port.port) for port in own_ports]
+        data_dir = ""  # only NFS servers have their endpoints there
+        configured = endpoints.configured_endpoints(kind, daemon_id, data_dir)
+        tls_ports = {port for port, __, is_tls in configured if is_tls}
+        gateway_ports = (port for port in ports if port.daemon == name and port.port in tls_ports)
+        return [(port.address or "127.0.0.1", port.port) for port in gateway_ports]
     # A proxy is an "add-on", a service that is no Ceph daemon. We keep a JSON state file for each.
     # Its field `probe` is a URL at which the proxy answers.
     state_file = found_addons.read_state_file(name)
@@ -53,9 +58,10 @@ def _listeners(name: str, ports: Sequence[HeldPort]) -> list[tuple[str, int]]:
 
 def _paths(daemons: Iterable[found_daemons.Daemon]) -> Iterator[tuple[str, Path]]:
     """Yield the name of each gateway and proxy, with the path of its certificate file."""
-    for daemon in (daemon for daemon in daemons if daemon.type == "rgw"):
-        folder = found_daemons.data_dir(daemon.type, daemon.id)
-        yield f"rgw.{daemon.id}", secret_files.certificate_path(folder)
+    for daemon in daemons:
+        if daemon.type == "rgw":
+            folder = found_daemons.data_dir(daemon.type, daemon.id)
+            yield f"rgw.{daemon.id}", secret_files.certificate_path(folder)
     for name in found_addons.names():
         files = map(Path, found_addons.read_state_file(name).get("files", ()))
         yield from ((name, path) for path in files if path.name == "certificate.pem")

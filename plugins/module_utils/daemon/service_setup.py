@@ -25,7 +25,7 @@ KIND = "service"
 """The name prefix of the files that record a service's setup, as in `service.crash.json`."""
 
 UNITS = systemctl.FOLDER
-_HEAD = "# Written by ceph_orchestrator.ceph: what is changed here by hand is undone.\n"
+_FILE_HEADER = "# Written by ceph_orchestrator.ceph: what is changed here by hand is undone.\n"
 _FOLDER_MODE = 0o750
 
 
@@ -78,17 +78,17 @@ class Service:
         """Return the unit files to write: our service and timer, or a drop-in with the limits."""
         limits = "".join(f"{line}\n" for line in daemon_description.systemd_limits(self.resources))
         if self.unit:
-            text = f"{_HEAD}[Service]\n{limits}"
+            text = f"{_FILE_HEADER}[Service]\n{limits}"
             return (ManagedFile(self.drop_in, text),) if limits else ()
         command = " ".join(map(arguments.in_unit_command, self.command))
         return (
             ManagedFile(
                 f"{UNITS}/{self.generated_name}.service",
-                f"{_HEAD}[Service]\nType=oneshot\nExecStart={command}\n{limits}",
+                f"{_FILE_HEADER}[Service]\nType=oneshot\nExecStart={command}\n{limits}",
             ),
             ManagedFile(
                 f"{UNITS}/{self.generated_name}.timer",
-                f"{_HEAD}[Timer]\nOnBootSec={self.interval_seconds}\nOnUnitInactiveSec={self.interval_seconds}\n\n"
+                f"{_FILE_HEADER}[Timer]\nOnBootSec={self.interval_seconds}\nOnUnitInactiveSec={self.interval_seconds}\n\n"
                 "[Install]\nWantedBy=timers.target\n",
             ),
         )
@@ -108,9 +108,8 @@ class Service:
         """
         unit_paths = [self.drop_in] if self.unit else [file.path for file in self.units()]
         if self.present:
-            return tuple(
-                path for path in unit_paths if path not in {file.path for file in self.units()}
-            )
+            wanted_paths = {file.path for file in self.units()}
+            return tuple(path for path in unit_paths if path not in wanted_paths)
         return (*(file.path for file in self.files), *unit_paths)
 
     def state_file(self, *, was_on: bool | None = None) -> ManagedFile:
@@ -244,15 +243,14 @@ def _add_setup_changes(changes: Changes, state: State, service: Service) -> None
     changes.folders += [path for path in service.folders if path in state.folders_to_own]
     if not unit.enabled:
         changes.enable.append(service.main_unit)
-    if unit.active != "active" or f"{UNITS}/{service.main_unit}" in {
-        file.path for file in outdated_files
-    }:
+    unit_file_changes = any(file.path == f"{UNITS}/{service.main_unit}" for file in outdated_files)
+    if unit.active != "active" or unit_file_changes:
         changes.restart.append(service.main_unit)
     if service.unit and service.state_file_path not in state.existing_paths:
         changes.first_state_files.append(service.state_file(was_on=_is_enabled_or_active(unit)))
     else:
-        record = service.state_file(was_on=state.was_on.get(service.name))
-        changes.state_files += managed_file.outdated_files([record])
+        state_file = service.state_file(was_on=state.was_on.get(service.name))
+        changes.state_files += managed_file.outdated_files([state_file])
 
 
 def _is_enabled_or_active(unit: systemctl.Unit) -> bool:
@@ -309,12 +307,12 @@ def apply(changes: Changes) -> None:
 
 
 def diff(changes: Changes) -> list[dict[str, Any]]:
-    shown: list[dict[str, Any]] = [
+    diffs: list[dict[str, Any]] = [
         *managed_file.diff([*changes.files, *changes.first_state_files, *changes.state_files])
     ]
     if changes.remove or changes.state_files_to_delete:
         paths = [*changes.remove, *changes.state_files_to_delete]
-        shown.append(
+        diffs.append(
             {"before": dict.fromkeys(paths, "file"), "after": dict.fromkeys(paths, "absent")}
         )
     if changes.stop or changes.restart:
@@ -326,5 +324,5 @@ def diff(changes: Changes) -> list[dict[str, Any]]:
             **dict.fromkeys(changes.stop, "stopped"),
             **dict.fromkeys(changes.restart, "running"),
         }
-        shown.append({"before": before, "after": after})
-    return shown
+        diffs.append({"before": before, "after": after})
+    return diffs

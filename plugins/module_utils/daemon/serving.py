@@ -95,19 +95,22 @@ def _has_moved_socket(process: Process) -> bool:
 
 def _check_ports(process: Process, listening: Sequence[HeldPort]) -> ServingResult:
     wanted = _endpoints(process)
-    own_ports = [listener for listener in listening if listener.daemon == process.name]
-    if not wanted and not own_ports:
-        return ServingResult("it listens on no port", stuck=_is_stuck(process, own_ports))
-    for endpoint in (_as_bound(endpoint, own_ports) for endpoint in wanted):
+    open_ports = [listener for listener in listening if listener.daemon == process.name]
+    if not wanted and not open_ports:
+        return ServingResult("it listens on no port", stuck=_is_stuck(process, open_ports))
+    for configured_endpoint in wanted:
+        endpoint = _as_bound(configured_endpoint, open_ports)
         holders = [
             listener for listener in listening if endpoint.overlaps(listener.port, listener.address)
         ]
         # If the socket's owner is unknown, assume that it is the daemon, and rely on the probe
         # below.
-        if not any(listener in own_ports or not listener.program for listener in holders):
-            other = f", which {holders[0].daemon or holders[0].program} uses" if holders else ""
-            why = f"it does not listen on port {endpoint.port}{other}"
-            return ServingResult(why, stuck=_is_stuck(process, own_ports))
+        if not any(listener in open_ports or not listener.program for listener in holders):
+            holder_text = (
+                f", which {holders[0].daemon or holders[0].program} uses" if holders else ""
+            )
+            problem = f"it does not listen on port {endpoint.port}{holder_text}"
+            return ServingResult(problem, stuck=_is_stuck(process, open_ports))
         if problem := _probe(process, endpoint):
             return ServingResult(problem)
     return ServingResult()
@@ -127,35 +130,38 @@ def _endpoints(process: Process) -> list[rgw_frontends.Endpoint]:
 
 
 def _as_bound(
-    endpoint: rgw_frontends.Endpoint, own_ports: Sequence[HeldPort]
+    endpoint: rgw_frontends.Endpoint, open_ports: Sequence[HeldPort]
 ) -> rgw_frontends.Endpoint:
     """Return the endpoint with the address that is really bound.
 
     The configuration may have a host name instead, or an IPv6 scope.
     """
-    bound = [listener.address for listener in own_ports if listener.port == endpoint.port]
-    differs = bound and endpoint.address not in bound
-    return endpoint._replace(address=bound[0]) if differs else endpoint
+    bound = [listener.address for listener in open_ports if listener.port == endpoint.port]
+    if bound and endpoint.address not in bound:
+        return endpoint._replace(address=bound[0])
+    return endpoint
 
 
 def _probe(process: Process, endpoint: rgw_frontends.Endpoint) -> str:
-    def ask(address: str) -> str:
+    def problem_at(address: str) -> str:
         if process.type == "nfs":
             return probes.nfs_problem(address, endpoint.port)
         return probes.gateway_problem(address, endpoint.port, tls=endpoint.tls)
 
-    problem = ask(endpoint.address or "127.0.0.1")
-    only_ipv6 = problem and not endpoint.address and not ask("::1")
-    return "" if only_ipv6 else problem
+    problem = problem_at(endpoint.address or "127.0.0.1")
+    if problem and not endpoint.address and not problem_at("::1"):
+        return ""  # it serves, but only over IPv6
+    return problem
 
 
-def _is_stuck(process: Process, own_ports: Sequence[HeldPort]) -> bool:
+def _is_stuck(process: Process, open_ports: Sequence[HeldPort]) -> bool:
     """Return whether the daemon will never open its configured port.
 
-    `own_ports` are the ports that it has opened. An RGW that listens on another port may be serving
-    clients there, so a long uptime alone does not make it stuck.
+    An RGW that listens on another port may be serving clients there, so a long uptime alone does
+    not make it stuck.
     """
-    if process.seconds > START_SECONDS and not (own_ports and process.type == "rgw"):
+    may_serve_elsewhere = process.type == "rgw" and bool(open_ports)
+    if process.seconds > START_SECONDS and not may_serve_elsewhere:
         return True
     return _FRONTEND_FAILED in _journal_of_start(process)
 

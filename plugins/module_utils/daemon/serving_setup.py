@@ -55,23 +55,25 @@ def wait(daemons: Sequence[Daemon], seconds: float, since: float) -> list[str]:
 
     Otherwise raise HostError with their journal from the time `since`.
     """
-    until = time.monotonic() + seconds
-    problems = [
-        f"{daemon.name}: does not serve: {why}\n{systemctl.journal_tail(daemon.unit, since=since)}"
-        for daemon in daemons
-        if daemon.type in serving.TYPES and (why := _problem_after_waiting(daemon, until))
-    ]
+    deadline = time.monotonic() + seconds
+    servers = [daemon for daemon in daemons if daemon.type in serving.TYPES]
+    problems = []
+    for server in servers:
+        if problem := _problem_after_waiting(server, deadline):
+            journal = systemctl.journal_tail(server.unit, since=since)
+            problems.append(f"{server.name}: does not serve: {problem}\n{journal}")
     if problems:
         raise HostError("; ".join(problems))
-    return [daemon.name for daemon in daemons if daemon.type in serving.TYPES]
+    return [server.name for server in servers]
 
 
-def _problem_after_waiting(daemon: Daemon, until: float) -> str:
-    first = unit = systemctl.show([daemon.unit])[daemon.unit]
+def _problem_after_waiting(daemon: Daemon, deadline: float) -> str:
+    unit = systemctl.show([daemon.unit])[daemon.unit]
+    initial_unit = unit
     while True:
         result = _probe(daemon, unit)
-        will_not_recover = result.stuck or systemctl.has_failed(unit, first)
-        if not result.why or will_not_recover or time.monotonic() > until:
+        will_not_recover = result.stuck or systemctl.has_failed(unit, initial_unit)
+        if not result.why or will_not_recover or time.monotonic() > deadline:
             return result.why
         time.sleep(_PAUSE)
         unit = systemctl.show([daemon.unit])[daemon.unit]

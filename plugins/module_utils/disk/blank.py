@@ -23,7 +23,7 @@ _INSPECTION_SECONDS = 60.0
 _WORKERS = 8
 _SYS = Path("/sys/class/block")
 _MAPPER = Path("/dev/mapper")
-_TYPES = frozenset({"disk", "part", "mpath", "loop", "crypt", "linear", "lvm"})
+_USABLE_TYPES = frozenset({"disk", "part", "mpath", "loop", "crypt", "linear", "lvm"})
 _COLUMNS = "NAME,TYPE,SIZE,RO,FSTYPE,PTTYPE,MOUNTPOINT"
 
 
@@ -80,8 +80,8 @@ def inspect_devices(paths: Iterable[str]) -> dict[str, Inspection]:
 def _inspection_result(path: str, answer: Any) -> Inspection:  # noqa: ANN401 - what a child sent
     if isinstance(answer, Inspection):
         return answer
-    why = str(answer) or type(answer).__name__
-    return Inspection(path, resolve(path), problem=f"it cannot be read: {why}")
+    reason = str(answer) or type(answer).__name__
+    return Inspection(path, resolve(path), problem=f"it cannot be read: {reason}")
 
 
 def _inspect_device(path: str) -> Inspection:
@@ -99,10 +99,10 @@ def _inspect_device(path: str) -> Inspection:
             size=int(node.get("size") or 0),
             read_only=node.get("ro") in (True, "1"),
             in_use=_is_in_use(device),
-            signatures=_content(device, node),
+            signatures=_signatures_or_unknown_data(device, node),
             parent_signatures=_parent_disk_signatures(device),
             mountpoint=str(node.get("mountpoint") or ""),
-            children=tuple(str(child["name"]) for child in node.get("children") or ()),
+            children=tuple(str(entry["name"]) for entry in node.get("children") or ()),
             label=label,
             copies=tuple(str(copy) for copy in label_copies.find(device)),
         )
@@ -138,7 +138,7 @@ def unavailable_reasons(inspection: Inspection) -> Iterator[str]:
 
 
 def _reasons(inspection: Inspection, *, allow_loop: bool) -> Iterator[str]:
-    if inspection.type not in _TYPES:
+    if inspection.type not in _USABLE_TYPES:
         yield f"its type is {inspection.type or 'unknown'}"
     if inspection.type == "loop" and not allow_loop:
         yield "it is a loop device (ceph_allow_loop_devices is off)"
@@ -156,8 +156,10 @@ def _reasons(inspection: Inspection, *, allow_loop: bool) -> Iterator[str]:
 
 
 def _describe_owner(label: bluestore_label.Label) -> str:
-    whose = f"of the cluster {label.fsid}" if label.fsid else "of no cluster (an unfinished mkfs?)"
-    return f"it holds the OSD {label.osd_uuid} {whose}"
+    cluster_text = (
+        f"of the cluster {label.fsid}" if label.fsid else "of no cluster (an unfinished mkfs?)"
+    )
+    return f"it holds the OSD {label.osd_uuid} {cluster_text}"
 
 
 def _drop_cache(device: str) -> None:
@@ -185,7 +187,7 @@ def _parent_disk_signatures(device: str) -> tuple[str, ...]:
     superblock is at the end of the disk: the kernel then also shows the partitions inside the RAID.
     """
     disk = _disk_of(device)
-    return tuple(sorted(set(_signatures(disk)) - probe.TABLES)) if disk else ()
+    return tuple(sorted(set(_wipefs_signatures(disk)) - probe.TABLES)) if disk else ()
 
 
 def _disk_of(device: str) -> str:
@@ -200,9 +202,9 @@ def _lsblk(device: str) -> Mapping[str, Any]:
     return node if isinstance(node, dict) else {}
 
 
-def _content(device: str, node: Mapping[str, Any]) -> tuple[str, ...]:
+def _signatures_or_unknown_data(device: str, node: Mapping[str, Any]) -> tuple[str, ...]:
     """Return the device's signatures. Without any, data at its start counts as an unknown one."""
-    signatures = {*_signatures(device), *_lsblk_signatures(node)}
+    signatures = {*_wipefs_signatures(device), *_lsblk_signatures(node)}
     if signatures:
         return tuple(sorted(signatures))
     device_head.check_end_readable(device)
@@ -220,12 +222,12 @@ def _lsblk_signatures(node: Mapping[str, Any]) -> Iterator[str]:
         yield f"a partition table ({node['pttype']})"
 
 
-def _signatures(device: str) -> Iterator[str]:
+def _wipefs_signatures(device: str) -> Iterator[str]:
     """Read signatures from the device itself, because udev's data may be old."""
-    listed = program.run(["wipefs", "--no-act", "--json", device], _SECONDS).strip()
-    if not listed:
+    output = program.run(["wipefs", "--no-act", "--json", device], _SECONDS).strip()
+    if not output:
         return
-    for signature in json.loads(listed).get("signatures") or ():
+    for signature in json.loads(output).get("signatures") or ():
         yield str(signature.get("type") or "an unknown signature")
 
 

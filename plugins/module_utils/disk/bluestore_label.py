@@ -85,9 +85,9 @@ def parse(head: bytes) -> Label | None:
     return label
 
 
-def _verify_checksum(cursor: _Cursor, summed: bytes) -> None:
+def _verify_checksum(cursor: _Cursor, checksummed_data: bytes) -> None:
     (stored,) = cursor.unpack("<I")
-    if stored != _crc32c(summed):
+    if stored != _crc32c(checksummed_data):
         raise LabelError("its checksum is wrong")
 
 
@@ -114,7 +114,8 @@ def _decode(cursor: _Cursor) -> Label:
     if cursor.position < end:
         (count,) = cursor.unpack("<I")
         for _entry in range(count):
-            key, value = cursor.string(), cursor.string()
+            key = cursor.string()
+            value = cursor.string()
             if key not in _SECRETS:
                 meta[key] = value
     cursor.position = end

@@ -35,7 +35,7 @@ def is_zero(path: str) -> bool:
     with open(path, "rb", buffering=0) as stream:  # noqa: PTH123 - unbuffered
         for index in range(SIZE // _CHUNK):
             chunk = stream.read(_CHUNK)
-            if not (chunk or index):
+            if index == 0 and not chunk:
                 raise OSError(errno.EIO, "it gives no byte")
             if chunk != zeros[: len(chunk)]:
                 return False

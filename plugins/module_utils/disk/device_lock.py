@@ -17,7 +17,9 @@ from pathlib import Path
 
 from ..common.managed_file import HostError
 
-_GETLK, _SETLK = 36, 37  # F_OFD_GETLK and F_OFD_SETLK, which some Python versions lack
+# Some Python versions lack these two constants in `fcntl`.
+_F_OFD_GETLK = 36
+_F_OFD_SETLK = 37
 SYS_BLOCK = Path("/sys/class/block")
 _FLOCK = struct.Struct("hhqqi4x")  # struct flock: type, whence, start, length, pid
 _LOCKED_ERRNOS = frozenset({errno.EAGAIN, errno.EACCES})
@@ -42,7 +44,7 @@ def open_exclusively(device: str) -> int:
 def _lock(descriptor: int, device: str) -> None:
     """Take the locks that an OSD would need. Closing the descriptor releases them."""
     try:
-        fcntl.fcntl(descriptor, _SETLK, _whole_device_lock())
+        fcntl.fcntl(descriptor, _F_OFD_SETLK, _whole_device_lock())
         fcntl.flock(descriptor, fcntl.LOCK_SH | fcntl.LOCK_NB)
     except OSError as error:
         if error.errno in _LOCKED_ERRNOS:
@@ -52,7 +54,7 @@ def _lock(descriptor: int, device: str) -> None:
 
 def is_locked_by_others(descriptor: int) -> bool:
     """Return whether another process holds BlueStore's locks on the open device."""
-    answer = fcntl.fcntl(descriptor, _GETLK, _whole_device_lock())
+    answer = fcntl.fcntl(descriptor, _F_OFD_GETLK, _whole_device_lock())
     if _FLOCK.unpack(answer)[0] != fcntl.F_UNLCK:
         return True
     try:

@@ -72,10 +72,10 @@ def _read_all_devices(devices: Sequence[Device], timeout: float) -> None:
     by_name = {device.name: device for device in devices}
     level = [device for device in devices if not device.parent]
     while level:
-        _read(
-            [device for device in level if _check_readable(device, by_name.get(device.parent))],
-            timeout,
-        )
+        readable = [
+            device for device in level if _check_readable(device, by_name.get(device.parent))
+        ]
+        _read_and_store(readable, timeout)
         parent_names = {device.name for device in level}
         level = [device for device in devices if device.parent in parent_names]
 
@@ -103,18 +103,18 @@ def _partition_skip_reason(disk: Device, scheme: str) -> str:
     return ""
 
 
-def _read(devices: Sequence[Device], timeout: float) -> None:
+def _read_and_store(devices: Sequence[Device], timeout: float) -> None:
     """Read the devices in child processes, and store what was found in each `Device`."""
     paths_to_probe = {device.path for device in devices if not _is_visibly_in_use(device)}
     paths = [device.path for device in devices]
-    heads = child.call_for_each(
+    results = child.call_for_each(
         paths,
         lambda path: _inspect_device(path, path in paths_to_probe, timeout),
         timeout,
         _WORKERS,
     )
     for device in devices:
-        _store_read_result(device, heads[device.path])
+        _store_read_result(device, results[device.path])
 
 
 def _is_visibly_in_use(device: Device) -> bool:
@@ -153,27 +153,28 @@ def _read_head(path: str, probe_signatures: bool) -> DeviceContents:  # noqa: FB
     if label or not probe_signatures:
         return DeviceContents(label)
     return DeviceContents(
-        None, probe.read_signatures(path), tuple(str(copy) for copy in label_copies.find(path))
+        content=probe.read_signatures(path),
+        copies=tuple(str(copy) for copy in label_copies.find(path)),
     )
 
 
-def _store_read_result(device: Device, head: Any) -> None:  # noqa: ANN401 - what a child sent
-    if isinstance(head, Exception):
-        device.error = str(head) or type(head).__name__
-        if isinstance(head, bluestore_label.LabelError):
+def _store_read_result(device: Device, result: Any) -> None:  # noqa: ANN401 - what a child sent
+    if isinstance(result, Exception):
+        device.error = str(result) or type(result).__name__
+        if isinstance(result, bluestore_label.LabelError):
             device.filesystem = _BLUESTORE
         return
-    device.signatures = head.content.signatures
-    device.filesystem = device.filesystem or head.content.filesystem
-    device.partition_table = device.partition_table or head.content.partition_table
-    if head.copies:
+    device.signatures = result.content.signatures
+    device.filesystem = device.filesystem or result.content.filesystem
+    device.partition_table = device.partition_table or result.content.partition_table
+    if result.copies:
         device.filesystem = device.filesystem or _BLUESTORE
-        device.error = f"holds an OSD whose head is damaged: {'; '.join(head.copies)}"
-    if head.label:
+        device.error = f"holds an OSD whose head is damaged: {'; '.join(result.copies)}"
+    if result.label:
         device.filesystem = device.filesystem or _BLUESTORE
         device.osd = {
-            "id": head.label.osd_id if head.label.finished else -1,
-            "uuid": head.label.osd_uuid,
-            "fsid": head.label.fsid,
-            "description": head.label.description,
+            "id": result.label.osd_id if result.label.finished else -1,
+            "uuid": result.label.osd_uuid,
+            "fsid": result.label.fsid,
+            "description": result.label.description,
         }

@@ -31,8 +31,8 @@ class Copy:
         if self.label is None:
             return f"{where}, which is damaged too"
         name = f"osd.{self.label.osd_id}" if self.label.osd_id >= 0 else "an unfinished OSD"
-        whose = self.label.fsid or "unknown"
-        return f"{where} names {name}, uuid {self.label.osd_uuid}, of the cluster {whose}"
+        fsid = self.label.fsid or "unknown"
+        return f"{where} names {name}, uuid {self.label.osd_uuid}, of the cluster {fsid}"
 
 
 def find(path: str) -> Iterator[Copy]:

@@ -21,7 +21,7 @@ _OLD_COLUMNS = (
     "NAME,KNAME,TYPE,SIZE,FSTYPE,PTTYPE,MOUNTPOINT,RO,RM,ROTA,MODEL,SERIAL,VENDOR,MAJ:MIN,WWN"
 )
 _COLUMNS = f"{_OLD_COLUMNS},PATH,MOUNTPOINTS"
-_RAM_DISKS = "1"
+_RAM_DISK_MAJOR = "1"
 _SECONDS = 5.0
 
 
@@ -94,7 +94,7 @@ def _lsblk() -> str:
     """
     failures = []
     for columns in (_COLUMNS, _OLD_COLUMNS):
-        command = ["lsblk", "--json", "--bytes", "--all", "--exclude", _RAM_DISKS]
+        command = ["lsblk", "--json", "--bytes", "--all", "--exclude", _RAM_DISK_MAJOR]
         try:
             _code, out, errors = child.run_with_timeout([*command, "--output", columns], _SECONDS)
         except (OSError, child.ChildGoneError) as error:
@@ -111,7 +111,7 @@ def parse(text: str) -> list[Device]:
     A device on top of several others (multipath, RAID) appears once.
     """
     devices: dict[str, Device] = {}
-    for node, parent in _walk(_loads(text).get("blockdevices") or (), ""):
+    for node, parent in _walk(_loads(text).get("blockdevices") or (), parent=""):
         name = _text(node, "kname") or _text(node, "name")
         if name and name not in devices:
             devices[name] = _device(node, name, parent)
@@ -142,12 +142,13 @@ def _walk(
 
 
 def _child_nodes(node: Mapping[str, Any]) -> list[Mapping[str, Any]]:
-    return [child for child in node.get("children") or () if isinstance(child, dict)]
+    return [entry for entry in node.get("children") or () if isinstance(entry, dict)]
 
 
 def _device(node: Mapping[str, Any], name: str, parent: str) -> Device:
-    below = _child_nodes(node)
-    kind, table = _text(node, "type"), _text(node, "pttype")
+    child_nodes = _child_nodes(node)
+    kind = _text(node, "type")
+    table = _text(node, "pttype")
     is_partition = kind == "part"
     return Device(
         name=name,
@@ -168,11 +169,11 @@ def _device(node: Mapping[str, Any], name: str, parent: str) -> Device:
         mountpoints=_mountpoints(node),
         holders=tuple(
             _text(child_node, "kname")
-            for child_node in below
+            for child_node in child_nodes
             if _text(child_node, "type") != "part"
         ),
-        children=tuple(_text(child_node, "kname") for child_node in below),
-        multipath_member=any(_text(child_node, "type") == "mpath" for child_node in below),
+        children=tuple(_text(child_node, "kname") for child_node in child_nodes),
+        multipath_member=any(_text(child_node, "type") == "mpath" for child_node in child_nodes),
         parent=parent,
         number=_text(node, "maj:min"),
     )
@@ -193,5 +194,5 @@ def _flag(value: object) -> bool:
 
 
 def _mountpoints(node: Mapping[str, Any]) -> tuple[str, ...]:
-    several = node.get("mountpoints") or [node.get("mountpoint")]
-    return tuple(str(point) for point in several if point)
+    mountpoints = node.get("mountpoints") or [node.get("mountpoint")]
+    return tuple(str(point) for point in mountpoints if point)

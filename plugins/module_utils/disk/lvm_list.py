@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
     from . import lsblk
 
-_UNSET = "None"
+_UNSET_TAG_VALUE = "None"
 _PHYSICAL_VOLUME = "LVM2_member"
 _ENCRYPTED = "crypto_LUKS"
 _OSD_VOLUME_NAME_PARTS = ("osd--block--", "osd--db--", "osd--wal--")
@@ -83,8 +83,9 @@ def list_osds(seconds: float, errors: list[str]) -> list[LvmOsd]:
         errors.append(f"ceph-volume lvm list: {error}")
         return []
     if code:
-        last = stderr.strip().splitlines()[-1:] or [f"rc {code}"]
-        errors.append(f"ceph-volume lvm list: {redact.redact(last[0])}")
+        lines = stderr.strip().splitlines()
+        last_line = lines[-1] if lines else f"rc {code}"
+        errors.append(f"ceph-volume lvm list: {redact.redact(last_line)}")
         return []
     osds, messages = parse(out)
     errors.extend(messages)
@@ -123,8 +124,8 @@ def filter_by_cluster(osds: Iterable[LvmOsd], fsid: str) -> list[LvmOsd]:
 
 def _osd(uuid: str, volumes: Sequence[Mapping[str, Any]], messages: list[str]) -> LvmOsd | None:
     blocks = [volume for volume in volumes if _kind(volume) == "block"]
-    numbers = {_tag(volume, "osd_id") for volume in blocks}
-    if len(blocks) != 1 or not all(number.isdecimal() for number in numbers):
+    osd_ids = {_tag(volume, "osd_id") for volume in blocks}
+    if len(blocks) != 1 or not all(osd_id.isdecimal() for osd_id in osd_ids):
         names = ", ".join(sorted(_path(volume) for volume in volumes))
         messages.append(f"ceph-volume lvm list: {uuid} must have exactly one data volume: {names}")
         return None
@@ -173,4 +174,4 @@ def _devices(volume: Mapping[str, Any]) -> tuple[str, ...]:
 def _tag(volume: Mapping[str, Any], name: str) -> str:
     tags = volume.get("tags")
     value = str((tags if isinstance(tags, dict) else {}).get(f"ceph.{name}") or "")
-    return "" if value == _UNSET else value
+    return "" if value == _UNSET_TAG_VALUE else value

@@ -12,7 +12,8 @@ from ..common import child
 from . import device_head
 
 TABLES = frozenset({"dos", "gpt", "PMBR", "atari", "mac", "sun", "sgi", "bsd"})  # partition tables
-_NOTHING_FOUND, _AMBIVALENT = 2, 8  # exit codes of blkid
+_BLKID_NOTHING_FOUND = 2
+_BLKID_AMBIVALENT = 8
 _UNKNOWN = "an unknown signature"
 
 
@@ -52,11 +53,11 @@ def read_luks_subsystem(path: str) -> str:
 
 def _blkid(path: str) -> dict[str, str]:
     code, out, errors = child.run(["blkid", "-p", "-o", "export", path])
-    if code == _AMBIVALENT:
+    if code == _BLKID_AMBIVALENT:
         return {"TYPE": "ambivalent"}
-    if code not in (0, _NOTHING_FOUND):
+    if code not in (0, _BLKID_NOTHING_FOUND):
         raise OSError(code, f"blkid: {errors.strip()}")
-    return dict(line.partition("=")[::2] for line in out.splitlines() if "=" in line)
+    return dict(line.split("=", 1) for line in out.splitlines() if "=" in line)
 
 
 def _wipefs(path: str) -> list[str]:

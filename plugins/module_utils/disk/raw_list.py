@@ -48,16 +48,16 @@ def find_osd(path: str, seconds: float) -> RawOsd | None:
     If the query for `path` fails, list all devices instead. In Ceph 17.2.7, ceph-volume sometimes
     crashes on a query for a single device.
     """
-    until = time.monotonic() + seconds
+    deadline = time.monotonic() + seconds
     try:
         return next(iter(_run_raw_list([path], seconds)), None)
     except RawListError:
-        left = until - time.monotonic()
-        if left <= 0:
+        seconds_left = deadline - time.monotonic()
+        if seconds_left <= 0:
             raise
         device = os.path.realpath(path)
-        every = _run_raw_list([], left)
-        return next((osd for osd in every if os.path.realpath(osd.device) == device), None)
+        all_osds = _run_raw_list(devices=[], seconds=seconds_left)
+        return next((osd for osd in all_osds if os.path.realpath(osd.device) == device), None)
 
 
 def _run_raw_list(devices: list[str], seconds: float) -> list[RawOsd]:
@@ -67,8 +67,9 @@ def _run_raw_list(devices: list[str], seconds: float) -> list[RawOsd]:
     except (OSError, TimeoutError, child.ChildGoneError) as error:
         raise RawListError(f"ceph-volume raw list: {error}") from error
     if code:
-        last = errors.strip().splitlines()[-1:] or [f"rc {code}"]
-        raise RawListError(f"ceph-volume raw list: {redact.redact(last[0])}")
+        lines = errors.strip().splitlines()
+        last_line = lines[-1] if lines else f"rc {code}"
+        raise RawListError(f"ceph-volume raw list: {redact.redact(last_line)}")
     return parse(out)
 
 
@@ -87,10 +88,11 @@ def _entries(document: dict[str, Any]) -> Iterator[RawOsd]:
     for entry in document.values():
         if not isinstance(entry, dict):
             continue
-        number, uuid = str(entry.get("osd_id", "")), _text(entry, "osd_uuid")
-        if number.isdecimal() and uuid and _text(entry, "device"):
+        osd_id = str(entry.get("osd_id", ""))
+        uuid = _text(entry, "osd_uuid")
+        if osd_id.isdecimal() and uuid and _text(entry, "device"):
             yield RawOsd(
-                id=int(number),
+                id=int(osd_id),
                 uuid=uuid,
                 fsid=_text(entry, "ceph_fsid"),
                 device=_text(entry, "device"),

@@ -21,7 +21,7 @@ BY_ID = "/dev/disk/by-id/"
 # The best links come first: names from the drive itself, then names from its bus. Links that depend
 # on the content (lvm-pv-uuid) come last, because they change with the content.
 _PREFERENCE = ("wwn-", "nvme-eui.", "ata-", "scsi-", "nvme-", "virtio-", "dm-uuid-", "")
-_FROM_CONTENT = "lvm-pv-uuid-"
+_CONTENT_LINK_PREFIX = "lvm-pv-uuid-"
 
 
 @dataclass(frozen=True)
@@ -43,7 +43,8 @@ def read_record(number: str) -> UdevEntry:
 
 
 def parse(text: str) -> UdevEntry:
-    links, properties = [], {}
+    links = []
+    properties = {}
     for line in text.splitlines():
         if line.startswith("S:"):
             links.append(f"/dev/{line[2:]}")
@@ -85,11 +86,11 @@ def stable_name(
     path: str, links: Iterable[str], excluded_links: frozenset[str] = frozenset()
 ) -> str:
     """Return a link that still leads to the device after a reboot, or else the device's path."""
-    safe = [link for link in links if link.startswith(BY_ID) and link not in excluded_links]
-    return min(safe, key=_rank, default=path)
+    stable_links = [link for link in links if link.startswith(BY_ID) and link not in excluded_links]
+    return min(stable_links, key=_rank, default=path)
 
 
 def _rank(link: str) -> tuple[bool, int, str]:
     name = link[len(BY_ID) :]
     kind = next(index for index, prefix in enumerate(_PREFERENCE) if name.startswith(prefix))
-    return name.startswith(_FROM_CONTENT), kind, name
+    return name.startswith(_CONTENT_LINK_PREFIX), kind, name

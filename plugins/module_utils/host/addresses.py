@@ -18,14 +18,21 @@ from ..common import child
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
 
-_HEADER = struct.Struct("=IHHII")
-_ADDRESS = struct.Struct("=BBBBI")
-_ATTRIBUTE = struct.Struct("=HH")
-_GET_ADDRESSES, _NEW_ADDRESS, _DONE, _ERROR = 22, 20, 3, 2
-_REQUEST_DUMP = 0x301
-_IFA_ADDRESS, _IFA_LOCAL = 1, 2
-_SCOPE_LINK = 253
-_SECONDARY, _DUPLICATE, _DEPRECATED = 0x01, 0x08, 0x20
+_NLMSGHDR = struct.Struct("=IHHII")
+_IFADDRMSG = struct.Struct("=BBBBI")
+_RTATTR = struct.Struct("=HH")
+_RTM_GETADDR = 22
+_RTM_NEWADDR = 20
+_NLMSG_DONE = 3
+_NLMSG_ERROR = 2
+_NLM_F_REQUEST = 0x1
+_NLM_F_DUMP = 0x300
+_IFA_ADDRESS = 1
+_IFA_LOCAL = 2
+_RT_SCOPE_LINK = 253
+_IFA_F_SECONDARY = 0x01
+_IFA_F_DADFAILED = 0x08
+_IFA_F_DEPRECATED = 0x20
 _SECONDS = 2.0
 
 _PROC = Path("/proc")
@@ -48,9 +55,9 @@ def collect() -> list[Address]:
     """List all addresses except loopback and link-local ones."""
     with socket.socket(socket.AF_NETLINK, socket.SOCK_RAW, socket.NETLINK_ROUTE) as kernel:
         kernel.settimeout(_SECONDS)
-        body = _ADDRESS.pack(socket.AF_UNSPEC, 0, 0, 0, 0)
-        size = _HEADER.size + len(body)
-        kernel.send(_HEADER.pack(size, _GET_ADDRESSES, _REQUEST_DUMP, 1, 0) + body)
+        body = _IFADDRMSG.pack(socket.AF_UNSPEC, 0, 0, 0, 0)
+        size = _NLMSGHDR.size + len(body)
+        kernel.send(_NLMSGHDR.pack(size, _RTM_GETADDR, _NLM_F_REQUEST | _NLM_F_DUMP, 1, 0) + body)
         return sorted({address for message in _messages(kernel) for address in _address(message)})
 
 
@@ -58,34 +65,38 @@ def _messages(kernel: socket.socket) -> Iterator[bytes]:
     while True:
         data = kernel.recv(1 << 18)
         while data:
-            length, kind, *_rest = _HEADER.unpack_from(data)
-            if kind in (_DONE, _ERROR):
+            length, kind, *_rest = _NLMSGHDR.unpack_from(data)
+            if kind in (_NLMSG_DONE, _NLMSG_ERROR):
                 return
-            if kind == _NEW_ADDRESS:
-                yield data[_HEADER.size : length]
-            data = data[(length + 3) & ~3 :]
+            if kind == _RTM_NEWADDR:
+                yield data[_NLMSGHDR.size : length]
+            data = data[_align_to_4_bytes(length) :]
 
 
 def _address(message: bytes) -> Iterator[Address]:
-    _family, prefix, flags, scope, interface = _ADDRESS.unpack_from(message)
-    if scope >= _SCOPE_LINK:
+    _family, prefix, flags, scope, interface = _IFADDRMSG.unpack_from(message)
+    if scope >= _RT_SCOPE_LINK:
         return
-    attributes = dict(_attributes(message[_ADDRESS.size :]))
+    attributes = dict(_attributes(message[_IFADDRMSG.size :]))
     # On a point-to-point link IFA_ADDRESS is the address of the other end.
     raw = attributes.get(_IFA_LOCAL) or attributes.get(_IFA_ADDRESS)
     if raw:
-        # For IPv6, the _SECONDARY bit marks temporary addresses, which change every day.
-        moves = bool(flags & (_SECONDARY | _DUPLICATE | _DEPRECATED))
+        # For IPv6, the "secondary" bit marks temporary addresses, which change every day.
+        moves = bool(flags & (_IFA_F_SECONDARY | _IFA_F_DADFAILED | _IFA_F_DEPRECATED))
         yield Address(f"{ipaddress.ip_address(raw)}/{prefix}", moves, interface)
 
 
 def _attributes(data: bytes) -> Iterator[tuple[int, bytes]]:
-    while len(data) >= _ATTRIBUTE.size:
-        length, kind = _ATTRIBUTE.unpack_from(data)
-        if length < _ATTRIBUTE.size:
+    while len(data) >= _RTATTR.size:
+        length, kind = _RTATTR.unpack_from(data)
+        if length < _RTATTR.size:
             return
-        yield kind, data[_ATTRIBUTE.size : length]
-        data = data[(length + 3) & ~3 :]
+        yield kind, data[_RTATTR.size : length]
+        data = data[_align_to_4_bytes(length) :]
+
+
+def _align_to_4_bytes(length: int) -> int:
+    return (length + 3) & ~3
 
 
 def interface_names(known: Iterable[Address]) -> dict[str, str]:
@@ -104,8 +115,8 @@ def connection_address(known: Iterable[Address]) -> str:
     if server in by_ip:
         return server
     default_interfaces = {
-        4: _default_interface(_routes()),
-        6: _default_interface(_routes_of_ipv6()),
+        4: _default_interface(_ipv4_default_routes()),
+        6: _default_interface(_ipv6_default_routes()),
     }
     for version, interface in default_interfaces.items():
         for ip, address in by_ip.items():
@@ -175,7 +186,7 @@ def _default_interface(routes: Iterator[tuple[int, str]]) -> int:
     return 0
 
 
-def _routes() -> Iterator[tuple[int, str]]:
+def _ipv4_default_routes() -> Iterator[tuple[int, str]]:
     """Yield the metric and the interface name of each default route of IPv4."""
     for line in (_PROC / "net" / "route").read_text().splitlines()[1:]:
         name, target, _gateway, _flags, _used, _uses, metric, mask, *_rest = line.split()
@@ -183,7 +194,7 @@ def _routes() -> Iterator[tuple[int, str]]:
             yield int(metric), name
 
 
-def _routes_of_ipv6() -> Iterator[tuple[int, str]]:
+def _ipv6_default_routes() -> Iterator[tuple[int, str]]:
     for line in (_PROC / "net" / "ipv6_route").read_text().splitlines():
         target, length, *_rest, metric, _used, _uses, _flags, name = line.split()
         if int(target, 16) == int(length, 16) == 0 and name != "lo":
@@ -192,8 +203,8 @@ def _routes_of_ipv6() -> Iterator[tuple[int, str]]:
 
 def hostname_and_fqdn(timeout: float) -> tuple[str, str]:
     """Return the hostname and the FQDN. If the resolver hangs, return the hostname twice."""
-    short = os.uname().nodename
+    hostname = os.uname().nodename
     try:
-        return short, str(child.call(socket.getfqdn, timeout))
+        return hostname, str(child.call(socket.getfqdn, timeout))
     except (OSError, UnicodeError, child.ChildGoneError):
-        return short, short
+        return hostname, hostname

@@ -7,12 +7,14 @@ from contextlib import suppress
 from pathlib import Path
 
 _ROOT = Path("/")
+_START_TIME_INDEX = 19
 
 
 def pid1_start_ticks() -> str:
     """Return the start time of PID 1. It identifies a boot even if the host is a container."""
     with suppress(OSError, IndexError):
-        return (_ROOT / "proc/1/stat").read_text().rpartition(")")[2].split()[19]
+        fields_after_name = (_ROOT / "proc/1/stat").read_text().rpartition(")")[2].split()
+        return fields_after_name[_START_TIME_INDEX]
     return ""
 
 

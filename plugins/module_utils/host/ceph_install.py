@@ -47,10 +47,13 @@ def conf_facts(errors: list[str]) -> dict[str, Any]:
         text = ""
     except OSError as error:
         errors.append(f"{CONF}: {error.strerror}")
-        return {**_conf({}, present=True), "crush_location": None}
-    whole = container_confs.merged_conf(text) if layout.accepts_containers() else text
-    present = bool(whole) or CONF.exists()
-    return {**_conf(ceph_conf.parse(whole), present=present), "ours": _our_share_of_conf(text)}
+        return {**_describe_conf({}, present=True), "crush_location": None}
+    merged_text = container_confs.merged_conf(text) if layout.accepts_containers() else text
+    present = bool(merged_text) or CONF.exists()
+    return {
+        **_describe_conf(ceph_conf.parse(merged_text), present=present),
+        "ours": _our_share_of_conf(text),
+    }
 
 
 def _decode_conf(content: bytes) -> str:
@@ -70,7 +73,7 @@ def _our_share_of_conf(text: str) -> str:
     return "lines" if without_our_lines else "all"
 
 
-def _conf(sections: Mapping[str, Mapping[str, str]], *, present: bool) -> dict[str, Any]:
+def _describe_conf(sections: Mapping[str, Mapping[str, str]], *, present: bool) -> dict[str, Any]:
     options = sections.get("global", {})
     return {
         "fsid": options.get("fsid", ""),

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
     from pathlib import Path
 
-_SHARED = ("fsid", "mon_host")
+_CLUSTER_WIDE_OPTIONS = ("fsid", "mon_host")
 
 
 def paths() -> list[Path]:
@@ -44,12 +44,10 @@ def _copies() -> Iterator[tuple[Path, str]]:
 def effective_options(entity: str, text: str) -> dict[str, str]:
     """Return the options that a daemon gets from a ceph.conf, except `fsid` and `mon_host`."""
     sections = ceph_conf.parse(text)
-    return {
-        name: value
-        for section in ("global", entity.partition(".")[0], entity)
-        for name, value in sections.get(section, {}).items()
-        if name not in _SHARED
-    }
+    options: dict[str, str] = {}
+    for section in ("global", entity.partition(".")[0], entity):
+        options.update(sections.get(section, {}))
+    return {name: value for name, value in options.items() if name not in _CLUSTER_WIDE_OPTIONS}
 
 
 def merged_conf(text: str) -> str:
@@ -60,7 +58,7 @@ def merged_conf(text: str) -> str:
         host_global = ceph_conf.parse(text).get("global", {})
         missing_globals = {
             name: copy_global[name]
-            for name in _SHARED
+            for name in _CLUSTER_WIDE_OPTIONS
             if name in copy_global and name not in host_global
         }
         differing_options = (
@@ -75,15 +73,15 @@ def merged_conf(text: str) -> str:
 
 def conflicts() -> Iterator[str]:
     """Yield the reasons against merging: it would change a daemon's options or expose a secret."""
-    shared = layout.read_text_or_empty(layout.CONF)
+    host_conf = layout.read_text_or_empty(layout.CONF)
     for path, entity in _copies():
-        own_options = effective_options(entity, layout.read_text_or_empty(path))
-        if names := ", ".join(sorted(effective_options(entity, shared).keys() - own_options)):
+        daemon_options = effective_options(entity, layout.read_text_or_empty(path))
+        if names := ", ".join(sorted(effective_options(entity, host_conf).keys() - daemon_options)):
             yield (
                 f"{entity} would get {names} from {layout.CONF}; move that to a section such "
                 f"as [client.admin], or add it to {path}"
             )
-        if names := ", ".join(name for name in own_options if redact.is_secret(name)):
+        if names := ", ".join(name for name in daemon_options if redact.is_secret(name)):
             yield f"all users could read {names} of {path}; move that to `ceph config`"
 
 
@@ -107,10 +105,8 @@ def link_to_host_conf(path: Path) -> None:
 
 def split_into_copies() -> list[str]:
     """Replace the symlinks with copies again, because cephadm overwrites the host's ceph.conf."""
-    links, text = (
-        [path for path in paths() if path.is_symlink()],
-        layout.read_text_or_empty(layout.CONF),
-    )
+    links = [path for path in paths() if path.is_symlink()]
+    text = layout.read_text_or_empty(layout.CONF)
     for path in links:
         managed_file.write(managed_file.ManagedFile(str(path), text, 0o600, "ceph"))
     return [f"write {path}" for path in links]

@@ -29,7 +29,7 @@ _SERVICES = {
 
 _MAX_PORT = 65535
 _SECONDS = 20.0
-_HEAD = re.compile(r"(\S+) \(([^)]*)\)")
+_ZONE_HEADING = re.compile(r"(\S+) \(([^)]*)\)")
 _PORTS = re.compile(r"(\d+)(?:-(\d+))?/tcp")
 
 
@@ -39,15 +39,18 @@ def is_running() -> bool:
 
 def running_firewalls() -> list[str]:
     """Return the names of the host's firewalls."""
-    return [name for name, runs in (("firewalld", is_running()), ("ufw", ufw.is_enabled())) if runs]
+    is_on = {"firewalld": is_running(), "ufw": ufw.is_enabled()}
+    return [name for name in is_on if is_on[name]]
 
 
 def closed_ports(errors: list[str], ports: Iterable[str]) -> list[str]:
     """Return each port in `ports` that is closed in at least one active zone."""
     zones = _read_active_zones(errors)
-    return [
-        port for port in ports if any(not _is_open(port, allowed_items) for allowed_items in zones)
-    ]
+    return [port for port in ports if not _is_open_in_all(port, zones)]
+
+
+def _is_open_in_all(port: str, zones: Iterable[list[str]]) -> bool:
+    return all(_is_open(port, allowed_items) for allowed_items in zones)
 
 
 def closed_ranges(errors: list[str]) -> list[str]:
@@ -64,7 +67,10 @@ def _read_active_zones(errors: list[str]) -> list[list[str]]:
     zones: list[list[str]] = []
     for name in running_firewalls():
         try:
-            zones += [ufw.open_port_ranges()] if name == "ufw" else _zones().values()
+            if name == "ufw":
+                zones.append(ufw.open_port_ranges())
+            else:
+                zones.extend(_zones().values())
         except managed_file.HostError as error:  # noqa: PERF203 - the call takes far longer
             errors.append(f"{name}: {error}")
     return zones
@@ -136,11 +142,11 @@ def parse(text: str, default: str = "") -> dict[str, list[str]]:
     zone = ""
     for line in text.splitlines():
         if line and not line.startswith(" "):
-            head = _HEAD.match(line)
+            heading = _ZONE_HEADING.match(line)
             if line.split()[:1] == [default]:
                 zone = default
-            elif head and "active" in re.split(r"[, ]+", head[2]):
-                zone = head[1]
+            elif heading and "active" in re.split(r"[, ]+", heading[2]):
+                zone = heading[1]
             else:
                 zone = ""  # skip the lines of an inactive zone
         name, _colon, value = line.strip().partition(":")
@@ -156,13 +162,13 @@ def _is_open(port: str, allowed: Iterable[str]) -> bool:
 
     `allowed` lists the ports and services that the zone allows.
     """
-    first, last = _range(port)
+    first, last = _parse_range(port)
     return not any(low <= last and first <= high for low, high in _gaps(_allowed_ranges(allowed)))
 
 
 def _allowed_ranges(allowed: Iterable[str]) -> list[tuple[int, int]]:
-    ports = (port for word in allowed for port in (word, *_SERVICES.get(word, ())))
-    return [_range(port) for port in ports if _PORTS.fullmatch(port)]
+    ports = (port for item in allowed for port in (item, *_SERVICES.get(item, ())))
+    return [_parse_range(port) for port in ports if _PORTS.fullmatch(port)]
 
 
 def _gaps(ranges: Iterable[tuple[int, int]]) -> Iterator[tuple[int, int]]:
@@ -176,7 +182,7 @@ def _gaps(ranges: Iterable[tuple[int, int]]) -> Iterator[tuple[int, int]]:
         yield first, _MAX_PORT
 
 
-def _range(port: str) -> tuple[int, int]:
+def _parse_range(port: str) -> tuple[int, int]:
     match = _PORTS.fullmatch(port)
     if not match:
         raise managed_file.HostError(f"{port} is not a port such as 80/tcp or 6800-7568/tcp")

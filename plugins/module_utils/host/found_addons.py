@@ -50,7 +50,8 @@ def _describe(name: str, state: unit_states.Unit) -> dict[str, Any]:
     `record` is the hash of the settings that we applied, and `described` has these settings.
     `drifted` lists the files that have changed or disappeared since.
     """
-    record, state_file = records.read(KIND, name), read_state_file(name)
+    record = records.read(KIND, name)
+    state_file = read_state_file(name)
     return {
         "name": name,
         "active": state.active,
@@ -83,8 +84,8 @@ def probe_url(url: str) -> str:
         return ""
     parts = urlsplit(url)
     if parts.scheme == "nfs":
-        why = probes.nfs_problem(parts.hostname or "", parts.port or 0)
-        return f"at {parts.hostname}, {why}" if why else ""
+        problem = probes.nfs_problem(parts.hostname or "", parts.port or 0)
+        return f"at {parts.hostname}, {problem}" if problem else ""
     try:
         with closing(http.client.HTTPConnection(parts.netloc, timeout=_SECONDS)) as connection:
             connection.request("GET", parts.path)

@@ -64,14 +64,11 @@ def _has_program(program: str) -> bool:
 
 def _service(name: str, unit: Mapping[str, str]) -> Service:
     record = records.read(_KIND, name)
-    keyring = name == "crash" and CRASH_KEYRING.is_file()
-    keyring_is_not_ours = (
-        keyring and keyring_record.content_after_removal(name, str(CRASH_KEYRING)) is not None
-    )
+    has_keyring = name == "crash" and CRASH_KEYRING.is_file()
     preexisting = []
     if record.was_on_before_setup:
         preexisting.append(UNITS[name])
-    if keyring_is_not_ours:
+    if has_keyring and keyring_record.content_after_removal(name, str(CRASH_KEYRING)) is not None:
         preexisting.append(str(CRASH_KEYRING))
     return Service(
         name=name,
@@ -80,7 +77,7 @@ def _service(name: str, unit: Mapping[str, str]) -> Service:
         enabled=unit.get("UnitFileState", "").startswith("enabled"),
         unit=unit.get("Id", ""),
         uptime=unit_states.as_unit(dict(unit)).running_seconds(),
-        keyring=keyring,
+        keyring=has_keyring,
         record=record.config_hash,
         described=record.applied_settings,
         drifted=record.describe_drift(),

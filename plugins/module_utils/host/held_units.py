@@ -1,7 +1,7 @@
 """Keeps Ceph's units from starting while the cluster is shut down, also across a boot.
 
-Each unit gets a condition in a drop-in, which holds it for as long as the host has the note of the
-shutdown. The note lists the units, and says which of them ran.
+Each unit gets a drop-in with a condition: it does not start while the shutdown file exists. That
+JSON file has a `note` for people, and the `units`, each with its `type` and whether it `ran`.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ _STOP_SECONDS = 600.0
 
 
 def read() -> dict[str, Any]:
-    """Return the note, or {} if there is none. One that cannot be read still holds the units."""
+    """Return the shutdown file's content, or {} if it is missing. A damaged file still counts."""
     if not file_paths.SHUTDOWN.exists():
         return {}
     with suppress(ValueError, TypeError):
@@ -32,14 +32,14 @@ def read() -> dict[str, Any]:
 
 
 def hold(note: str, types_by_unit: Mapping[str, str]) -> None:
-    """Keep these units from starting. Those that run go on."""
-    known = read().get("units", {})
+    """Keep these units from starting. Running units are not stopped."""
+    earlier_units = read().get("units", {})
     states = systemctl.show([f"{unit}.service" for unit in types_by_unit])
     units = {
         unit: {"type": kind, "ran": states[f"{unit}.service"].active not in {"inactive", "failed"}}
         for unit, kind in types_by_unit.items()
     }
-    _write({"note": note, "units": {**units, **known}})
+    _write({"note": note, "units": {**units, **earlier_units}})
     condition = f"[Unit]\nConditionPathExists=!{file_paths.SHUTDOWN}\n"
     for unit in types_by_unit:
         managed_file.write(ManagedFile(str(_drop_in(unit)), condition))
@@ -47,9 +47,9 @@ def hold(note: str, types_by_unit: Mapping[str, str]) -> None:
 
 
 def of_types(types: Collection[str]) -> dict[str, Any]:
-    """Return the held units of these daemon types, or without types all."""
+    """Return the blocked units of these daemon types, or all of them if `types` is empty."""
     units = read().get("units", {})
-    return {unit: held for unit, held in units.items() if not types or held["type"] in types}
+    return {unit: entry for unit, entry in units.items() if not types or entry["type"] in types}
 
 
 def stop(types: Collection[str]) -> None:
@@ -57,12 +57,12 @@ def stop(types: Collection[str]) -> None:
 
 
 def start(types: Collection[str]) -> None:
-    """Let these units go, and start those that ran. Without types, the note goes too."""
+    """Unblock the units and start those that ran. Empty `types` also deletes the shutdown file."""
     units = of_types(types)
     for unit in units:
         managed_file.remove(_drop_in(unit))
     systemctl.run("daemon-reload")
-    to_start = [unit for unit, held in units.items() if held["ran"]]
+    to_start = [unit for unit, entry in units.items() if entry["ran"]]
     with suppress(HostError):  # a unit that is not loaded has no count of failures
         systemctl.run("reset-failed", to_start)
     # A daemon that was removed meanwhile, as by a mon's failover, must not keep the others stopped.
@@ -77,5 +77,5 @@ def _drop_in(unit: str) -> Path:
     return Path(systemctl.FOLDER, f"{unit}.service.d", "zz-shutdown.conf")
 
 
-def _write(note: Mapping[str, Any]) -> None:
-    managed_file.write(ManagedFile(str(file_paths.SHUTDOWN), json.dumps(note, sort_keys=True)))
+def _write(content: Mapping[str, Any]) -> None:
+    managed_file.write(ManagedFile(str(file_paths.SHUTDOWN), json.dumps(content, sort_keys=True)))

@@ -61,10 +61,14 @@ def held_ports() -> list[HeldPort]:
 
 
 def _listening(ports: Collection[int]) -> Iterator[HeldPort]:
-    sockets = sorted(row for name in ("tcp", "tcp6") for row in _sockets(name) if row[1] in ports)
+    all_sockets = (*_sockets("tcp"), *_sockets("tcp6"))
+    sockets = sorted(
+        (address, port, inode) for address, port, inode in all_sockets if port in ports
+    )
     owners = _owners({inode for _address, _port, inode in sockets}) if sockets else {}
     for address, port, inode in sockets:
-        yield HeldPort(port, address, *owners.get(inode, _UNKNOWN_OWNER))
+        program, daemon = owners.get(inode, _UNKNOWN_OWNER)
+        yield HeldPort(port, address, program, daemon)
 
 
 def _sockets(name: str) -> Iterator[tuple[str, int, str]]:
@@ -84,28 +88,32 @@ def _sockets(name: str) -> Iterator[tuple[str, int, str]]:
 
 def decode_address(address: str) -> str:
     """Convert an address from the form in /proc/net/tcp to the usual form, such as 10.1.2.3."""
-    words = [
-        address[at : at + _HEX_DIGITS_PER_WORD]
-        for at in range(0, len(address), _HEX_DIGITS_PER_WORD)
+    hex_words = [
+        address[start : start + _HEX_DIGITS_PER_WORD]
+        for start in range(0, len(address), _HEX_DIGITS_PER_WORD)
     ]
-    raw = b"".join(int(word, 16).to_bytes(4, sys.byteorder) for word in words)
+    raw = b"".join(int(word, 16).to_bytes(4, sys.byteorder) for word in hex_words)
     return str(ipaddress.ip_address(raw))
 
 
 def _owners(inodes: set[str]) -> dict[str, tuple[str, str]]:
     """Map each socket to the names of the program and of the Ceph daemon that have it open."""
-    wanted = {f"socket:[{inode}]": inode for inode in inodes}
+    inode_by_link = {f"socket:[{inode}]": inode for inode in inodes}
     owners: dict[str, tuple[str, str]] = {}
     # The processes of these containers are not in the cgroup of their unit.
-    units = {pid: unit for unit, pids in unit_states.docker_pids_by_unit().items() for pid in pids}
+    unit_by_pid = {
+        pid: unit for unit, pids in unit_states.docker_pids_by_unit().items() for pid in pids
+    }
     for process in PROC.glob("[0-9]*"):
         with contextlib.suppress(OSError):  # the process has ended
             program = (process / "comm").read_text("utf-8", "replace").strip()
             limit = _MAX_OSD_DESCRIPTORS if program == "ceph-osd" else None
             links = islice(_links(process / "fd"), limit)
-            if open_inodes := {wanted[link] for link in links if link in wanted}:
-                owners.update(dict.fromkeys(open_inodes, (program, _daemon_name(process, units))))
-        if len(owners) == len(wanted):
+            if open_inodes := {inode_by_link[link] for link in links if link in inode_by_link}:
+                owners.update(
+                    dict.fromkeys(open_inodes, (program, _daemon_name(process, unit_by_pid)))
+                )
+        if len(owners) == len(inode_by_link):
             break
     return owners
 
@@ -116,13 +124,13 @@ def _links(folder: Path) -> Iterator[str]:
             yield str(entry.readlink())
 
 
-def _daemon_name(process: Path, units: dict[str, str]) -> str:
+def _daemon_name(process: Path, unit_by_pid: dict[str, str]) -> str:
     """Return the daemon to which a process belongs, such as `osd.3`, or "".
 
-    `units` maps the processes that are outside of their unit's cgroup to that unit.
+    `unit_by_pid` maps the processes that are outside of their unit's cgroup to that unit.
     """
     cgroup_parts = (process / "cgroup").read_text("utf-8", "replace").replace("/", " ").split()
-    unit_names = [units[process.name]] if process.name in units else cgroup_parts
+    unit_names = [unit_by_pid[process.name]] if process.name in unit_by_pid else cgroup_parts
     for unit in unit_names:
         if type_and_id := layout.parse_unit_name(unit):
             return ".".join(type_and_id)

@@ -20,8 +20,8 @@ class Mount(NamedTuple):
 
 def observe() -> list[Mount]:
     """List all mounts, the oldest first."""
-    lines = (line.split() for line in MOUNTS.read_text("utf-8", "surrogateescape").splitlines())
-    return [Mount(_unescape_path(words[1]), words[2]) for words in lines if len(words) > 2]  # noqa: PLR2004
+    rows = (line.split() for line in MOUNTS.read_text("utf-8", "surrogateescape").splitlines())
+    return [Mount(_unescape_path(fields[1]), fields[2]) for fields in rows if len(fields) > 2]  # noqa: PLR2004
 
 
 def _unescape_path(text: str) -> str:

@@ -27,11 +27,12 @@ DATA = Path("/var/lib/ceph")
 ROOK = Path("/var/lib/rook")
 CONF = Path("/etc/ceph/ceph.conf")
 _FSID = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
+_UNKNOWN_FSID = ""
 _CEPHADM_FOLDER = re.compile(_FSID)
 _CEPHADM_DAEMON = re.compile(r"[a-z][a-z-]*\..+")
 _CEPHADM_UNIT = re.compile(rf"ceph-({_FSID})@(.+)\.service")
 _ROOK_OSD = re.compile(rf"({_FSID})_.+")
-_OURS = ("ceph", "removed")
+_OUR_FOLDER_PREFIXES = ("ceph", "removed")
 """How the names of our own mon folders begin. `removed-` marks the data of a removed mon."""
 
 
@@ -66,10 +67,10 @@ def collect(errors: list[str]) -> list[dict[str, Any]]:
 def _find_cephadm(errors: list[str]) -> Iterator[OtherCluster]:
     daemons_by_fsid = _cephadm_daemons()
     # If we run containers on this host, our own cluster has cephadm's layout too. Leave it out.
-    own_fsid = layout.container_cluster_fsid() if layout.accepts_containers() else ""
+    our_fsid = layout.container_cluster_fsid() if layout.accepts_containers() else ""
     for link in unit_states.ETC.glob("*.wants/ceph-*@*.service"):
         _add_cephadm_unit(daemons_by_fsid, link.name)
-    daemons_by_fsid.pop(own_fsid, None)
+    daemons_by_fsid.pop(our_fsid, None)
     patterns = [f"ceph-{fsid}@*.service" for fsid in sorted(daemons_by_fsid)]
     active = _active_units(patterns, errors)
     for name in active:
@@ -83,15 +84,15 @@ def _find_cephadm(errors: list[str]) -> Iterator[OtherCluster]:
 
 def _cephadm_daemons() -> dict[str, set[str]]:
     """Map the fsid of each cephadm cluster to its daemons that have data on this host."""
-    return {
-        folder.name: {
-            entry.name
-            for entry in _list_folder(folder)
-            if _CEPHADM_DAEMON.fullmatch(entry.name) and entry.is_dir()
-        }
-        for folder in _list_folder(DATA)
-        if _CEPHADM_FOLDER.fullmatch(folder.name)
-    }
+    daemons_by_fsid = {}
+    for folder in _list_folder(DATA):
+        if _CEPHADM_FOLDER.fullmatch(folder.name):
+            daemons_by_fsid[folder.name] = {
+                entry.name
+                for entry in _list_folder(folder)
+                if _CEPHADM_DAEMON.fullmatch(entry.name) and entry.is_dir()
+            }
+    return daemons_by_fsid
 
 
 def _list_folder(folder: Path) -> list[Path]:
@@ -128,13 +129,12 @@ def _find_ceph_ansible(errors: list[str]) -> Iterator[OtherCluster]:
         return
     # A daemon counts if its data folder is not empty. `kind.data(ANY)` is the pattern of such a
     # folder's name, with a wildcard for the id.
-    daemons = {
-        f"{kind.name}.{daemon_id}"
-        for kind in types
-        for folder in _list_folder(DATA / kind.folder)
-        if (daemon_id := daemon_types.extract_id(folder.name, kind.data(daemon_types.ANY)))
-        and _list_folder(folder)
-    }
+    daemons = set()
+    for kind in types:
+        for folder in _list_folder(DATA / kind.folder):
+            daemon_id = daemon_types.extract_id(folder.name, kind.data(daemon_types.ANY))
+            if daemon_id and _list_folder(folder):
+                daemons.add(f"{kind.name}.{daemon_id}")
     if daemons:
         running = bool(_active_units([kind.unit(daemon_types.ANY) for kind in types], errors))
         path = str(unit_states.ETC / types[0].template)
@@ -151,15 +151,15 @@ def _find_rook() -> Iterator[OtherCluster]:
         return
     # The folder of a namespace has the file <namespace>.config, and a folder <fsid>_<uuid> per OSD.
     namespaces = [folder for folder in _list_folder(ROOK) if folder not in mons]
-    fsids = [_fsid_of(folder / f"{folder.name}.config") for folder in namespaces]
-    fsids += [
-        match[1]
-        for folder in namespaces
-        for entry in _list_folder(folder)
-        if (match := _ROOK_OSD.fullmatch(entry.name))
-    ]
+    fsids = set()
+    for folder in namespaces:
+        if fsid := _fsid_of(folder / f"{folder.name}.config"):
+            fsids.add(fsid)
+        for entry in _list_folder(folder):
+            if match := _ROOK_OSD.fullmatch(entry.name):
+                fsids.add(match[1])
     daemons = tuple(folder.name.replace("mon-", "mon.", 1) for folder in mons)
-    for fsid in sorted({*fsids} - {""}) or [""]:
+    for fsid in sorted(fsids) or [_UNKNOWN_FSID]:
         yield OtherCluster(fsid, "Rook", str(ROOK), daemons)
 
 
@@ -170,7 +170,7 @@ def _find_custom_named() -> Iterator[OtherCluster]:
     """
     for store in sorted((DATA / "mon").glob("*-*/store.db")):
         name, _dash, daemon_id = store.parent.name.partition("-")
-        if name not in _OURS:
+        if name not in _OUR_FOLDER_PREFIXES:
             fsid = _fsid_of(CONF.with_name(f"{name}.conf"))
             yield OtherCluster(fsid, ANOTHER_NAME, str(store.parent), (f"mon.{daemon_id}",))
 

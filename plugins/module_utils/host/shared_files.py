@@ -25,15 +25,19 @@ def shared_file_id(path: Path) -> str:
     if real.is_relative_to(_PROXMOX_FOLDER):
         return PROXMOX
     try:
-        above = [mount for mount in mounts.observe() if real.is_relative_to(mount.folder)]
-        state = (real if real.exists() else real.parent).stat()
+        enclosing_mounts = [
+            mount for mount in mounts.observe() if real.is_relative_to(mount.folder)
+        ]
+        status = (real if real.exists() else real.parent).stat()
     except OSError:
         return ""
     # The innermost mount counts, and among equal folders the one that was mounted last.
-    mount = max(reversed(above), key=lambda candidate: len(candidate.folder), default=None)
+    mount = max(
+        reversed(enclosing_mounts), key=lambda candidate: len(candidate.folder), default=None
+    )
     if mount and mount.kind in _NETWORK_FILESYSTEMS:
         # The server's name is left out, because hosts may know it under different names.
-        return f"{mount.kind}:{state.st_ino}"
+        return f"{mount.kind}:{status.st_ino}"
     if mount and mount.folder != "/":  # containers of one machine may have mounted one folder
-        return f"{addresses.boot_id()}:{state.st_dev}:{state.st_ino}"
+        return f"{addresses.boot_id()}:{status.st_dev}:{status.st_ino}"
     return ""

@@ -51,12 +51,13 @@ def _ignored_groups(disks: Iterable[lsblk.Device], errors: list[str]) -> dict[st
     if not (has_inactive_pv and _LVM_DEVICES.exists()):
         return {}
     try:
+        visible_groups = _osds_by_group()
         # An empty `--devicesfile` turns the devices file off, so that LVM sees all disks.
-        visible, every = _osds_by_group(), _osds_by_group("--devicesfile", "")
+        all_groups = _osds_by_group("--devicesfile", "")
     except (OSError, child.ChildGoneError) as error:
         errors.append(f"lvs: {error}")
         return {}
-    return {group: uuids for group, uuids in every.items() if group not in visible}
+    return {group: uuids for group, uuids in all_groups.items() if group not in visible_groups}
 
 
 def _osds_by_group(*options: str) -> dict[str, list[str]]:

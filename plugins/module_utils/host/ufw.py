@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 _PROGRAM = Path("/usr/sbin/ufw")
 _CONF = Path("/etc/ufw/ufw.conf")
 _SECONDS = 20.0
-_ALL = range(1, 65536)
+_ALL_PORTS = range(1, 65536)
 _ACTION = re.compile(r" (ALLOW|LIMIT|DENY|REJECT) IN ")
 _PORTS = re.compile(r"(\d{1,5})(?::(\d{1,5}))?")
 
@@ -35,7 +35,8 @@ def parse(status: str) -> list[str]:
     The first rule that matches a port wins. Rules limited to a source, address or interface are
     ignored, because they may not cover the other Ceph hosts.
     """
-    undecided, opened = set(_ALL), set()
+    undecided = set(_ALL_PORTS)
+    opened: set[int] = set()
     for ports, accepts in _rules(status):
         if accepts:
             opened |= undecided.intersection(ports)
@@ -53,19 +54,21 @@ def _rules(status: str) -> Iterator[tuple[range, bool]]:
     A rule without an address is listed again for IPv6, so the lines with `(v6)` add nothing.
     """
     for line in status.splitlines():
-        target, *rest = _ACTION.split(line.partition("#")[0], maxsplit=1)
-        if not rest or "(v6)" in target or " on " in target:
+        target, *action_and_source = _ACTION.split(line.partition("#")[0], maxsplit=1)
+        if not action_and_source or "(v6)" in target or " on " in target:
             continue
-        action, source = rest
+        action, source = action_and_source
         ports, _slash, protocol = target.partition(" (")[0].strip().partition("/")
-        if source.split()[:1] in (["Anywhere"], ["Anywhere/tcp"]) and protocol in {"", "tcp"}:
+        is_for_everybody = source.split()[:1] in (["Anywhere"], ["Anywhere/tcp"])
+        if is_for_everybody and protocol in {"", "tcp"}:
             yield from ((port_range, action in {"ALLOW", "LIMIT"}) for port_range in _ranges(ports))
 
 
 def _ranges(ports: str) -> list[range]:
-    matches = filter(None, map(_PORTS.fullmatch, ports.split(",")))
-    named = [range(int(match[1]), int(match[2] or match[1]) + 1) for match in matches]
-    return [_ALL] if ports == "Anywhere" else named
+    if ports == "Anywhere":
+        return [_ALL_PORTS]
+    matches = (_PORTS.fullmatch(item) for item in ports.split(","))
+    return [range(int(match[1]), int(match[2] or match[1]) + 1) for match in matches if match]
 
 
 def allow(port: str) -> None:

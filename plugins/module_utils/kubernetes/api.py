@@ -33,7 +33,9 @@ FIELD_MANAGER = "ceph-orchestrator"
 
 _LIMITS = (5.0, 20.0)  # seconds to wait for a connection, and for an answer
 _POLL_SECONDS = 0.5
-_FORBIDDEN, _NOT_FOUND, _CONFLICT = 403, 404, 409
+_FORBIDDEN = 403
+_NOT_FOUND = 404
+_CONFLICT = 409
 _TRIES = 5
 _TRIMMED_PAGE_SIZE = 100  # a page is in memory as a whole, and a Deployment may have 76 kB
 _CHUNK_BYTES = 2**16
@@ -95,9 +97,9 @@ class Api:
         API server supports only certain fields for each kind.
         """
         selectors = {"label_selector": selector, "field_selector": fields}
-        given = {name: value for name, value in selectors.items() if value}
+        query = {name: value for name, value in selectors.items() if value}
         try:
-            return _fetch_all_pages(self._resource(kind).get, namespace=self._namespace, **given)
+            return _fetch_all_pages(self._resource(kind).get, namespace=self._namespace, **query)
         except Exception as error:
             raise _api_error(f"list {kind}", error) from error
 
@@ -110,8 +112,8 @@ class Api:
         """
 
         def read_page(**page: Any) -> Object:  # noqa: ANN401 - the client's own
-            given = {**page, "limit": _TRIMMED_PAGE_SIZE} if page else {}
-            answer = self._get_raw(kind, label_selector=selector, field_selector=fields, **given)
+            query = {**page, "limit": _TRIMMED_PAGE_SIZE} if page else {}
+            answer = self._get_raw(kind, label_selector=selector, field_selector=fields, **query)
             listed = json.loads(answer.data)
             # The items of a list lack the fields that name their kind.
             kind_fields = {"apiVersion": listed.get("apiVersion"), "kind": kind}
@@ -119,14 +121,14 @@ class Api:
             return {"metadata": listed["metadata"], "items": items}
 
         try:
-            whole = kube_requests.read_all(read_page)
+            listing = kube_requests.read_all(read_page)
         except Exception as error:
             raise _api_error(f"list {kind}", error) from error
-        return whole["items"], str(whole["metadata"].get("resourceVersion") or "")
+        return listing["items"], str(listing["metadata"].get("resourceVersion") or "")
 
     def newest_version(self, kind: str) -> str:
         """Return the server's current resourceVersion, from a list that selects no object."""
-        return self.list_trimmed(kind, dict, fields="metadata.name=none")[1]
+        return self.list_trimmed(kind, trim=dict, fields="metadata.name=none")[1]
 
     def watch(
         self, kind: str, selector: str, since: str, seconds: int
@@ -147,8 +149,8 @@ class Api:
             raise _api_error(f"watch {kind}", error) from error
 
     def _get_raw(self, kind: str, **options: Any) -> Any:  # noqa: ANN401 - urllib3's response
-        given = {name: value for name, value in options.items() if value}
-        return self._resource(kind).get(namespace=self._namespace, serialize=False, **given)
+        query = {name: value for name, value in options.items() if value}
+        return self._resource(kind).get(namespace=self._namespace, serialize=False, **query)
 
     def custom(self, version: str, plural: str, selector: str) -> Objects | None:
         """List the custom resources of one kind.
@@ -186,7 +188,8 @@ class Api:
         }
 
     def create(self, body: Object) -> Object:
-        kind, name = body["kind"], body["metadata"].get("name") or body["metadata"]["generateName"]
+        kind = body["kind"]
+        name = body["metadata"].get("name") or body["metadata"]["generateName"]
         try:
             return _as_dict(self._resource(kind).create(body=body, **self._write_options))
         except Exception as error:
@@ -318,18 +321,18 @@ class Api:
         return self._client.resources.get(api_version=version, kind=kind, **prefix)
 
 
-def _fetch_all_pages(get: Callable[..., Any], **given: Any) -> Objects:  # noqa: ANN401 - the client's own
-    return list(kube_requests.read_all(lambda **page: _as_dict(get(**page, **given)))["items"])
+def _fetch_all_pages(get: Callable[..., Any], **query: Any) -> Objects:  # noqa: ANN401 - the client's own
+    return list(kube_requests.read_all(lambda **page: _as_dict(get(**page, **query)))["items"])
 
 
 def _lines(chunks: Iterable[bytes]) -> Iterator[bytes]:
     """Yield the lines of a stream. A last line that was cut off is yielded too."""
-    rest = b""
+    partial_line = b""
     for chunk in chunks:
-        *lines, rest = (rest + chunk).split(b"\n")
+        *lines, partial_line = (partial_line + chunk).split(b"\n")
         yield from lines
-    if rest:
-        yield rest
+    if partial_line:
+        yield partial_line
 
 
 class ObjectsError(KubernetesError):
@@ -395,6 +398,6 @@ def _as_dict(response: Any) -> Object:  # noqa: ANN401 - kubernetes.dynamic's
 
 
 def _api_error(operation: str, error: Exception) -> KubernetesError:
-    text = getattr(error, "summary", None)
-    reason = text() if callable(text) else str(error)
+    summary = getattr(error, "summary", None)
+    reason = summary() if callable(summary) else str(error)
     return KubernetesError(f"{operation}: {reason}")

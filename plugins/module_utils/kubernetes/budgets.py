@@ -35,13 +35,12 @@ if TYPE_CHECKING:
 NAME = "budgets"
 """The name under which the facts report these objects."""
 
-DEFAULT = "rook-ceph-osd"
-_DRAINING, _SINCE, _NOOUT = (
-    "draining-failure-domain",
-    "draining-failure-domain-duration",
-    "set-no-out",
-)
-_BUDGET_NAMES, _MONS_IN_MAINTENANCE = "budgets", "mons-in-maintenance"
+DEFAULT = "rook-ceph-osd"  # the budget that covers all OSDs
+_DRAINING_KEY = "draining-failure-domain"
+_SINCE_KEY = "draining-failure-domain-duration"
+_NOOUT_KEY = "set-no-out"
+_BUDGET_NAMES_KEY = "budgets"
+_MAINTENANCE_KEY = "mons-in-maintenance"
 OF_MONS = "rook-ceph-mon-pdb"
 _MAX_NAME_LENGTH = 253
 
@@ -120,33 +119,29 @@ def drain_config_map(
     """
     draining = str(drain_settings.get("draining") or "")
     live_data = (live or {}).get("data") or {}
-    is_same_domain = live_data.get(_DRAINING) == draining
-    since = (live_data.get(_SINCE) or now) if is_same_domain else now
+    is_same_domain = live_data.get(_DRAINING_KEY) == draining
+    since = (live_data.get(_SINCE_KEY) or now) if is_same_domain else now
     mons_in_maintenance = drain_settings.get("mons_away")
-    budget_names = [budget["metadata"]["name"] for budget in budgets(cluster, "", drain_settings)]
+    osd_budgets = budgets(cluster, version="", drain_settings=drain_settings)
+    budget_names = [budget["metadata"]["name"] for budget in osd_budgets]
     return {
         "apiVersion": "v1",
         "kind": "ConfigMap",
         "metadata": cluster.metadata(PDB_STATE, annotations={kubernetes_cluster.RECORD: record}),
         "data": {
-            _DRAINING: draining,
-            _SINCE: since if draining else "",
-            _NOOUT: "true" if drain_settings.get("noout") else "",
-            _BUDGET_NAMES: ",".join(budget_names),
-            **(
-                {_MONS_IN_MAINTENANCE: ",".join(mons_in_maintenance)} if mons_in_maintenance else {}
-            ),
+            _DRAINING_KEY: draining,
+            _SINCE_KEY: since if draining else "",
+            _NOOUT_KEY: "true" if drain_settings.get("noout") else "",
+            _BUDGET_NAMES_KEY: ",".join(budget_names),
+            **({_MAINTENANCE_KEY: ",".join(mons_in_maintenance)} if mons_in_maintenance else {}),
         },
     }
 
 
 def mons_away(live: Mapping[str, Any] | None) -> list[str]:
     """Return the mons that the drain state ConfigMap lists as in maintenance."""
-    return [
-        name
-        for name in ((live or {}).get("data") or {}).get(_MONS_IN_MAINTENANCE, "").split(",")
-        if name
-    ]
+    data = (live or {}).get("data") or {}
+    return [name for name in data.get(_MAINTENANCE_KEY, "").split(",") if name]
 
 
 def _mons_excluded_by(budget: Mapping[str, Any]) -> list[str]:
@@ -167,7 +162,7 @@ def report_state(
     If `of_mons` is true, also check that the mons' budget excludes the mons in maintenance.
     """
     state = (live or {}).get("data") or {}
-    names = [name for name in str(state.get(_BUDGET_NAMES) or "").split(",") if name]
+    names = [name for name in str(state.get(_BUDGET_NAMES_KEY) or "").split(",") if name]
     complaints = kubernetes_drift.describe_missing_or_edited(
         kubernetes_cluster.BUDGET, names, budgets
     )
@@ -177,9 +172,9 @@ def report_state(
     is_written_by_us = bool(kubernetes_cluster.record(live))
     drifted = complaints if is_written_by_us else []
     drain_facts = {
-        "draining": str(state.get(_DRAINING) or ""),
-        "seconds": str(_age(state.get(_SINCE), now)),
-        "noout": str(state.get(_NOOUT) or ""),
+        "draining": str(state.get(_DRAINING_KEY) or ""),
+        "seconds": str(_age(state.get(_SINCE_KEY), now)),
+        "noout": str(state.get(_NOOUT_KEY) or ""),
     }
     return {**kubernetes_report.service_facts(NAME, live, drifted), "notes": drain_facts}
 

@@ -340,11 +340,9 @@ def label_to_id(daemon_type: str, label_value: str) -> str:
     """Convert a daemon's label value to its id. For RGW, `my-store` becomes `my.store.a`."""
     if daemon_type == "nfs":
         return ".".join(label_value.rsplit("-", 1))
-    return (
-        f"{label_value.replace('-', '.')}.a"
-        if daemon_type == "rgw" and label_value
-        else label_value
-    )
+    if daemon_type == "rgw" and label_value:
+        return f"{label_value.replace('-', '.')}.a"
+    return label_value
 
 
 def owner_label(cluster: Cluster) -> dict[str, str]:

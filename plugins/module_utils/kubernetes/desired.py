@@ -84,7 +84,8 @@ class Daemons:
         return [known[name] for name in needed if name in known]
 
     def _osd_deployment(self, daemon: Mapping[str, Any]) -> Object:
-        osd, programs = self._osd_description(daemon), self.programs
+        osd = self._osd_description(daemon)
+        programs = self.programs
         if daemon.get("claim"):
             return kubernetes_osd_on_claims.deployment(self.cluster, osd, self.fsid, programs)
         return kubernetes_osd.deployment(self.cluster, osd, self.fsid, self.node, programs)
@@ -182,7 +183,7 @@ def budgets(
         budget = kubernetes_mon.quorum_budget(cluster, version, voters, mons_away)
         wanted += [budget] if budget else []
     if "mgr" in kinds and cluster.count("mgr", 1) > 1:
-        wanted.append(kubernetes_mon.disruption_budget(cluster, version, "mgr", 1))
+        wanted.append(kubernetes_mon.disruption_budget(cluster, version, "mgr", max_unavailable=1))
     return wanted
 
 
@@ -193,7 +194,8 @@ def unwanted_services(cluster: kubernetes_cluster.Cluster, kinds: set[str]) -> l
 
 def is_rolled_out(deployment: Mapping[str, Any]) -> bool:
     """Return whether the Deployment's newest pod runs and all older pods are gone."""
-    status, generation = deployment.get("status") or {}, deployment["metadata"].get("generation", 0)
+    status = deployment.get("status") or {}
+    generation = deployment["metadata"].get("generation", 0)
     return (
         int(status.get("observedGeneration") or 0) >= int(generation or 0)
         and int(status.get("updatedReplicas") or 0) >= 1
@@ -231,5 +233,6 @@ def permanent_init_errors(pods: Sequence[Mapping[str, Any]]) -> list[str]:
 
 def _terminated_state(status: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return a container's latest `terminated` state, even if it has restarted since then."""
-    now, last = (status.get(name) or {} for name in ("state", "lastState"))
-    return now.get("terminated") or last.get("terminated") or {}
+    state = status.get("state") or {}
+    last_state = status.get("lastState") or {}
+    return state.get("terminated") or last_state.get("terminated") or {}

@@ -27,7 +27,9 @@ if TYPE_CHECKING:
 MODULE = "ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.discovery"
 APP = "rook-discover"
 PUBLISH = "publish"
-NODE, NAMESPACE = "NODE_NAME", "POD_NAMESPACE"
+# The names of two environment variables.
+NODE = "NODE_NAME"
+NAMESPACE = "POD_NAMESPACE"
 
 LOOK_SECONDS = 5.0
 """The time between two polls for disk events."""
@@ -40,7 +42,7 @@ WHOLE_SECONDS = 3600.0
 This is Rook's ROOK_DISCOVER_DEVICES_INTERVAL.
 """
 
-_IGNORED = ("rom", "dm")
+_IGNORED_TYPES = ("rom", "dm")
 _CONTENT_PROPERTIES = ("ID_FS_TYPE", "ID_PART_TABLE_TYPE")
 
 
@@ -69,12 +71,12 @@ def _names() -> list[str]:
 
 def devices() -> list[Object]:
     """List the block devices in the format that Rook's discovery daemon uses."""
-    return sorted(_walk_devices(sysfs.tree(), ""), key=lambda device: str(device["name"]))
+    return sorted(_walk_devices(sysfs.tree(), parent=""), key=lambda device: str(device["name"]))
 
 
 def _walk_devices(nodes: Sequence[Mapping[str, Any]], parent: str) -> Iterator[Object]:
     for node in nodes:
-        if node["type"] not in _IGNORED and node["size"]:
+        if node["type"] not in _IGNORED_TYPES and node["size"]:
             yield _device_entry(node, parent)
         yield from _walk_devices(node["children"], node["kname"])
 
@@ -126,15 +128,15 @@ def publish_in_subprocess(node: str, namespace: str, disks: Sequence[Mapping[str
 
     A subprocess makes the API calls.
     """
-    done = subprocess.run(
+    result = subprocess.run(
         [sys.executable, "-m", MODULE, PUBLISH],
         input=json.dumps(config_map(node, namespace, disks)),
         capture_output=True,
         text=True,
         check=False,
     )
-    lines = done.stderr.strip().splitlines() or [f"it ended with {done.returncode}"]
-    return lines[-1] if done.returncode else ""
+    lines = result.stderr.strip().splitlines() or [f"it ended with {result.returncode}"]
+    return lines[-1] if result.returncode else ""
 
 
 def publish() -> None:
@@ -152,7 +154,8 @@ class Discovery:
     """Polls a node's disks, and updates their ConfigMap when they change."""
 
     def __init__(self, node: str, namespace: str, full_scan_seconds: float = WHOLE_SECONDS) -> None:
-        self._node, self._namespace = node, namespace
+        self._node = node
+        self._namespace = namespace
         self._polls_per_full_scan = max(1, round(full_scan_seconds / LOOK_SECONDS))
         self._last_fingerprint: tuple[Any, ...] | None = None
         self._polls_until_scan = 0

@@ -32,8 +32,8 @@ ADMIN_KEYRING = "rook-ceph-admin-keyring"
 CONFIG = "rook-ceph-config"
 ADMIN = "client.admin"
 
-_ADDRESS = "--public-addr="
-_CLIENT = "client."
+_ADDRESS_OPTION = "--public-addr="
+_CLIENT_PREFIX = "client."
 _SECRET_NAMES = {
     "client.crash": "rook-ceph-crash-collector-keyring",
     "client.ceph-exporter": "rook-ceph-exporter-keyring",
@@ -84,8 +84,8 @@ class MonMap:
         return self.highest > letters.NO_PLACE
 
     def without(self, names: Sequence[str]) -> MonMap:
-        kept = {name: mon for name, mon in self.mons.items() if name not in names}
-        return replace(self, mons=kept)
+        remaining = {name: mon for name, mon in self.mons.items() if name not in names}
+        return replace(self, mons=remaining)
 
 
 def parse_mon_map(data: Mapping[str, str] | None) -> MonMap:
@@ -94,10 +94,10 @@ def parse_mon_map(data: Mapping[str, str] | None) -> MonMap:
     Its key `data` looks like `a=10.0.0.1:6789,b=10.0.0.2:6789`. Its key `mapping` is JSON with the
     node of each mon: `{"node": {"a": {"Name": ..., "Hostname": ..., "Address": ...}}}`.
     """
-    given = data or {}
-    nodes = _nodes(given.get("mapping") or "")
+    fields = data or {}
+    nodes = _nodes(fields.get("mapping") or "")
     mons = {}
-    for entry in (given.get("data") or "").split(","):
+    for entry in (fields.get("data") or "").split(","):
         name, _sign, endpoint = entry.strip().partition("=")
         host, _colon, port = endpoint.rpartition(":")
         if name and host and port.isdigit():
@@ -112,9 +112,9 @@ def parse_mon_map(data: Mapping[str, str] | None) -> MonMap:
             )
     return MonMap(
         mons=mons,
-        highest=_parse_max_mon_id(given.get("maxMonId")),
-        out=_split_commas(given.get("outOfQuorum")),
-        external=_split_commas(given.get("externalMons")),
+        highest=_parse_max_mon_id(fields.get("maxMonId")),
+        out=_split_commas(fields.get("outOfQuorum")),
+        external=_split_commas(fields.get("externalMons")),
     )
 
 
@@ -133,7 +133,9 @@ def _mon_from_deployment(deployment: Mapping[str, Any]) -> Mon:
     mon_containers = (candidate for candidate in pod["containers"] if candidate["name"] == "mon")
     container: Mapping[str, Any] = next(mon_containers, {})
     arguments = container.get("args") or []
-    addresses = [word[len(_ADDRESS) :] for word in arguments if word.startswith(_ADDRESS)]
+    addresses = [
+        item[len(_ADDRESS_OPTION) :] for item in arguments if item.startswith(_ADDRESS_OPTION)
+    ]
     msgr1_ports = [port for port in container.get("ports") or [] if port["name"] == "tcp-msgr1"]
     return Mon(
         name=str((deployment["metadata"].get("labels") or {}).get("mon") or ""),
@@ -159,7 +161,7 @@ def _parse_max_mon_id(text: str | None) -> int:
 
 
 def _split_commas(text: str | None) -> tuple[str, ...]:
-    return tuple(word for word in (text or "").split(",") if word)
+    return tuple(item for item in (text or "").split(",") if item)
 
 
 def endpoints_config_map(cluster: Cluster, mon_map: MonMap) -> Object:
@@ -349,11 +351,16 @@ def add_operator_credentials(
     The user and the key come from the Secret `rook-ceph-operator-creds`. Older versions of Rook's
     import script create this Secret for an external cluster.
     """
-    given = secret_values(credentials_secret)
-    user, key = given.get("userID", ""), given.get("userKey", "")
-    if current.user_key or not (user and key):
+    fields = secret_values(credentials_secret)
+    user = fields.get("userID", "")
+    key = fields.get("userKey", "")
+    if current.user_key or not user or not key:
         return current
-    return replace(current, user=user if user.startswith(_CLIENT) else _CLIENT + user, user_key=key)
+    return replace(
+        current,
+        user=user if user.startswith(_CLIENT_PREFIX) else _CLIENT_PREFIX + user,
+        user_key=key,
+    )
 
 
 def render_conf(fsid: str, hosts: str, keyring_path: str) -> str:

@@ -21,8 +21,11 @@ if TYPE_CHECKING:
     Object = dict[str, Any]
 
 NAME = "monitors"
-KIND, VERSION, PLURAL = "ServiceMonitor", "monitoring.coreos.com/v1", "servicemonitors"
-MGR, EXPORTER = kubernetes_cluster.app("mgr"), kubernetes_services.APPS["exporter"]
+KIND = "ServiceMonitor"
+VERSION = "monitoring.coreos.com/v1"
+PLURAL = "servicemonitors"
+MGR = kubernetes_cluster.app("mgr")
+EXPORTER = kubernetes_services.APPS["exporter"]
 PORTS = {MGR: "http-metrics", EXPORTER: kubernetes_services.PORT_NAME}
 """Maps each Service to the name of its metrics port."""
 

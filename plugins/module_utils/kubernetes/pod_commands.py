@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from . import api as kubernetes_api
 
 _FRAME_BYTES = 32 * 1024
-_MOST_SECONDS = 600.0
+_TIMEOUT_SECONDS = 600.0
 
 
 class CommandResult(NamedTuple):
@@ -44,14 +44,14 @@ def run(namespace: str, pod: str, container: str, script: str, stdin: bytes = b"
         finally:
             session.close()
     except Exception as error:
-        why = " ".join(str(error).split())
-        raise kubernetes_api.KubernetesError(f"exec in the pod {pod}: {why}") from error
+        reason = " ".join(str(error).split())
+        raise kubernetes_api.KubernetesError(f"exec in the pod {pod}: {reason}") from error
 
 
 def _exchange(session: Any, stdin: bytes) -> CommandResult:  # noqa: ANN401 - the client's own
     for start in range(0, len(stdin), _FRAME_BYTES):
         session.write_stdin(stdin[start : start + _FRAME_BYTES])
-    session.run_forever(_MOST_SECONDS)
+    session.run_forever(_TIMEOUT_SECONDS)
     if session.is_open():
-        raise TimeoutError(f"the command has not ended after {_MOST_SECONDS:g} s")
+        raise TimeoutError(f"the command has not ended after {_TIMEOUT_SECONDS:g} s")
     return CommandResult(session.returncode, session.read_stdout(0), session.read_stderr(0))

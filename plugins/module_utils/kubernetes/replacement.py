@@ -35,16 +35,14 @@ def report(deployment: Mapping[str, Any]) -> dict[str, str]:
     Empty values are left out, so the result is usually {}.
     """
     annotations = deployment["metadata"].get("annotations") or {}
-    annotated_stages = (
-        stage
-        for stage in ("ready-for-swap", "in-progress")
-        if f"{REPLACE_OSD}-{stage}" in annotations
-    )
-    fields = {
-        "replace_request": annotations.get(REPLACE_OSD, ""),
-        "replace_stage": next(annotated_stages, ""),
-    }
-    return {name: value for name, value in fields.items() if value}
+    fields = {}
+    if annotations.get(REPLACE_OSD):
+        fields["replace_request"] = annotations[REPLACE_OSD]
+    if READY_FOR_SWAP in annotations:
+        fields["replace_stage"] = "ready-for-swap"
+    elif IN_PROGRESS in annotations:
+        fields["replace_stage"] = "in-progress"
+    return fields
 
 
 def deployment_for_stage(deployment: Mapping[str, Any], stage: str) -> dict[str, Any]:

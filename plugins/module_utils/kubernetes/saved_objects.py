@@ -64,11 +64,13 @@ def _portable(kind: str, body: Object) -> Object:
 
     Our own `last-applied` annotation (`cluster.APPLIED`) is dropped too.
     """
-    live = body["metadata"]
-    metadata = {key: live[key] for key in ("name", "namespace", "labels") if key in live}
+    old_metadata = body["metadata"]
+    metadata = {
+        key: old_metadata[key] for key in ("name", "namespace", "labels") if key in old_metadata
+    }
     metadata["annotations"] = {
         key: text
-        for key, text in (live.get("annotations") or {}).items()
+        for key, text in (old_metadata.get("annotations") or {}).items()
         if "kubernetes.io/" not in key and key != cluster.APPLIED
     }
     content: Object = {key: body[key] for key in ("type", "data", "spec") if key in body}

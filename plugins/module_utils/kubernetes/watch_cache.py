@@ -38,7 +38,7 @@ _QUIET_SECONDS = 1
 """A watch that sends nothing for this time has no more changes. The API allows no shorter one."""
 _BOOKMARK_SECONDS = 4
 """The length of a watch that gets a bookmark, which the server sends 2 s before the end."""
-_MOST_WATCHES = 5
+_MAX_WATCHES = 5
 _APPS = f"({','.join(trimming.NUMEROUS_APPS)})"
 
 
@@ -102,7 +102,7 @@ class WatchCache:
         """Apply the changes up to now. Return whether it is certain that none is missing."""
         with suppress(KubernetesError, ValueError):  # ValueError: a version is no number
             newest = self._require_same_history(state)
-            for _watch in range(_MOST_WATCHES):
+            for _watch in range(_MAX_WATCHES):
                 if state.has_reached(newest) or self._watch_to_the_end(state, newest):
                     return True
         return False
@@ -113,7 +113,8 @@ class WatchCache:
         Objects of all kinds share the count of versions. So usually no change reaches `newest`,
         and the proof is a watch that stays silent for its whole time.
         """
-        before, began = state.version, time.monotonic()
+        before = state.version
+        began = time.monotonic()
         for change, body in self._watch(state, _QUIET_SECONDS):
             state.apply(change, body)
             if state.has_reached(newest):
@@ -159,7 +160,11 @@ class WatchCache:
             version, *lines = zlib.decompress(self._path.read_bytes()).split(b"\n")
         except (OSError, zlib.error):
             return None
-        return _State(version.decode(), dict(line.partition(b" ")[::2] for line in lines))
+        objects = {}
+        for line in lines:
+            name, __, text = line.partition(b" ")
+            objects[name] = text
+        return _State(version.decode(), objects)
 
     def _save(self, state: _State) -> None:
         """Replace the file. It is compressed, because it is on a small tmpfs."""

@@ -49,25 +49,31 @@ def report(api: Api, deployments: Sequence[Object], pods: Sequence[Object]) -> l
 
     If there is no such Deployment, no API request is sent.
     """
-    return [
-        {
-            "name": deployment["metadata"]["name"],
-            "kind": owner[0],
-            "owner": owner[1],
-            "record": kubernetes_cluster.record(deployment),
-            "described": kubernetes_cluster.described(deployment, "own"),
-            "held": kubernetes_cluster.has_do_not_reconcile(deployment),
-            "drifted": list(_drift(api, deployment)),
-            "problem": _problem(deployment, pods),
-        }
-        for deployment in deployments
-        if (owner := owner_of(deployment))
-    ]
+    reports = []
+    for deployment in deployments:
+        owner = owner_of(deployment)
+        if owner is None:
+            continue
+        owner_kind, owner_name = owner
+        reports.append(
+            {
+                "name": deployment["metadata"]["name"],
+                "kind": owner_kind,
+                "owner": owner_name,
+                "record": kubernetes_cluster.record(deployment),
+                "described": kubernetes_cluster.described(deployment, "own"),
+                "held": kubernetes_cluster.has_do_not_reconcile(deployment),
+                "drifted": list(_drift(api, deployment)),
+                "problem": _problem(deployment, pods),
+            }
+        )
+    return reports
 
 
 def _drift(api: Api, deployment: Object) -> Iterator[str]:
     """Yield a message for each manual edit, each missing object and an outdated admin key."""
-    name, template = deployment["metadata"]["name"], deployment["spec"]["template"]
+    name = deployment["metadata"]["name"]
+    template = deployment["spec"]["template"]
     yield from kubernetes_drift.describe_missing_or_edited("Deployment", [name], {name: deployment})
     key_digest = (template["metadata"].get("annotations") or {}).get(kubernetes_nvmeof.KEY_MARK)
     if key_digest is None:  # only the NVMe-oF gateways that we have written carry the digest
@@ -78,16 +84,12 @@ def _drift(api: Api, deployment: Object) -> Iterator[str]:
         yield from kubernetes_drift.describe_missing_or_edited(kind, [object_name], existing)
     for volume in template["spec"].get("volumes") or ():
         source = volume.get("configMap") or {}
-        is_users_config_map = source and source["name"] != kubernetes_nvmeof.config_map_name(name)
-        if (
-            is_users_config_map
-            and not source.get("optional")
-            and not api.get("ConfigMap", source["name"])
-        ):
+        if not source or source["name"] == kubernetes_nvmeof.config_map_name(name):
+            continue  # only the user's own ConfigMaps are left to check
+        if not source.get("optional") and not api.get("ConfigMap", source["name"]):
             yield f"its next pod needs ConfigMap {source['name']}, which is missing"
-    if key_digest != kubernetes_nvmeof.admin_key_digest(
-        api.get("Secret", kubernetes_identity.ADMIN_KEYRING)
-    ):
+    admin_keyring = api.get("Secret", kubernetes_identity.ADMIN_KEYRING)
+    if key_digest != kubernetes_nvmeof.admin_key_digest(admin_keyring):
         yield "the admin's key has changed"
 
 

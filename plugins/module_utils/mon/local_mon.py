@@ -24,7 +24,7 @@ def fallback_client_arguments() -> dict[str, str]:
     The addresses and the key come from a mon on this host. Return {} if nothing is missing.
     """
     has_own_key = _has_ceph_conf_variable() or Path(ADMIN_KEYRING).exists()
-    mon_keyring = "" if has_own_key else _keyring()
+    mon_keyring = "" if has_own_key else _local_mon_keyring()
     arguments = fallback_mon_host()
     if mon_keyring:
         arguments.update(name="mon.", keyring=mon_keyring)
@@ -36,7 +36,7 @@ def mon_user_arguments() -> dict[str, str]:
 
     Return {} if this host has no such keyring, or if CEPH_CONF is set, as in a pod.
     """
-    mon_keyring = "" if _has_ceph_conf_variable() else _keyring()
+    mon_keyring = "" if _has_ceph_conf_variable() else _local_mon_keyring()
     return {**fallback_mon_host(), "name": "mon.", "keyring": mon_keyring} if mon_keyring else {}
 
 
@@ -45,7 +45,7 @@ def fallback_mon_host() -> dict[str, str]:
 
     Return {} if ceph.conf has the addresses, or if no mon on this host is in a quorum.
     """
-    addresses = "" if _has_ceph_conf_variable() or _has_mon_host() else _mon_host()
+    addresses = "" if _has_ceph_conf_variable() or _has_mon_host() else _mon_host_from_local_mon()
     return {"mon_host": addresses} if addresses else {}
 
 
@@ -59,7 +59,7 @@ def _has_mon_host() -> bool:
     return bool(options.get("global", {}).get("mon_host"))
 
 
-def _mon_host() -> str:
+def _mon_host_from_local_mon() -> str:
     for mon_id in mon_store.local_ids():
         try:
             view = monmap.read_from_socket(mon_id)
@@ -70,9 +70,9 @@ def _mon_host() -> str:
     return ""
 
 
-def _keyring() -> str:
+def _local_mon_keyring() -> str:
     """Return the path of a local mon's keyring, or "" if there is none."""
-    known = (
+    paths = (
         layout.find_daemon("mon", mon_id).folder / "keyring" for mon_id in mon_store.local_ids()
     )
-    return next((str(path) for path in known if path.exists()), "")
+    return next((str(path) for path in paths if path.exists()), "")

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
     from .monmap import MonView
 
-_SEARCHING = ("probing", "electing")
+_SEARCHING_STATES = ("probing", "electing")
 _SECONDS = 1.0
 _ADDRESS = re.compile(r"^(?:v\d:|any:)?\[?([^\[\]]+?)\]?:(\d+)(?:/\d+)?$")
 
@@ -28,7 +28,7 @@ def unreachable_peers(mon_id: str, view: MonView) -> list[str]:
     The check runs only while the mon `mon_id` is `probing` or `electing`. In any other state,
     the list is empty.
     """
-    if view.state not in _SEARCHING:
+    if view.state not in _SEARCHING_STATES:
         return []
     return [mon.name for mon in view.members if mon.name != mon_id and not _is_reachable(mon.addrs)]
 

@@ -31,7 +31,7 @@ NO_COMPACTION = (
 After such a task, ceph-mon exits without closing its store, and crashes if a compaction is running.
 """
 _USER = "ceph"
-_TIME = "%Y-%m-%dT%H:%M:%S.%f%z"
+_TIME_FORMAT = "%Y-%m-%dT%H:%M:%S.%f%z"
 _BARE_ADDRESS = re.compile(r"^(?:v\d:|any:)?\[?([^\[\]]+?)\]?:\d+(?:/\d+)?$")
 _PRINTED_MON = re.compile(r"^(\d+): (\S+) mon\.([^;\n]+)", re.MULTILINE)  # `; crush_location {…}`
 _PRINTED_FSID = re.compile(r"^fsid (\S+)$", re.MULTILINE)
@@ -84,7 +84,7 @@ class MonView:
     def age(self, now: datetime) -> float:
         """Return the seconds since the monmap last changed, or -1 if unknown."""
         try:
-            changed = datetime.strptime(self.modified, _TIME)  # noqa: DTZ007 - _TIME has a zone
+            changed = datetime.strptime(self.modified, _TIME_FORMAT)  # noqa: DTZ007 - it has a zone
         except ValueError:
             return -1.0
         return max(0.0, (now - changed).total_seconds())
@@ -112,8 +112,8 @@ def read_from_socket(mon_id: str) -> MonView:
     try:
         return parse_status(status)
     except (AttributeError, TypeError, ValueError) as error:
-        shown = f"{status!s:.200}"
-        raise CephError(errno.EPROTO, f"odd mon_status: {shown}") from error
+        excerpt = f"{status!s:.200}"
+        raise CephError(errno.EPROTO, f"odd mon_status: {excerpt}") from error
 
 
 def parse_status(status: dict[str, Any]) -> MonView:
@@ -146,11 +146,13 @@ def _member(mon: dict[str, Any]) -> Member:
     addrs = tuple(
         f"{addr.get('type')}:{addr.get('addr')}/{addr.get('nonce', 0)}" for addr in vector
     )
-    legacy = mon.get("public_addr") or mon.get("addr") or ""
+    legacy_address = mon.get("public_addr") or mon.get("addr")
+    if not addrs and legacy_address:
+        addrs = (str(legacy_address),)
     return Member(
         name=str(mon.get("name", "")),
         rank=int(mon.get("rank", -1)),
-        addrs=addrs or ((str(legacy),) if legacy else ()),
+        addrs=addrs,
         location=location_of(mon),
     )
 
@@ -203,10 +205,10 @@ def _extract(mon_id: str, target: Path) -> None:
     ]
     code, out, errors = _run_tool(command)
     if code:
-        number, cause = store_problem.explain_failure(
+        error_number, cause = store_problem.explain_failure(
             errors or out or f"exit code {code}", str(mon_paths.folder)
         )
-        raise CephError(number, cause)
+        raise CephError(error_number, cause)
 
 
 def _run_tool(command: list[str]) -> tuple[int, str, str]:
@@ -226,7 +228,8 @@ def _tool_output(command: list[str]) -> str:
 
 def parse_monmaptool_output(text: str) -> MonView:
     """Read the output of `monmaptool --print`."""
-    fsid, epoch = _PRINTED_FSID.search(text), _PRINTED_EPOCH.search(text)
+    fsid = _PRINTED_FSID.search(text)
+    epoch = _PRINTED_EPOCH.search(text)
     return MonView(
         fsid=fsid.group(1) if fsid else "",
         epoch=int(epoch.group(1)) if epoch else -1,

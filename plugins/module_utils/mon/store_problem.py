@@ -10,10 +10,11 @@ import errno
 import re
 import shutil
 
-REFUSED, BROKEN = errno.ENOSPC, errno.EUCLEAN
+REFUSED = errno.ENOSPC
+BROKEN = errno.EUCLEAN
 _STATES = {REFUSED: "refused", BROKEN: "broken"}
 
-_OPENING = "error opening mon data directory"
+_OPEN_ERROR = "error opening mon data directory"
 _DAMAGED = re.compile(r"(?m)^(?=.*rocksdb: ).*(?:Corruption: |No such file or directory)")
 _LOCKED = re.compile(r"LOCK: Resource temporarily unavailable")
 _FULL = re.compile(r"No space left|concerning levels of available storage")
@@ -35,7 +36,7 @@ def explain_failure(output: str, folder: str) -> tuple[int, str]:
         return REFUSED, f"no space left on {folder}{_free_space_text(folder)}"
     if _LOCKED.search(output):
         return errno.EBUSY, "another process has its store open"
-    if _OPENING not in output:  # it failed earlier, perhaps because of its configuration
+    if _OPEN_ERROR not in output:  # it failed earlier, perhaps because of its configuration
         return errno.EIO, f"ceph-mon failed: {output.strip()[-300:]}"
     cause = _CAUSE.search(output)
     text = f"its store cannot be opened: {cause.group(1) if cause else output.strip()[-300:]}"

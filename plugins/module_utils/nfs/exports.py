@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING, Any
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
-    # Exports by their pseudo path.
-    Listed = Mapping[str, Mapping[str, Any]]
+    # Exports by their pseudo path, or users by their name.
+    ByName = Mapping[str, Mapping[str, Any]]
 
 _SQUASH = {
     "no_root_squash": "none",
@@ -57,7 +57,8 @@ def listing_to_apply_format(listed: Mapping[str, Any]) -> Mapping[str, Any]:
 
 
 def differences(existing: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str]:
-    before, after = _settings(existing), _settings(wanted)
+    before = _settings(existing)
+    after = _settings(wanted)
     return [
         f"{name}: {value or 'none'} instead of {before[name] or 'none'}"
         for name, value in after.items()
@@ -101,7 +102,7 @@ def _rule(export_or_client: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
-def mount_point(pseudo_path: str, listed: Listed) -> tuple[str, str]:
+def mount_point(pseudo_path: str, listed: ByName) -> tuple[str, str]:
     """Return the parent of a nested export, and the directory in it that is the mount point.
 
     Ganesha does not create that directory, and does not start without it.
@@ -113,10 +114,12 @@ def mount_point(pseudo_path: str, listed: Listed) -> tuple[str, str]:
     return "", ""
 
 
-def describe(listed: Listed) -> dict[str, Any]:
+def describe(listed: ByName) -> dict[str, Any]:
     """Turn the result of `parse` into facts. `rules` has the client rules, then the default."""
-    return {
-        pseudo_path: {
+    facts = {}
+    for pseudo_path, export in listed.items():
+        parent, directory = mount_point(pseudo_path, listed)
+        facts[pseudo_path] = {
             "filesystem": export["fsal"]["fs_name"],
             "path": export["path"],
             "rules": [*map(_rule, export["clients"]), _rule(export)],
@@ -125,10 +128,10 @@ def describe(listed: Listed) -> dict[str, Any]:
             "user": export["user"],
             "has_key": export["has_key"],
             "has_caps": export["has_caps"],
-            **dict(zip(("parent", "mount_point"), mount_point(pseudo_path, listed))),
+            "parent": parent,
+            "mount_point": directory,
         }
-        for pseudo_path, export in listed.items()
-    }
+    return facts
 
 
 def parse(blocks: Iterable[str], auth_list: Mapping[str, Any]) -> dict[str, Mapping[str, Any]]:
@@ -137,22 +140,25 @@ def parse(blocks: Iterable[str], auth_list: Mapping[str, Any]) -> dict[str, Mapp
     An export's key is left out. `has_key` says whether its user has that key in `auth ls`.
     """
     users = {user["entity"]: user for user in auth_list["auth_dump"]}
-    listed = (_export(block, users) for text in blocks for block in _tree(text).get("export", ()))
+    listed = (
+        _export(block, users) for text in blocks for block in _parse_blocks(text).get("export", ())
+    )
     return {export["pseudo"]: export for export in listed}
 
 
-def _export(block: Mapping[str, Any], users: Listed) -> dict[str, Any]:
+def _export(block: Mapping[str, Any], users: ByName) -> dict[str, Any]:
     fsal = block.get("fsal", [{}])[0]
-    user, key = f"client.{_value_of(fsal, 'user_id')}", _value_of(fsal, "secret_access_key")
+    user = f"client.{_value_of(fsal, 'user_id')}"
+    key = _value_of(fsal, "secret_access_key")
     return {
         "pseudo": _value_of(block, "pseudo"),
         "path": _value_of(block, "path"),
         "fsal": {"fs_name": _value_of(fsal, "filesystem")},
         "protocols": [int(word) for word in block.get("protocols", ["4"]) if word.isdigit()],
         "sectype": block.get("sectype", []),
-        **_given_rights(block),
+        **_rights_in_block(block),
         "clients": [
-            {"addresses": client.get("clients", []), **_given_rights(client)}
+            {"addresses": client.get("clients", []), **_rights_in_block(client)}
             for client in block.get("client", ())
         ],
         "user": user,
@@ -169,12 +175,12 @@ def _caps_suffice(caps: Mapping[str, str], block: Mapping[str, Any]) -> bool:
     """
     rules = (block, *block.get("client", ()))
     writes = any(_value_of(rule, "access_type").lower() == "rw" for rule in rules)
-    granted = (caps.get(service, "") for service in ("mds", "osd"))
+    service_caps = (caps.get(service, "") for service in ("mds", "osd"))
     needed = "allow rw" if writes else "allow r"
-    return "mon" in caps and all(needed in cap or "allow *" in cap for cap in granted)
+    return "mon" in caps and all(needed in cap or "allow *" in cap for cap in service_caps)
 
 
-def _given_rights(block: Mapping[str, Any]) -> dict[str, str]:
+def _rights_in_block(block: Mapping[str, Any]) -> dict[str, str]:
     return {name: _value_of(block, name) or "none" for name in ("access_type", "squash")}
 
 
@@ -182,20 +188,20 @@ def _value_of(block: Mapping[str, Any], name: str) -> str:
     return " ".join(block.get(name, ()))
 
 
-def _tree(text: str) -> dict[str, Any]:
+def _parse_blocks(text: str) -> dict[str, Any]:
     """Parse Ganesha's syntax. Each name, in lower case, gets a list of its words or its blocks."""
     open_blocks: list[dict[str, Any]] = [{}]
-    words: list[str] = []
+    tokens: list[str] = []
     for part in _TOKEN.findall(text):
         if part not in ("{", "}", ";"):
-            words.append(part.strip('"'))
+            tokens.append(part.strip('"'))
             continue
-        if part == "{" and words:
+        if part == "{" and tokens:
             open_blocks.append({})
-            open_blocks[-2].setdefault(words[-1].lower(), []).append(open_blocks[-1])
+            open_blocks[-2].setdefault(tokens[-1].lower(), []).append(open_blocks[-1])
         elif part == "}" and len(open_blocks) > 1:
             open_blocks.pop()
-        elif words:
-            open_blocks[-1][words[0].lower()] = words[1:]
-        words = []
+        elif tokens:
+            open_blocks[-1][tokens[0].lower()] = tokens[1:]
+        tokens = []
     return open_blocks[0]

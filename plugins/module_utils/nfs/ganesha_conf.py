@@ -38,7 +38,8 @@ def render(server_id: str, port: int, role: str = "") -> str:
     Each node has its own grace database, so that no server waits for the grace period of a dead
     server.
     """
-    cluster, node = cluster_of(server_id), node_id(server_id, role)
+    cluster = cluster_of(server_id)
+    node = node_id(server_id, role)
     exports = url(cluster, index_object_name(cluster))
     login = {"ceph_conf": f'"{_CEPH_CONF}"', "userid": f'"nfs-ganesha.{server_id}"'}
     grace_database = {"nodeid": f'"{node}"', "pool": f'"{POOL}"', "namespace": f'"{cluster}"'}

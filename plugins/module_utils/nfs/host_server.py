@@ -3,8 +3,7 @@
 Each server has its own systemd unit and ganesha.conf. We leave the package's
 `nfs-ganesha.service` and /etc/ganesha alone, because somebody else may need them.
 
-In the mode `failover`, servers share a
-virtual IP, and only the one that has it serves exports.
+In the mode `failover`, servers share a virtual IP, and only the one that has it serves exports.
 """
 
 from __future__ import annotations
@@ -35,7 +34,7 @@ KERBEROS_FILES = (
     "/etc/idmapd.conf",
     "/var/lib/sss/pipes",
 )
-_UNIT = """\
+_UNIT_TEMPLATE = """\
 # Written by the role ceph_orchestrator.ceph.daemon: what is changed here by hand is undone.
 [Unit]
 Description=NFS server {id} of Ceph
@@ -75,9 +74,9 @@ _JOIN_GRACE_DB = (
     "/usr/bin/ganesha-rados-grace --userid nfs-ganesha.{id} --pool {pool} --ns {cluster} "
     "--oid grace.${{NODE}} add ${{NODE}}"
 )
-# The systemd drop-in for a containerized server. Like `_UNIT`, it sends SIGHUP after the start, so
+# The systemd drop-in for a containerized server. Like the unit, it sends SIGHUP after the start, so
 # that the server retries exports that it could not mount.
-_CONTAINER = """\
+_DROP_IN_TEMPLATE = """\
 # Written by the role ceph_orchestrator.ceph.daemon: what is changed here by hand is undone.
 [Service]
 # This folder tells keepalived that the server runs.
@@ -101,7 +100,9 @@ def unit_path(place: Place) -> str:
 
 def files(place: Place, folder: str, settings: Mapping[str, Any]) -> tuple[ManagedFile, ...]:
     """Return the server's Ganesha config files, and its unit (for a container: a drop-in)."""
-    roles, conf, failover_lines = {"ganesha.conf": ""}, "ganesha.conf", ""
+    roles = {"ganesha.conf": ""}  # without failover, a server has no role
+    conf = "ganesha.conf"
+    failover_lines = ""
     if settings.get("mode") == "failover":
         # There is one file for each role. The unit's variable CONF chooses one at each start.
         roles = {"ganesha.conf": ganesha_conf.STANDBY, "active.conf": ganesha_conf.ACTIVE}
@@ -109,7 +110,7 @@ def files(place: Place, folder: str, settings: Mapping[str, Any]) -> tuple[Manag
         failover_lines = _fill_template(_ACTIVE_OR_STANDBY, place)
         if not place.is_container:  # a container does this in its start script
             failover_lines += f"ExecStartPre=-{_fill_template(_JOIN_GRACE_DB, place)}\n"
-    unit = (_CONTAINER if place.is_container else _UNIT).format(
+    unit = (_DROP_IN_TEMPLATE if place.is_container else _UNIT_TEMPLATE).format(
         id=place.id,
         program=PROGRAM,
         conf=f"{folder}/{conf}",
@@ -132,9 +133,9 @@ def start_lines(place: Place, settings: Mapping[str, Any]) -> tuple[str, ...]:
 
     They set Ganesha's arguments and, in failover mode, add the server to the grace database.
     """
-    words = ("-F", "-p", f"/run/ceph/{place.name}.pid", "-L", "STDERR", "-N", _level(settings))
+    flags = ("-F", "-p", f"/run/ceph/{place.name}.pid", "-L", "STDERR", "-N", _level(settings))
     arguments = (
-        f'arguments=({shlex.join(words)} -f "{place.folder_in_container}/${{CONF:-ganesha.conf}}")'
+        f'arguments=({shlex.join(flags)} -f "{place.folder_in_container}/${{CONF:-ganesha.conf}}")'
     )
     mount = f"{place.folder}:{place.folder_in_container}"
     in_image = f'{image_view.PROGRAM} "$(< {place.folder}/unit.image)" {mount}'

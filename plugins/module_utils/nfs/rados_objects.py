@@ -21,7 +21,8 @@ from . import ganesha_conf
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Iterator, Mapping
 
-_GRACE, _KERBEROS = "grace", "kerberos"
+_GRACE_OBJECT = "grace"
+_KERBEROS_OBJECT = "kerberos"
 _EPOCHS = struct.Struct("<QQ")
 """The binary format of the two epochs in NFS Ganesha's grace database.
 
@@ -43,7 +44,9 @@ class Namespace:
         """Open the RADOS namespace of the NFS cluster. With `check`, nothing is written."""
         import rados  # noqa: PLC0415 - only in the child process
 
-        self._rados, self._cluster, self._check = rados, cluster, check
+        self._rados = rados
+        self._cluster = cluster
+        self._check = check
         self._index_name = ganesha_conf.index_object_name(cluster)
         self._pool = connection.open_ioctx(ganesha_conf.POOL)
         self._pool.set_namespace(cluster)
@@ -51,7 +54,7 @@ class Namespace:
 
     def create(self) -> None:
         """Create the list of exports and the grace database, unless they already exist."""
-        for name, content in ((self._index_name, b""), (_GRACE, _EPOCHS.pack(1, 0))):
+        for name, content in ((self._index_name, b""), (_GRACE_OBJECT, _EPOCHS.pack(1, 0))):
             if self._read(name) is None:
                 ignore_if_exists = contextlib.suppress(self._rados.ObjectExists)
                 with ignore_if_exists, self._writing(name, "create") as change:
@@ -80,7 +83,8 @@ class Namespace:
         _retry(lambda: self._mend_index(complete))
 
     def _mend_index(self, complete: bytes | None) -> None:
-        present, version = self.index() or b"", self._pool.get_last_version()
+        present = self.index() or b""
+        version = self._pool.get_last_version()
         mended = _EXPORT_LINE.sub(
             lambda line: b"" if self._read(line[1].decode()) is None else line[0],
             complete or present,
@@ -107,17 +111,18 @@ class Namespace:
 
     def set_principal(self, principal: str) -> None:
         """Write the settings for Kerberos as Rook does. An empty `principal` removes them."""
-        block, existing = ganesha_conf.kerberos_block(principal).encode(), self._read(_KERBEROS)
+        block = ganesha_conf.kerberos_block(principal).encode()
+        existing = self._read(_KERBEROS_OBJECT)
         if principal and existing != block:
-            with self._writing(_KERBEROS, "write") as change:
+            with self._writing(_KERBEROS_OBJECT, "write") as change:
                 change.write_full(block)
         _retry(lambda: self._include_kerberos(wanted=bool(principal)))
         if not principal and existing is not None:
-            with self._writing(_KERBEROS, "remove") as change:
+            with self._writing(_KERBEROS_OBJECT, "remove") as change:
                 change.remove()
 
     def _include_kerberos(self, *, wanted: bool) -> None:
-        line = f'%url "{ganesha_conf.url(self._cluster, _KERBEROS)}"\n\n'.encode()
+        line = f'%url "{ganesha_conf.url(self._cluster, _KERBEROS_OBJECT)}"\n\n'.encode()
         text = self._read(self._index_name) or b""
         if wanted != (line in text):
             with self._writing(self._index_name, "write") as change:
@@ -128,9 +133,9 @@ class Namespace:
         """Add NFS servers to the grace database. A server can start only if it is listed there."""
         new = tuple(sorted(set(ids) - set(self.servers())))
         if new:
-            with self._writing(_GRACE, f"add {', '.join(new)} to") as change:
+            with self._writing(_GRACE_OBJECT, f"add {', '.join(new)} to") as change:
                 self._pool.set_omap(change, new, (bytes([_ENFORCING]),) * len(new))
-            self._notify(_GRACE)
+            self._notify(_GRACE_OBJECT)
 
     def remove_servers(self, ids: Collection[str]) -> None:
         """Remove stopped servers from the grace database.
@@ -140,26 +145,27 @@ class Namespace:
         _retry(lambda: self._remove_servers(ids))
 
     def _remove_servers(self, ids: Collection[str]) -> None:
-        epochs, version = self._read(_GRACE), self._pool.get_last_version()
+        epochs = self._read(_GRACE_OBJECT)
+        version = self._pool.get_last_version()
         flags = self.servers()
         leaving = tuple(sorted(set(ids) & set(flags)))
         if not epochs or not leaving:
             return
-        with self._writing(_GRACE, f"remove {', '.join(leaving)} from") as change:
+        with self._writing(_GRACE_OBJECT, f"remove {', '.join(leaving)} from") as change:
             change.assert_version(version)
             self._pool.remove_omap_keys(change, leaving)
             remaining_flags = (flag for server, flag in flags.items() if server not in leaving)
             if not any(flag & _NEEDS_GRACE for flag in remaining_flags):
                 current_epoch = _EPOCHS.unpack(epochs)[0]
                 change.write_full(_EPOCHS.pack(current_epoch, 0))
-        self._notify(_GRACE)
+        self._notify(_GRACE_OBJECT)
 
     def servers(self) -> dict[str, int]:
         """Map each server in the grace database to its flags."""
         with self._rados.ReadOpCtx() as query:
             entries, __ = self._pool.get_omap_vals(query, "", "", _MAX_SERVERS)
             try:
-                self._pool.operate_read_op(query, _GRACE)
+                self._pool.operate_read_op(query, _GRACE_OBJECT)
             except self._rados.ObjectNotFound:
                 return {}
             return {name: value[0] for name, value in entries}

@@ -67,7 +67,7 @@ def refusal_reason(entry: Mapping[str, Any], device_type: str, size: int) -> str
 def raw_prepare_arguments(settings: PrepareSettings) -> list[str]:
     """Return the `ceph-volume raw prepare` arguments for the one OSD on a device."""
     command = ["raw", "prepare", "--bluestore", "--data", settings.device]
-    return command + _device_class_arguments(settings) + _id_arguments(settings, 0)
+    return command + _device_class_arguments(settings) + _id_arguments(settings, number=0)
 
 
 def lvm_prepare_arguments(
@@ -108,11 +108,12 @@ def metadata_conflicts(entries: Iterable[tuple[Mapping[str, Any], str, str]]) ->
     Each item of `entries` is (device settings, real data path, real metadata path).
     """
     all_entries = list(entries)
-    return {
-        data: reason
-        for _entry, data, metadata in all_entries
-        if metadata and (reason := _conflict(metadata, all_entries))
-    }
+    conflicts = {}
+    for _entry, data, metadata in all_entries:
+        reason = _conflict(metadata, all_entries) if metadata else ""
+        if reason:
+            conflicts[data] = reason
+    return conflicts
 
 
 def _conflict(metadata: str, entries: Sequence[tuple[Mapping[str, Any], str, str]]) -> str:
@@ -122,6 +123,6 @@ def _conflict(metadata: str, entries: Sequence[tuple[Mapping[str, Any], str, str
     sharing = [(entry, data) for entry, data, other in entries if other == metadata]
     for key in ("osds_per_device", "database_size_mb"):
         if len({entry.get(key) or 0 for entry, _data in sharing}) > 1:
-            shown = ", ".join(f"{data}: {entry.get(key) or 'unset'}" for entry, data in sharing)
-            return f"conflicting {key} for one metadata device {metadata} ({shown})"
+            values = ", ".join(f"{data}: {entry.get(key) or 'unset'}" for entry, data in sharing)
+            return f"conflicting {key} for one metadata device {metadata} ({values})"
     return ""

@@ -30,8 +30,8 @@ _LOG = Path("/var/log/ceph/ceph-volume.log")
 _PRIVATE = Path("/run/ceph-orchestrator")
 _SOCKETS = Path("/run/ceph")
 _STACK_FRAME = re.compile(r" ?stderr: {1,4}\d{1,3}: ")
-_LOGS = "log-"
-_OSDS = "/var/lib/ceph/osd/"
+_LOG_FOLDER_PREFIX = "log-"
+_OSD_FOLDERS = "/var/lib/ceph/osd/"
 _ROLLBACK = "--> Was unable to complete a new OSD"
 _SECONDS = 1800.0
 _UMOUNT_SECONDS = 30.0
@@ -81,8 +81,9 @@ def extract_error(output: str) -> str:
     The frames of a stack trace are left out, because they would crowd out the cause.
     """
     lines = [line for line in output.splitlines() if line.strip() and not _STACK_FRAME.match(line)]
-    commands = [at for at, line in enumerate(lines) if line.startswith("Running command: ")]
-    return program.last_output_lines("\n".join(lines[commands[-1] if commands else 0 :]))
+    starts = [index for index, line in enumerate(lines) if line.startswith("Running command: ")]
+    last_command = starts[-1] if starts else 0
+    return program.last_output_lines("\n".join(lines[last_command:]))
 
 
 def _run(
@@ -100,10 +101,11 @@ def _run(
         pass_fds=lock_descriptors,
         start_new_session=True,  # a lost connection must not interrupt it
     )
-    until, written = time.monotonic() + _SECONDS, 0
+    deadline = time.monotonic() + _SECONDS
+    written = 0
     while process.poll() is None:
         written = _fsync_if_changed(stream, written)
-        if time.monotonic() > until:
+        if time.monotonic() > deadline:
             process.kill()
             with contextlib.suppress(subprocess.TimeoutExpired):
                 process.wait(_KILL_SECONDS)
@@ -128,7 +130,7 @@ def _private_log() -> Iterator[Path]:
     """Yield a private folder for ceph-volume's log, and remove the folder at the end."""
     _PRIVATE.mkdir(mode=0o700, parents=True, exist_ok=True)
     _PRIVATE.chmod(0o700)
-    folder = Path(tempfile.mkdtemp(prefix=_LOGS, dir=_PRIVATE))
+    folder = Path(tempfile.mkdtemp(prefix=_LOG_FOLDER_PREFIX, dir=_PRIVATE))
     try:
         yield folder
     finally:
@@ -140,7 +142,7 @@ def move_temporary_logs() -> None:
 
     Logs of interrupted runs are included.
     """
-    for folder in _PRIVATE.glob(f"{_LOGS}*"):
+    for folder in _PRIVATE.glob(f"{_LOG_FOLDER_PREFIX}*"):
         for log in sorted(folder.glob("*.log")):
             _append(redact.redact(log.read_text("utf-8", "backslashreplace")))
         shutil.rmtree(folder, ignore_errors=True)
@@ -178,7 +180,7 @@ def count_tmpfs_mounts() -> Counter[str]:
     """Count how many tmpfs are mounted on each OSD's folder."""
     lines = (line.split() for line in managed_file.read("/proc/mounts").splitlines())
     return Counter(
-        words[1] for words in lines if words[1].startswith(_OSDS) and words[2] == "tmpfs"
+        fields[1] for fields in lines if fields[1].startswith(_OSD_FOLDERS) and fields[2] == "tmpfs"
     )
 
 

@@ -48,13 +48,13 @@ def _may_format_all(device: str) -> bool:
         """then nvme id-ctrl --output-format=json "$0"; else echo '{"fna": 0}'; fi"""
     )
     try:
-        done = subprocess.run(
+        result = subprocess.run(
             ["sh", "-c", script, device],
             capture_output=True,
             timeout=_SECONDS,
             check=True,
             **program.start_options("ceph-volume"),
         )
-        return bool(json.loads(done.stdout)["fna"] & _ALL_NAMESPACES)
+        return bool(json.loads(result.stdout)["fna"] & _ALL_NAMESPACES)
     except (subprocess.SubprocessError, LookupError, TypeError, ValueError):
         return True

@@ -49,13 +49,14 @@ def collect(
     return listed
 
 
-def _disk_type(devices: Iterable[str], *, rotates: bool) -> str:
+def _disk_type(paths: Iterable[str], *, rotates: bool) -> str:
     """Return Rook's name for the type of the disk: hdd, ssd or nvme.
 
     The name does not depend on the OSD's device class.
     """
-    fast = "nvme" if any("nvme" in path for path in devices) else "ssd"
-    return "hdd" if rotates else fast
+    if rotates:
+        return "hdd"
+    return "nvme" if any("nvme" in path for path in paths) else "ssd"
 
 
 def osds(
@@ -72,7 +73,9 @@ def osds(
     }
     for device in block_devices:
         osd = device.osd
-        if osd and osd["fsid"] == fsid and osd["id"] >= 0 and not device.holders:
+        if not osd or osd["fsid"] != fsid:
+            continue
+        if osd["id"] >= 0 and not device.holders:  # a DB or an unfinished OSD has the id -1
             path = device.by_id or device.path
             uuid = osd["uuid"]
             disk_layout = _osd_layout(volumes.get(uuid))

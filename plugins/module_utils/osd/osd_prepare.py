@@ -36,10 +36,10 @@ from . import (
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
 
-_BOOTSTRAP = "client.bootstrap-osd"
+_BOOTSTRAP_USER = "client.bootstrap-osd"
 _KEYRING = "/var/lib/ceph/bootstrap-osd/ceph.keyring"
 _TEMPORARY_KEYRING_HEADER = "# For one preparation; removed at its end.\n"
-_SAVED = "# before: "  # the old keyring stays in these comments, so that it survives a crash
+_SAVED_LINE_PREFIX = "# before: "  # in such comments, the old keyring survives a crash
 # Each pod has its own /run, but all of them share the machine's /dev.
 _LOCK = Path("/dev/.ceph-orchestrator-osd")
 _LOCK_SECONDS = 600.0
@@ -99,8 +99,8 @@ class Osds:
         An id may be used if no OSD has it, or if its OSD is destroyed.
         """
         dump = self._command("osd dump")
-        taken = {osd["osd"] for osd in dump["osds"] if "destroyed" not in osd["state"]}
-        return [osd_id for osd_id in ids if osd_id not in taken], int(dump["epoch"])
+        ids_in_use = {osd["osd"] for osd in dump["osds"] if "destroyed" not in osd["state"]}
+        return [osd_id for osd_id in ids if osd_id not in ids_in_use], int(dump["epoch"])
 
     def purge_new(self, osd_id: int) -> None:
         self._command("osd purge-new", id=osd_id, yes_i_really_mean_it=True)
@@ -263,8 +263,8 @@ def _bootstrap_keyring(key: str) -> Iterator[None]:
     before = managed_file.read(_KEYRING).splitlines()
     text = (
         _TEMPORARY_KEYRING_HEADER
-        + "".join(f"{_SAVED}{line}\n" for line in before)
-        + keyring.render(_BOOTSTRAP, key)
+        + "".join(f"{_SAVED_LINE_PREFIX}{line}\n" for line in before)
+        + keyring.render(_BOOTSTRAP_USER, key)
     )
     managed_file.write(managed_file.ManagedFile(_KEYRING, text, 0o600))
     try:
@@ -279,7 +279,11 @@ def _restore_keyring() -> None:
     if not text.startswith(_TEMPORARY_KEYRING_HEADER):
         return
     lines = text.splitlines(keepends=True)
-    before = "".join(line.removeprefix(_SAVED) for line in lines if line.startswith(_SAVED))
+    before = "".join(
+        line.removeprefix(_SAVED_LINE_PREFIX)
+        for line in lines
+        if line.startswith(_SAVED_LINE_PREFIX)
+    )
     if before:
         managed_file.write(managed_file.ManagedFile(_KEYRING, before, 0o600, "ceph"))
     else:

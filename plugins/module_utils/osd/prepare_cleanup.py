@@ -95,13 +95,13 @@ def decide(
 def _decide_without_label(
     uuids: Sequence[str], osds_in_map: Mapping[str, OsdInMap], state: str
 ) -> CleanupDecision:
-    dead = tuple(uuid for uuid in uuids if uuid not in osds_in_map or osds_in_map[uuid].new)
-    started = [f"osd.{osds_in_map[uuid].id}" for uuid in uuids if uuid not in dead]
-    also = f"; {', '.join(started)} has run since and is left alone" if started else ""
+    discarded = tuple(uuid for uuid in uuids if uuid not in osds_in_map or osds_in_map[uuid].new)
+    started = [f"osd.{osds_in_map[uuid].id}" for uuid in uuids if uuid not in discarded]
+    started_note = f"; {', '.join(started)} has run since and is left alone" if started else ""
     return CleanupDecision(
-        ids_to_purge=_new_ids(dead, osds_in_map),
-        discarded_uuids=dead,
-        why=f"its device {state}{also}",
+        ids_to_purge=_new_ids(discarded, osds_in_map),
+        discarded_uuids=discarded,
+        why=f"its device {state}{started_note}",
     )
 
 

@@ -23,10 +23,10 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
 _SECONDS = 120.0
-_KEYS = {"db": "metadata_device", "wal": "wal_device"}
-_NAMES = {"db": "metadata device", "wal": "WAL device"}
+_DEVICE_FIELDS = {"db": "metadata_device", "wal": "wal_device"}
+_DEVICE_TITLES = {"db": "metadata device", "wal": "WAL device"}
 _SIZE_FIELDS = {"db": "databaseSizeMB", "wal": "walSizeMB"}
-_LOOP = {"CEPH_VOLUME_ALLOW_LOOP_DEVICES": "1"}
+_ALLOW_LOOP_ENVIRONMENT = {"CEPH_VOLUME_ALLOW_LOOP_DEVICES": "1"}
 
 
 @dataclass(frozen=True)
@@ -100,7 +100,7 @@ class PreparePlanner:
         if problem:
             raise HostError(problem)
         mode = ceph_volume_commands.choose_mode(entry, inspection.type)
-        environment = _LOOP if inspection.type == "loop" else {}
+        environment = _ALLOW_LOOP_ENVIRONMENT if inspection.type == "loop" else {}
         settings = ceph_volume_commands.PrepareSettings(
             device=blank.mapper_path(inspection.device),
             device_class=entry["device_class"],
@@ -113,11 +113,10 @@ class PreparePlanner:
             return Plan(mode, 1, settings, environment, (inspection,))
         osds = list_lvm_osds()
         count, data_share = self._data_share(entry, inspection, osds)
-        db_and_wal = {
-            kind: blank.inspect_device(path)
-            for kind in _KEYS
-            if (path := _device_path(entry, kind))
-        }
+        db_and_wal = {}
+        for kind in _DEVICE_FIELDS:
+            if path := _device_path(entry, kind):
+                db_and_wal[kind] = blank.inspect_device(path)
         shares = [
             self._share(kind, entry, other, osds, count) for kind, other in db_and_wal.items()
         ]
@@ -162,7 +161,7 @@ class PreparePlanner:
 
         `count` is the number of new OSDs.
         """
-        device_label = f"its {_NAMES[kind]} {entry[_KEYS[kind]]}"
+        device_label = f"its {_DEVICE_TITLES[kind]} {entry[_DEVICE_FIELDS[kind]]}"
         existing = osds_on_device(osds, inspection.device, self.fsid, kind)
         sharing_entries = [
             other for other in self._entries if _device_path(other, kind) == inspection.device
@@ -202,9 +201,8 @@ class PreparePlanner:
             raise HostError(f"it is {single_osd_type}, which can serve one OSD only")
         if inspection.device in {blank.resolve(entry["path"]) for entry in self._entries}:
             raise HostError("it is wanted for data too")
-        devices_of_other_kind = (
-            _device_path(entry, key) for entry in self._entries for key in _KEYS if key != kind
-        )
+        other_kind = "wal" if kind == "db" else "db"
+        devices_of_other_kind = (_device_path(entry, other_kind) for entry in self._entries)
         if inspection.device in devices_of_other_kind:
             raise HostError("it is wanted both as metadata device and as WAL device")
 
@@ -250,22 +248,24 @@ def _device_path(entry: Mapping[str, Any], kind: str) -> str:
 
     Like Rook, accept a kernel name such as nvme0n1.
     """
-    name = str(entry.get(_KEYS[kind]) or "")
-    return blank.resolve(name if name.startswith("/") else f"/dev/{name}") if name else ""
+    name = str(entry.get(_DEVICE_FIELDS[kind]) or "")
+    if not name:
+        return ""
+    return blank.resolve(name if name.startswith("/") else f"/dev/{name}")
 
 
-def _refuse_foreign_content(inspection: blank.Inspection, own_volume_count: int) -> None:
+def _refuse_foreign_content(inspection: blank.Inspection, our_volume_count: int) -> None:
     """Refuse a disk that holds anything besides the volumes of our OSDs."""
     if inspection.problem:
         raise HostError(inspection.problem)
     if (
         inspection.label
-        or len(inspection.children) != own_volume_count
+        or len(inspection.children) != our_volume_count
         or set(inspection.signatures) - {"LVM2_member"}
     ):
         contents = ", ".join((*inspection.children, *inspection.signatures))
         raise HostError(
-            f"it holds more than this cluster's {pluralize(own_volume_count, 'OSD')}: {contents}"
+            f"it holds more than this cluster's {pluralize(our_volume_count, 'OSD')}: {contents}"
         )
 
 

@@ -18,12 +18,9 @@ import re
 import uuid
 from dataclasses import asdict, dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..common import managed_file
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
 
 FOLDER = Path("/var/lib/ceph-orchestrator/prepare")
 _NEW_UUID = re.compile(r"\bosd new ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})\b")
@@ -109,13 +106,14 @@ def delete(record: PrepareRecord) -> None:
 
 def all_records() -> list[PrepareRecord]:
     """Read the records of all unfinished OSD preparations. Skip invalid files."""
-    return [record for path in sorted(FOLDER.glob("*.json")) for record in _read(path)]
+    records = (_read(path) for path in sorted(FOLDER.glob("*.json")))
+    return [record for record in records if record]
 
 
-def _read(path: Path) -> Iterable[PrepareRecord]:
+def _read(path: Path) -> PrepareRecord | None:
     try:
         document = json.loads(managed_file.read(str(path)))
-        yield PrepareRecord(
+        return PrepareRecord(
             name=path.stem,
             by_id=str(document["by_id"]),
             device=str(document["device"]),
@@ -125,7 +123,7 @@ def _read(path: Path) -> Iterable[PrepareRecord]:
             epoch=int(document.get("epoch", 0)),
         )
     except (OSError, ValueError, TypeError, KeyError):
-        return
+        return None
 
 
 def _sync_folder() -> None:

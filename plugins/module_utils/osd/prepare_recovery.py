@@ -211,9 +211,9 @@ def _processes(uuids: Collection[str]) -> Iterator[str]:
     """
     for path in _PROC.glob("[0-9]*/cmdline"):
         with contextlib.suppress(OSError):
-            words = path.read_bytes().decode("utf-8", "replace").split("\0")
-            if any(uuid in words for uuid in uuids):
-                yield f"{os.path.basename(words[0])} ({path.parent.name})"  # noqa: PTH119
+            argv = path.read_bytes().decode("utf-8", "replace").split("\0")
+            if any(uuid in argv for uuid in uuids):
+                yield f"{os.path.basename(argv[0])} ({path.parent.name})"  # noqa: PTH119
 
 
 def recover(

@@ -33,24 +33,26 @@ def evict(client: CephClient, clusters: Collection[str], *, check: bool) -> list
     commands = []
     for session_id in sorted(_disconnected_clients(client, set(mds_by_session))):
         if not check:
-            _tell(client, mds_by_session[session_id], "client evict", filters=[f"id={session_id}"])
+            _tell_mds(
+                client, mds_by_session[session_id], "client evict", filters=[f"id={session_id}"]
+            )
         commands.append(f"tell {mds_by_session[session_id]} client evict id={session_id}")
     return commands
 
 
 def _sessions(client: CephClient, clusters: Collection[str]) -> Iterator[tuple[int, str]]:
     """Yield the id and the MDS of each Ganesha session. Evicting at rank 0 affects all ranks."""
-    users = tuple(f"nfs.{name}." for name in clusters)
+    user_prefixes = tuple(f"nfs.{name}." for name in clusters)
     for filesystem in client.command("fs dump")["filesystems"]:
         # `ranks` has the rank and the state of each MDS. Only an active rank 0 is asked.
         ranks = {(mds["rank"], mds["state"]) for mds in filesystem["mdsmap"]["info"].values()}
         mds = f"mds.{filesystem['mdsmap']['fs_name']}:0"
         if (0, "up:active") not in ranks:
             continue
-        for session in _tell(client, mds, "session ls"):
+        for session in _tell_mds(client, mds, "session ls"):
             metadata = session.get("client_metadata", {})
             is_ganesha = metadata.get("uuid", "").startswith("ganesha-")
-            if is_ganesha and metadata.get("entity_id", "").startswith(users):
+            if is_ganesha and metadata.get("entity_id", "").startswith(user_prefixes):
                 yield session["id"], mds
 
 
@@ -76,11 +78,11 @@ def _disconnected_clients(client: CephClient, ids: set[int]) -> set[int]:
 
 
 def _connected(client: CephClient, mons: Collection[str]) -> set[int]:
-    lists = (client.command("sessions", target=f"mon.{name}") for name in mons)
-    return {session["global_id"] for sessions in lists for session in sessions}
+    session_lists = (client.command("sessions", target=f"mon.{name}") for name in mons)
+    return {session["global_id"] for sessions in session_lists for session in sessions}
 
 
-def _tell(client: CephClient, mds: str, prefix: str, **arguments: object) -> Any:  # noqa: ANN401 - JSON
+def _tell_mds(client: CephClient, mds: str, prefix: str, **arguments: object) -> Any:  # noqa: ANN401 - JSON
     command = json.dumps({"prefix": prefix, "format": "json", **arguments})
     return client.call(partial(_send, rank=mds.removeprefix("mds."), command=command))
 

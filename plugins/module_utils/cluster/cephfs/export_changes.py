@@ -48,7 +48,9 @@ class Exports:
     """The exports of one NFS cluster. `change_log` lists what was changed."""
 
     def __init__(self, client: CephClient, cluster: str, *, check: bool) -> None:
-        self._client, self._cluster, self._check = client, cluster, check
+        self._client = client
+        self._cluster = cluster
+        self._check = check
         pools = {pool["poolname"]: pool["poolnum"] for pool in client.command("osd lspools")}
         self._pool_id = int(pools.get(ganesha_conf.POOL, 0))
         fs_maps = client.command("fs dump")["filesystems"]
@@ -56,31 +58,36 @@ class Exports:
             filesystem["mdsmap"]["fs_name"]: int(filesystem["id"]) for filesystem in fs_maps
         }
         self._records = managed_resources.parse_records(managed_resources.dump_records(client))
-        self._in_pool, self._in_mgr = self._read_pool(), self._list_exports_in_mgr()
+        self._in_pool = self._read_pool()
+        self._in_mgr = self._list_exports_in_mgr()
         self._last_id = max(self._ids(), default=0)
-        self._has_replaced_export = self._awaits_restart = False
+        self._has_replaced_export = False
+        self._awaits_restart = False
         self.change_log: list[str] = []
 
-    def reconcile(self, given: Sequence[Export]) -> Iterator[Failure]:
+    def reconcile(self, requested: Sequence[Export]) -> Iterator[Failure]:
         """Create, update and remove the given exports. Yield a failure for each that fails."""
-        wanted = [export for export in given if export["state"] == "present"]
+        wanted = [export for export in requested if export["state"] == "present"]
         wanted.sort(key=lambda export: export["pseudo_path"])  # parents before nested exports
-        leaving = [export for export in given if export["state"] == "absent"]
+        unwanted = [export for export in requested if export["state"] == "absent"]
         failures = dict(self._apply_to_each(self._ensure, wanted))
         if unexported_paths := [path for path in failures if path not in self._in_mgr]:
-            why = f"it stays until {unexported_paths[0]} is exported, which may be its successor"
-            failures.update((export["pseudo_path"], why) for export in leaving)
+            reason = f"it stays until {unexported_paths[0]} is exported, which may be its successor"
+            failures.update((export["pseudo_path"], reason) for export in unwanted)
         else:
-            failures.update(self._apply_to_each(self._remove, leaving))
+            failures.update(self._apply_to_each(self._remove, unwanted))
         if not self._check and not self._awaits_restart:
             written = [export for export in wanted if export["pseudo_path"] not in failures]
             failures.update(self._wait_for_servers(written))
-        return (Failure(f"export {path} of {self._cluster}", why) for path, why in failures.items())
+        return (
+            Failure(f"export {path} of {self._cluster}", reason)
+            for path, reason in failures.items()
+        )
 
     def _apply_to_each(
-        self, change: Callable[[Export], None], given: Sequence[Export]
+        self, change: Callable[[Export], None], requested: Sequence[Export]
     ) -> Iterator[tuple[str, str]]:
-        for export in given:
+        for export in requested:
             try:
                 change(export)
             except ANY_ERROR as error:  # noqa: PERF203 - the others go on
@@ -92,7 +99,8 @@ class Exports:
         The export is updated in place if it still serves the same directory. Otherwise it is
         recreated.
         """
-        path, wanted = export["pseudo_path"], exports.to_apply_format(export)
+        path = export["pseudo_path"]
+        wanted = exports.to_apply_format(export)
         export_in_pool = self._in_pool.get(path)
         differing = exports.differences(export_in_pool, wanted) if export_in_pool else []
         name = f"{self._cluster}{path}"
@@ -211,7 +219,9 @@ class Exports:
 
         `future_exports` has all exports as they will be after the change of `changed_path`.
         """
-        for path in (path for path in future_exports if f"{path}/".startswith(f"{changed_path}/")):
+        for path in future_exports:
+            if not f"{path}/".startswith(f"{changed_path}/"):
+                continue
             parent, directory = exports.mount_point(path, future_exports)
             if parent and future_exports[parent]["fsal"].get("fs_name") in self._filesystem_ids:
                 self._ensure_directory(future_exports[parent]["fsal"]["fs_name"], directory)
@@ -252,24 +262,25 @@ class Exports:
             time.sleep(_PAUSE_SECONDS)
         if waiting or self._has_replaced_export:
             self._with_objects(methodcaller("reload"))
-        until = time.monotonic() + _LOAD_SECONDS
-        while (waiting := self._exports_not_loaded(waiting)) and time.monotonic() < until:
+        deadline = time.monotonic() + _LOAD_SECONDS
+        while (waiting := self._exports_not_loaded(waiting)) and time.monotonic() < deadline:
             time.sleep(_PAUSE_SECONDS)
-        why = (
+        reason = (
             "a running server has not mounted its filesystem. The server's log says why. If an MDS "
             "has evicted the server, restart the server"
         )
-        return ((export["pseudo_path"], why) for export in waiting)
+        return ((export["pseudo_path"], reason) for export in waiting)
 
     def _exports_not_loaded(self, waiting: Sequence[Export]) -> list[Export]:
         """Return the exports whose Ceph user has fewer CephFS mounts than there are servers."""
         exports_in_pool = self._read_pool() if waiting else {}
         unloaded: list[Export] = []
         for name in sorted({export["filesystem"] for export in waiting}):
-            mounts = self._client.call(partial(file_trees.describe_filesystem, filesystem=name))[
-                "mounts"
-            ]
-            for export in (export for export in waiting if export["filesystem"] == name):
+            read = partial(file_trees.describe_filesystem, filesystem=name)
+            mounts = self._client.call(read)["mounts"]
+            for export in waiting:
+                if export["filesystem"] != name:
+                    continue
                 user = exports_in_pool.get(export["pseudo_path"], {}).get("user")
                 if mounts is not None and mounts.get(user, 0) < export["servers"]:
                     unloaded.append(export)
@@ -309,9 +320,9 @@ class Exports:
         if len(index) > _MGR_INDEX_LIMIT_BYTES:
             self._with_objects(methodcaller("mend_index", index))
 
-    def _send(self, prefix: str, path: str, **more: Any) -> None:  # noqa: ANN401 - each command has its own
+    def _send(self, prefix: str, path: str, **arguments: Any) -> None:  # noqa: ANN401 - each command has its own
         if not self._check:
-            self._client.command(prefix, target="mgr", cluster_id=self._cluster, **more)
+            self._client.command(prefix, target="mgr", cluster_id=self._cluster, **arguments)
         self.change_log.append(f"{prefix} {self._cluster} {path}")
 
     def _store_record(self, kind: str, name: str, text: str) -> None:

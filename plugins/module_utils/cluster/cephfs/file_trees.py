@@ -66,11 +66,11 @@ def _mounted(connection: Any, filesystem: str) -> Iterator[_Tree]:  # noqa: ANN4
 
 
 @contextlib.contextmanager
-def _ignoring(*numbers: int) -> Iterator[None]:
+def _ignoring(*error_numbers: int) -> Iterator[None]:
     try:
         yield
     except Exception as error:  # the classes of libcephfs' errors differ between releases
-        if abs(getattr(error, "errno", 0) or 0) not in numbers:
+        if abs(getattr(error, "errno", 0) or 0) not in error_numbers:
             raise
 
 
@@ -93,17 +93,17 @@ class _Tree:
     def directory(self, path: str) -> dict[str, Any] | None:
         if not (inode := self._inode(path)):
             return None
-        return {"inode": inode, "is_empty": self._attribute(path, "ceph.dir.entries") == "0"}
+        return {"inode": inode, "is_empty": self._xattr(path, "ceph.dir.entries") == "0"}
 
     def group(self, name: str) -> dict[str, Any] | None:
         """Return a subvolume group's quota, data pool and pins, or None if it is missing."""
         path = f"/volumes/{name}"
         if not self._inode(path):
             return None
-        pins = {pin_type: self._attribute(path, attribute) for pin_type, attribute in _PINS.items()}
+        pins = {pin_type: self._xattr(path, attribute) for pin_type, attribute in _PINS.items()}
         return {
-            "quota": int(self._attribute(path, "ceph.quota.max_bytes") or 0),
-            "pool": self._attribute(path, "ceph.dir.layout.pool"),
+            "quota": int(self._xattr(path, "ceph.quota.max_bytes") or 0),
+            "pool": self._xattr(path, "ceph.dir.layout.pool"),
             "pins": {pin_type: float(value) for pin_type, value in pins.items() if value},
         }
 
@@ -123,7 +123,7 @@ class _Tree:
     def sender(self) -> str:
         """Return the fsid of the cluster that mirrors to this filesystem, or ""."""
         # The attribute has the form `cluster_id=FSID fs_id=NUMBER`.
-        return self._attribute("/", "ceph.mirror.info").partition(" ")[0].partition("=")[2]
+        return self._xattr("/", "ceph.mirror.info").partition(" ")[0].partition("=")[2]
 
     def _inode(self, path: str, *, follow: bool = True) -> int:
         """Return the inode of a directory, or 0 if there is no directory."""
@@ -132,7 +132,7 @@ class _Tree:
             return int(entry.st_ino) if stat.S_ISDIR(entry.st_mode) else 0
         return 0
 
-    def _attribute(self, path: str, name: str) -> str:
+    def _xattr(self, path: str, name: str) -> str:
         with _ignoring(errno.ENODATA, errno.EOPNOTSUPP):
             return str(self._libcephfs.getxattr(path.encode(), name).decode())
         return ""

@@ -39,7 +39,7 @@ class _FactGatherer:
         # These config-key entries mark what we manage. Their keys look like `CephNFS/<name>`.
         self._records = managed_resources.parse_records(answers["made objects"])
         is_outage = "PG_AVAILABILITY" in answers["status"]["health"]["checks"]
-        self._until = time.monotonic() + (_SECONDS_IN_OUTAGE if is_outage else seconds)
+        self._deadline = time.monotonic() + (_SECONDS_IN_OUTAGE if is_outage else seconds)
 
     def section(self) -> dict[str, Any]:
         """Return the facts: `nfs` by NFS cluster, and `trees` (directories) by filesystem.
@@ -82,16 +82,16 @@ class _FactGatherer:
         return [key.removeprefix(prefix) for key in self._records if key.startswith(prefix)]
 
     def _call(self, read: Callable[[Any], Any]) -> Any:  # noqa: ANN401 - what `read` returns
-        return self._client.call(read, seconds=max(1, round(self._until - time.monotonic())))
+        return self._client.call(read, seconds=max(1, round(self._deadline - time.monotonic())))
 
 
 def _is_active(mdsmap: Mapping[str, Any]) -> bool:
     """Return whether each rank of the filesystem has an MDS that serves and is not laggy."""
-    serving = sum(
+    serving_count = sum(
         mds["state"] in ("up:active", "up:stopping") and "laggy_since" not in mds
         for mds in mdsmap["info"].values()
     )
-    return serving >= max(1, len(mdsmap["in"]))
+    return serving_count >= max(1, len(mdsmap["in"]))
 
 
 def _read_nfs_clusters(
@@ -118,8 +118,9 @@ def _needed_directories(clusters: Mapping[str, Any]) -> Iterator[tuple[str, str]
     An export whose pseudo path lies below that of another export (`parent`) needs a directory in
     the parent's filesystem as its mount point.
     """
-    for listed in (cluster["exports"] for cluster in clusters.values()):
-        for export in listed.values():
+    for cluster in clusters.values():
+        exports_by_path = cluster["exports"]
+        for export in exports_by_path.values():
             yield export["filesystem"], export["path"]
             if export["parent"]:
-                yield listed[export["parent"]]["filesystem"], export["mount_point"]
+                yield exports_by_path[export["parent"]]["filesystem"], export["mount_point"]

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 _STANDBY_REPLAY = 1 << 5
 """The bit of `allow_standby_replay` in a filesystem's flags."""
-_CLOSING_FLAGS = {1 << 0: "joinable true", 1 << 6: "refuse_client_session false"}
+_BLOCKING_FLAGS = {1 << 0: "joinable true", 1 << 6: "refuse_client_session false"}
 """The flags that block MDS daemons or clients, each with the setting that clears it."""
 _CONFIRMATION = {"yes_i_really_mean_it": True}
 
@@ -45,14 +45,17 @@ def filesystems(dump: Mapping[str, Any], osd_dump: Mapping[str, Any]) -> list[di
 
 def mds_states(dump: Mapping[str, Any]) -> dict[str, str]:
     """Map each MDS's name to its state. All are listed, since any may serve any filesystem."""
-    maps = (filesystem["mdsmap"].get("info") or {} for filesystem in dump["filesystems"])
-    daemons = (*dump.get("standbys", ()), *(mds for ranks in maps for mds in ranks.values()))
+    daemons = list(dump.get("standbys", ()))
+    for filesystem in dump["filesystems"]:
+        daemons.extend((filesystem["mdsmap"].get("info") or {}).values())
     return {mds["name"]: "laggy" if "laggy_since" in mds else mds["state"] for mds in daemons}
 
 
 def _filesystem(mdsmap: Mapping[str, Any], pools: Mapping[int, str]) -> dict[str, Any]:
     daemons = (mdsmap.get("info") or {}).values()
-    reopen = [setting for bit, setting in _CLOSING_FLAGS.items() if int(mdsmap["flags"]) & bit]
+    unblocking_settings = [
+        setting for bit, setting in _BLOCKING_FLAGS.items() if int(mdsmap["flags"]) & bit
+    ]
     return {
         "name": str(mdsmap["fs_name"]),
         "metadata_pool": pools.get(mdsmap["metadata_pool"], ""),
@@ -62,7 +65,7 @@ def _filesystem(mdsmap: Mapping[str, Any], pools: Mapping[int, str]) -> dict[str
         "standbys_wanted": int(mdsmap.get("standby_count_wanted") or 0),
         "ranks": len(mdsmap["in"]),
         "active": sorted(str(mds["name"]) for mds in daemons if mds["state"] == "up:active"),
-        **({"reopened_by": reopen} if reopen else {}),
+        **({"reopened_by": unblocking_settings} if unblocking_settings else {}),
     }
 
 
@@ -109,9 +112,10 @@ def not_ready_reason(wanted: Filesystem, existing: Filesystem | None) -> str:
     """
     if existing is None:
         return "it is not there"
-    active, ranks, goal = len(existing["active"]), int(existing["ranks"]), int(wanted["max_mds"])
-    if ranks > goal:
-        return (
-            f"{pluralize(ranks - goal, 'MDS still gives up its', 'MDS still give up their')} part"
-        )
-    return "" if active >= goal else f"{active} of {goal} MDS are active"
+    active = len(existing["active"])
+    ranks = int(existing["ranks"])
+    max_mds = int(wanted["max_mds"])
+    if ranks > max_mds:
+        surplus = ranks - max_mds
+        return f"{pluralize(surplus, 'MDS still gives up its', 'MDS still give up their')} part"
+    return "" if active >= max_mds else f"{active} of {max_mds} MDS are active"

@@ -48,7 +48,8 @@ def import_binding(name: str) -> Any:  # noqa: ANN401 - the bindings have no typ
 
 @contextmanager
 def connect_locally() -> Iterator[Any]:
-    rados, conf = import_binding("rados"), os.environ.get("CEPH_CONF") or cluster.CONF
+    rados = import_binding("rados")
+    conf = os.environ.get("CEPH_CONF") or cluster.CONF
     try:
         with rados.Rados(name="client.admin", conffile=conf) as connection:
             yield connection
@@ -66,7 +67,8 @@ def connect_to_peer(access: Mapping[str, str], knock_seconds: float = 3.0) -> It
     if not mirror_tokens.is_reachable(mons, knock_seconds):
         text = f"no mon of the peer answers at {mons}. Check the peer, the network and the token"
         raise PeerError(UNREACHABLE, text)
-    rados, remedy = import_binding("rados"), "Copy the token again from the peer"
+    rados = import_binding("rados")
+    remedy = "Copy the token again from the peer"
     settings = {"mon_host": mons, "key": access["key"]}
     try:
         with rados.Rados(name=access["user"], conf=settings) as connection:
@@ -96,8 +98,8 @@ def mount_filesystem(connection: Any, filesystem: str) -> Iterator[Any]:  # noqa
 def require_peer_filesystem(connection: Any, name: str) -> dict[str, Any]:  # noqa: ANN401 - no types
     """Return the filesystem from the peer's `fs dump`. Raise PeerError if it cannot be mounted."""
     command = json.dumps({"prefix": "fs dump", "format": "json"})
-    failed, output, _why = connection.mon_command(command, b"")
-    filesystems = [] if failed else json.loads(output)["filesystems"]
+    return_code, output, _message = connection.mon_command(command, b"")
+    filesystems = [] if return_code else json.loads(output)["filesystems"]
     for filesystem in filesystems:
         if filesystem["mdsmap"]["fs_name"] == name:
             if not filesystem["mdsmap"]["up"]:

@@ -26,8 +26,9 @@ if TYPE_CHECKING:
 
 # Problem codes. `UNMARKED`: the peer's filesystem is not marked as the copy of ours.
 NO_ANSWER, UNMARKED = "silent", "unmarked"
-# The timeouts for all probes and for connecting to a peer, and the lifetime of a probe's process.
-_SECONDS, _CONNECT_SECONDS, _LIFE_SECONDS = 5.0, 1.5, 60
+_SECONDS = 5.0
+_CONNECT_SECONDS = 1.5
+_LIFE_SECONDS = 60
 _STATES = (
     "unknown",
     "error",
@@ -48,10 +49,11 @@ def run_probes(probes: Mapping[Any, Probe]) -> dict[Any, Entry]:
     ends it after `_LIFE_SECONDS`.
     """
     children = {key: bindings.start(partial(_run_probe, probe)) for key, probe in probes.items()}
-    until, answers = time.monotonic() + _SECONDS, {}
+    deadline = time.monotonic() + _SECONDS
+    answers = {}
     for key, process in children.items():
         try:
-            answers[key] = process.channel.receive(max(0.1, until - time.monotonic()))
+            answers[key] = process.channel.receive(max(0.1, deadline - time.monotonic()))
             process.stop()
         except (TimeoutError, child.ChildGoneError):  # noqa: PERF203 - each has its own answer
             text = f"the peer, or this cluster, did not answer in {_SECONDS:g} s"
@@ -116,7 +118,7 @@ def group_images(statuses: Sequence[Entry]) -> list[Entry]:
             "here": _state(image),
             "there": _state(remote),
             "copied": _copied_until(image) or _copied_until(remote),
-            "error": next((s["description"] for s in (image, remote) if _state(s) == "error"), ""),
+            "error": _first_error(image, remote),
         }
         for image in statuses
         for remote in image["remote_statuses"] or [{}]
@@ -124,6 +126,10 @@ def group_images(statuses: Sequence[Entry]) -> list[Entry]:
     rows.sort(key=lambda row: (row["copied"], row["name"]), reverse=True)
     # In each group the last row wins, which is the one that was copied longest ago.
     return list({(row["here"], row["there"]): row for row in rows}.values())
+
+
+def _first_error(*sites: Entry) -> object:
+    return next((site["description"] for site in sites if _state(site) == "error"), "")
 
 
 def _state(site: Entry) -> str:
@@ -150,10 +156,10 @@ def probe_directories(filesystem: str, paths: Sequence[str], access: Entry) -> E
         mirror_access.require_peer_filesystem(peer, access["filesystem"])
         # Mount one filesystem at a time, so that a hanging peer cannot block our local mount.
         with (
-            mirror_access.connect_locally() as own,
-            mirror_access.mount_filesystem(own, filesystem) as mount,
+            mirror_access.connect_locally() as local,
+            mirror_access.mount_filesystem(local, filesystem) as mount,
         ):
-            own_identity = mirror_source.filesystem_identity(own.get_fsid(), mount.get_fscid())
+            local_identity = mirror_source.filesystem_identity(local.get_fsid(), mount.get_fscid())
             local_snapshots = {path: _snapshot_times(mount, path) for path in paths}
             missing = [
                 path
@@ -162,7 +168,7 @@ def probe_directories(filesystem: str, paths: Sequence[str], access: Entry) -> E
             ]
         with mirror_access.mount_filesystem(peer, access["filesystem"]) as mount:
             # An xattr on the root of the peer's filesystem says of which filesystem it is a copy.
-            if mirror_source.read_source(mount) != own_identity:
+            if mirror_source.read_source(mount) != local_identity:
                 text = "the peer's filesystem was made anew, or is no longer the copy of this one"
                 raise mirror_access.PeerError(UNMARKED, text)
             copies = [_compare(mount, path, local_snapshots[path]) for path in paths]
@@ -190,15 +196,14 @@ def _compare(peer_mount: Any, path: str, local_snapshots: Mapping[bytes, float])
     foreign = [name for name in peer_snapshots if not peer_mount.snap_info(name)["metadata"]]
     replicated = [name for name in local_snapshots.keys() & peer_snapshots if name not in foreign]
     copied = max((local_snapshots[name] for name in replicated), default=0)
+    waiting_times = [created for created in local_snapshots.values() if created > copied]
     last_write = 0.0
     with suppress(mirror_access.import_binding("cephfs").ObjectNotFound):
         last_write = float(peer_mount.getxattr(path, "ceph.dir.rctime"))
     return {
         "path": path,
         "copied": format_time(copied),
-        "waiting": format_time(
-            min((when for when in local_snapshots.values() if when > copied), default=0)
-        ),
+        "waiting": format_time(min(waiting_times, default=0)),
         "written": format_time(min(last_write, time.time())),
         "foreign": child.decode_output(min(foreign, default=b"")),
     }

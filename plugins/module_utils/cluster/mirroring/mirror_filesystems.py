@@ -75,7 +75,9 @@ class Mirroring:
     def __init__(
         self, session: mirror_steps.Session, name: str, record: mirror_records.MirrorRecord
     ) -> None:
-        self._session, self._name, self._record = session, name, record
+        self._session = session
+        self._name = name
+        self._record = record
         self._peers = _Peers(session, name, record)
         self._schedules = snapshot_schedules.Schedules(session, name)
 
@@ -131,10 +133,10 @@ class Mirroring:
 
         New ones are added before old ones are removed, unless they overlap, which Ceph refuses.
         """
-        leaving = [path for path in self._record.get_list("directories") if path not in wanted]
-        overlapping = [path for path in wanted if any(_are_nested(path, old) for old in leaving)]
+        unwanted = [path for path in self._record.get_list("directories") if path not in wanted]
+        overlapping = [path for path in wanted if any(_are_nested(path, old) for old in unwanted)]
         independent = [path for path in wanted if path not in overlapping]
-        for path in (*independent, *leaving, *overlapping):
+        for path in (*independent, *unwanted, *overlapping):
             is_wanted = path in wanted
             if is_directory_mirrored(self._session.ask_mgr, self._name, path) != is_wanted:
                 verb = "add" if is_wanted else "remove"
@@ -160,19 +162,19 @@ class _Peers(mirror_steps.Peers):
 
     def usable_uuids(self) -> list[str]:
         """List the peers for which Ceph has stored a key and mon addresses."""
-        return list(self._accesses())
+        return list(self._credentials_by_uuid())
 
-    def _listed(self) -> dict[str, Entry]:
+    def _peers_by_uuid(self) -> dict[str, Entry]:
         return peers_in(self.session.client.command("fs dump"), self.name) or {}
 
-    def _accesses(self) -> dict[str, Entry]:
-        return peer_credentials(self.session.client, self.name, self._listed())
+    def _credentials_by_uuid(self) -> dict[str, Entry]:
+        return peer_credentials(self.session.client, self.name, self._peers_by_uuid())
 
     def _by_site(self) -> dict[str, str]:
         """Map each peer's site, in the form `USER@CLUSTER/FILESYSTEM`, to the peer's uuid."""
         return {
             f"{peer['client_name']}@{peer['cluster_name']}/{peer['fs_name']}": uuid
-            for uuid, peer in self._listed().items()
+            for uuid, peer in self._peers_by_uuid().items()
         }
 
     def try_token(self, token: Mapping[str, str]) -> None:
@@ -181,7 +183,7 @@ class _Peers(mirror_steps.Peers):
 
     def remove(self, uuid: str) -> None:
         """Remove a peer: through the mons if they store its key, and otherwise through the mgr."""
-        if access := self._accesses().get(uuid):
+        if access := self._credentials_by_uuid().get(uuid):
             text = f"fs mirror peer_remove {self.name} {uuid}"
             self.session.run_change(text, partial(self._stop_sending, uuid, access))
             return

@@ -39,7 +39,7 @@ if TYPE_CHECKING:
 DISABLED, INIT_ONLY = "disabled", "init-only"
 SCHEDULE = "rbd mirror snapshot schedule"
 _SECONDS = 60.0
-_MINUTES = {"d": 24 * 60, "h": 60, "m": 1}
+_MINUTES_PER_UNIT = {"d": 24 * 60, "h": 60, "m": 1}
 _TIME_WITHOUT_DATE = re.compile(r"\d\d:")
 
 
@@ -48,22 +48,20 @@ def query(place: str, what: str, seconds: float = _SECONDS) -> dict[str, Any]:
 
     `place` is a pool or a RADOS namespace. The output contains no cephx keys.
     """
-    words = ["rbd", "mirror", "pool", what, "--format", "json", "--", place]
-    return dict(json.loads(program.run(words, seconds)))
+    argv = ["rbd", "mirror", "pool", what, "--format", "json", "--", place]
+    return dict(json.loads(program.run(argv, seconds)))
 
 
 def peer_credentials(client: CephClient, pool_id: int, peers: Sequence[Entry]) -> dict[str, Entry]:
     """Map each peer's uuid to its secret credentials. Skip tx-only peers and those without keys."""
-    stored = (
-        (peer, config_keys.get(client, f"rbd/mirror/peer/{pool_id}/{peer['uuid']}") or {})
-        for peer in peers
-        if peer.get("direction") != "tx-only"
-    )
-    return {
-        peer["uuid"]: {**access, "user": peer["client_name"]}
-        for peer, access in stored
-        if access.get("key") and access.get("mon_host")
-    }
+    credentials: dict[str, Entry] = {}
+    for peer in peers:
+        if peer.get("direction") == "tx-only":
+            continue
+        access = config_keys.get(client, f"rbd/mirror/peer/{pool_id}/{peer['uuid']}") or {}
+        if access.get("key") and access.get("mon_host"):
+            credentials[peer["uuid"]] = {**access, "user": peer["client_name"]}
+    return credentials
 
 
 def differences(place: str, wanted: Entry, info: Entry) -> Iterator[str]:
@@ -107,7 +105,7 @@ def missing_schedules(wanted: Sequence[Entry], listed: Sequence[Entry]) -> list[
 
 
 def _minutes(interval: str) -> int:
-    return int(interval.rstrip("dhm")) * _MINUTES.get(interval[-1], 1)
+    return int(interval.rstrip("dhm")) * _MINUTES_PER_UNIT.get(interval[-1], 1)
 
 
 class Mirroring:
@@ -116,14 +114,17 @@ class Mirroring:
     def __init__(
         self, session: mirror_steps.Session, place: str, record: mirror_records.MirrorRecord
     ) -> None:
-        self._session, self._place, self._record = session, place, record
+        self._session = session
+        self._place = place
+        self._record = record
         self._peers = _Peers(session, place, record)
         self._is_pool = "/" not in place
 
     def turn_on(self, wanted: Entry, pool_id: int) -> None:
         """Enable mirroring, and make the mode, the schedules and the peers match `wanted`."""
         info = query(self._place, "info")
-        enabled, differing = info["mode"] != DISABLED, list(differences(self._place, wanted, info))
+        enabled = info["mode"] != DISABLED
+        differing = list(differences(self._place, wanted, info))
         if enabled and differing and not (self._record.values or wanted["take_over"]):
             raise HostError(
                 f"somebody else has set it up, and {differing[0]}. Make the manifest agree, or "
@@ -141,12 +142,13 @@ class Mirroring:
         if differing:
             self._set_mode(wanted, stop_first=must_stop_mirroring)
         self._add_schedules(wanted["schedules"], completed_schedules)
-        if unwanted_schedules := [
+        unwanted_schedules = [
             schedule for schedule in recorded_schedules if schedule not in wanted["schedules"]
-        ]:
+        ]
+        if unwanted_schedules:
             self._remove_schedules(unwanted_schedules)
             # Ceph treats 24h and 1d as one schedule, so a wanted one may have been removed too.
-            self._add_schedules(wanted["schedules"], ())
+            self._add_schedules(wanted["schedules"], added_before=())
         self._record.finish(wanted)
         self._peers.reconcile(wanted["peers"])  # adds the wanted peers, and removes our former ones
 
@@ -161,10 +163,12 @@ class Mirroring:
         self._record.delete()
 
     def _set_mode(self, wanted: Entry, *, stop_first: bool) -> None:
-        place, mode, remote = self._place, wanted["mode"], wanted["remote_namespace"]
+        place = self._place
+        mode = wanted["mode"]
+        remote = wanted["remote_namespace"]
         if stop_first and mode != INIT_ONLY:  # a remote namespace cannot change while it is used
-            words = ("enable", place, INIT_ONLY) if self._is_pool else ("disable", place)
-            _run(self._session, *words)
+            subcommand = ("enable", place, INIT_ONLY) if self._is_pool else ("disable", place)
+            _run(self._session, *subcommand)
         is_renamed_at_peer = remote != place.partition("/")[2]
         remote_option = arguments.option("--remote-namespace", remote) if is_renamed_at_peer else ()
         _run(self._session, "enable", place, mode, *remote_option)
@@ -227,8 +231,8 @@ class Mirroring:
             send(start_time=f"1970-01-01T{start}")
 
 
-def _run(session: mirror_steps.Session, *words: str) -> None:
-    argv = ["rbd", "mirror", "pool", *words]
+def _run(session: mirror_steps.Session, *subcommand: str) -> None:
+    argv = ["rbd", "mirror", "pool", *subcommand]
     session.run_change(" ".join(argv), lambda: program.run(argv, _SECONDS))
 
 
@@ -260,7 +264,7 @@ class _Peers(mirror_steps.Peers):
         }
         # A peer's daemon lists itself as tx-only. We receive nothing from such a peer yet.
         sending_uuids = {
-            peer["uuid"] for peer in self._listed() if peer.get("direction") != "tx-only"
+            peer["uuid"] for peer in self._list_peers() if peer.get("direction") != "tx-only"
         }
         if sites <= known_sites or sending_uuids - {peer["uuid"] for peer in recorded_peers}:
             # If somebody else has added a peer, Ceph itself refuses the token of any other peer.
@@ -272,11 +276,13 @@ class _Peers(mirror_steps.Peers):
             )
 
     def uuids(self) -> list[str]:
-        return [str(peer["uuid"]) for peer in self._listed()]
+        return [str(peer["uuid"]) for peer in self._list_peers()]
 
     def usable_uuids(self) -> list[str]:
         """Return the peers whose credentials Ceph has. The record's `id` is the pool's id."""
-        return list(peer_credentials(self.session.client, self.record.values["id"], self._listed()))
+        return list(
+            peer_credentials(self.session.client, self.record.values["id"], self._list_peers())
+        )
 
     def try_token(self, token: Mapping[str, str]) -> None:
         own_sites = {
@@ -285,7 +291,7 @@ class _Peers(mirror_steps.Peers):
         }
         mirror_access.run_in_child(partial(_try_token, self.name, token, own_sites))
 
-    def _listed(self) -> list[Entry]:
+    def _list_peers(self) -> list[Entry]:
         return list(query(self.name, "info").get("peers") or ())
 
     def remove(self, uuid: str) -> None:
@@ -299,18 +305,11 @@ class _Peers(mirror_steps.Peers):
         self.session.run_change(" ".join(argv), lambda: _import(argv, wanted))
         if self.session.check:
             return ""
-        peer = self._listed()[0]  # Ceph imports a token only for the pool's first peer
+        peer = self._list_peers()[0]  # Ceph imports a token only for the pool's first peer
         # The peer's daemon may have registered itself before. The import keeps that entry.
-        if peer["client_name"] != f"client.{token['client_id']}":
-            _run(
-                self.session,
-                "peer",
-                "set",
-                self.name,
-                peer["uuid"],
-                "client",
-                f"client.{token['client_id']}",
-            )
+        user = f"client.{token['client_id']}"
+        if peer["client_name"] != user:
+            _run(self.session, "peer", "set", self.name, peer["uuid"], "client", user)
         if peer["direction"] not in (direction, "rx-tx"):
             _run(self.session, "peer", "set", self.name, peer["uuid"], "direction", "rx-tx")
         return str(peer["uuid"])
@@ -326,11 +325,13 @@ def _try_token(name: str, token: Mapping[str, str], own_sites: set[str]) -> None
         mirror_access.connect_to_peer(access) as peer,
         mirror_access.open_peer_pool(peer, name) as pool,
     ):
-        first = next(iter(mirror_access.import_binding("rbd").RBD().mirror_peer_list(pool)), None)
-    if token["direction"] == "rx-tx" and first and first["site_name"] not in own_sites:
+        first_peer = next(
+            iter(mirror_access.import_binding("rbd").RBD().mirror_peer_list(pool)), None
+        )
+    if token["direction"] == "rx-tx" and first_peer and first_peer["site_name"] not in own_sites:
         raise HostError(
-            f"the peer's pool has another peer, {first['site_name']}. If that one is gone, run "
-            f"`rbd mirror pool peer remove {quote(name)} {quote(first['uuid'])}` there"
+            f"the peer's pool has another peer, {first_peer['site_name']}. If that one is gone, "
+            f"run `rbd mirror pool peer remove {quote(name)} {quote(first_peer['uuid'])}` there"
         )
 
 
@@ -349,9 +350,9 @@ def _import(argv: Sequence[str], wanted: Entry) -> None:
 
     The token is passed on stdin, so that it does not appear in the process list.
     """
-    failed = f"the token of the Secret {wanted['secret']} was not imported"
+    failure_text = f"the token of the Secret {wanted['secret']} was not imported"
     try:
-        done = subprocess.run(
+        result = subprocess.run(
             argv,
             input=wanted["token"].strip(),
             text=True,
@@ -361,7 +362,7 @@ def _import(argv: Sequence[str], wanted: Entry) -> None:
             **program.start_options("rbd"),
         )
     except subprocess.TimeoutExpired:
-        raise HostError(f"{failed}: the peer's mons or OSDs do not answer") from None
-    if done.returncode:
-        last_lines = " ".join(program.last_output_lines(done.stderr).splitlines()[-2:])
-        raise HostError(f"{failed}. Ceph says: {last_lines}")
+        raise HostError(f"{failure_text}: the peer's mons or OSDs do not answer") from None
+    if result.returncode:
+        last_lines = " ".join(program.last_output_lines(result.stderr).splitlines()[-2:])
+        raise HostError(f"{failure_text}. Ceph says: {last_lines}")

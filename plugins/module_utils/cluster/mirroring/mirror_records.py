@@ -66,7 +66,9 @@ class MirrorRecord:
     def __init__(
         self, client: CephClient, name: str, values: Mapping[str, Any], *, check: bool
     ) -> None:
-        self._client, self._key, self._check = client, f"{TOPIC}{name}", check
+        self._client = client
+        self._key = f"{TOPIC}{name}"
+        self._check = check
         self.values = dict(values)
 
     def get_list(self, part: str) -> list[Any]:

@@ -19,8 +19,9 @@ if TYPE_CHECKING:
 
     Entry = Mapping[str, Any]
 
-_TIMEOUT_SECONDS, _PAUSE_SECONDS = 90.0, 0.5
-_NOT_READY = (errno.EAGAIN, errno.EOPNOTSUPP, errno.ETIMEDOUT)
+_TIMEOUT_SECONDS = 90.0
+_PAUSE_SECONDS = 0.5
+_NOT_READY_ERRNOS = (errno.EAGAIN, errno.EOPNOTSUPP, errno.ETIMEDOUT)
 _NOT_READY_TEXTS = ("No handler found", "is not mirrored", "does not exist", "no such file system")
 """Error texts that the mgr returns until it has received the newest cluster maps."""
 
@@ -29,9 +30,10 @@ class Session:
     """Sends the Ceph commands of one run. `change_log` lists the commands that change something."""
 
     def __init__(self, client: CephClient, *, check: bool) -> None:
-        self.client, self.check = client, check
+        self.client = client
+        self.check = check
         self.change_log: list[str] = []
-        self._retry_deadline = 0.0
+        self._retry_deadline: float | None = None
 
     def run_change(self, text: str, action: Callable[[], object]) -> None:
         """Run `action`, except in check mode, and add its description `text` to `change_log`."""
@@ -40,8 +42,10 @@ class Session:
         self.change_log.append(text)
 
     def change_via_mgr(self, prefix: str, **arguments: object) -> None:
-        given = {name: value for name, value in arguments.items() if value != ""}
-        self.run_change(Command(prefix, given).command_line, lambda: self.ask_mgr(prefix, **given))
+        non_empty = {name: value for name, value in arguments.items() if value != ""}
+        self.run_change(
+            Command(prefix, non_empty).command_line, lambda: self.ask_mgr(prefix, **non_empty)
+        )
 
     def ask_mgr(self, prefix: str, **arguments: Any) -> Any:  # noqa: ANN401 - JSON
         """Send a command to the mgr and return the answer. Retry while the mgr is not ready.
@@ -54,7 +58,8 @@ class Session:
             except CephError as error:  # noqa: PERF203 - it is tried again
                 if self.check and _is_not_ready(error) and error.is_refusal:
                     return {}  # the mgr module may be off; only a run without check mode enables it
-                self._retry_deadline = self._retry_deadline or time.monotonic() + _TIMEOUT_SECONDS
+                if self._retry_deadline is None:
+                    self._retry_deadline = time.monotonic() + _TIMEOUT_SECONDS
                 if not _is_not_ready(error) or time.monotonic() > self._retry_deadline:
                     raise
                 time.sleep(_PAUSE_SECONDS)
@@ -65,7 +70,9 @@ class Session:
 
 
 def _is_not_ready(error: CephError) -> bool:
-    return error.errno in _NOT_READY or any(text in error.message for text in _NOT_READY_TEXTS)
+    return error.errno in _NOT_READY_ERRNOS or any(
+        text in error.message for text in _NOT_READY_TEXTS
+    )
 
 
 class Peers(ABC):
@@ -83,7 +90,9 @@ class Peers(ABC):
     """
 
     def __init__(self, session: Session, name: str, record: mirror_records.MirrorRecord) -> None:
-        self.session, self.name, self.record = session, name, record
+        self.session = session
+        self.name = name
+        self.record = record
 
     @abstractmethod
     def parse(self, wanted: Entry) -> dict[str, str]:
@@ -148,8 +157,8 @@ class Peers(ABC):
 
     def _remove_others(self, sites: set[str]) -> None:
         """Remove the peers that we added for other sites than these, unless they are `kept`."""
-        leaving = (peer for peer in self.record.get_list("peers") if peer["site"] not in sites)
-        removable_uuids = {peer["uuid"] for peer in leaving if not peer["kept"]}
+        unwanted = (peer for peer in self.record.get_list("peers") if peer["site"] not in sites)
+        removable_uuids = {peer["uuid"] for peer in unwanted if not peer["kept"]}
         for uuid in sorted(removable_uuids & set(self.uuids())):
             self.remove(uuid)
 
@@ -163,8 +172,10 @@ class Peers(ABC):
             ) from error
 
     def _is_imported(self, wanted: Entry, token: Mapping[str, str]) -> bool:
-        listed = self.record.get_list("peers")
-        return any(_stored_peer(wanted, token, uuid) in listed for uuid in self.usable_uuids())
+        recorded_peers = self.record.get_list("peers")
+        return any(
+            _stored_peer(wanted, token, uuid) in recorded_peers for uuid in self.usable_uuids()
+        )
 
     def _import(self, wanted: Entry, token: Mapping[str, str]) -> None:
         others = [
@@ -176,5 +187,5 @@ class Peers(ABC):
 
 
 def _stored_peer(wanted: Entry, token: Mapping[str, str], uuid: str) -> dict[str, Any]:
-    given = {name: wanted[name] for name in ("secret", "digest", "kept")}
-    return {**given, "site": token["site"], "uuid": uuid}
+    fields = {name: wanted[name] for name in ("secret", "digest", "kept")}
+    return {**fields, "site": token["site"], "uuid": uuid}

@@ -71,8 +71,8 @@ def parse(secret: str, token: str, fields: Sequence[str]) -> dict[str, str]:
         decoded = json.loads(base64.b64decode(token))
         if all(decoded[name] and isinstance(decoded[name], str) for name in fields):
             return {name: decoded[name] for name in fields}
-    what = "filesystem" if "filesystem" in fields else "pool"
-    raise HostError(f"the Secret {secret} has no token of a {what}. Copy it again from the peer")
+    kind = "filesystem" if "filesystem" in fields else "pool"
+    raise HostError(f"the Secret {secret} has no token of a {kind}. Copy it again from the peer")
 
 
 def is_reachable(mon_host: str, seconds: float) -> bool:
@@ -101,10 +101,9 @@ def lacks_pool_user(client: CephClient) -> bool:
 
 def create_pool_user(client: CephClient, key_type: str) -> None:
     """Create the Ceph user of pool peers. Ignore `key_type` if Ceph has only one type of key."""
-    can_choose_type = key_type and cephx_keys.accepted_types(
-        client.command("quorum_status")["monmap"]
-    )
-    key_type_argument: dict[str, Any] = {"key_type": key_type} if can_choose_type else {}
+    key_type_argument: dict[str, Any] = {}
+    if key_type and cephx_keys.accepted_types(client.command("quorum_status")["monmap"]):
+        key_type_argument["key_type"] = key_type
     cephx_keys.retry_while_type_refused(
         lambda: client.command(
             "auth get-or-create", entity=RBD_PEER_USER, caps=_POOL_CAPS, **key_type_argument

@@ -71,7 +71,7 @@ def query(client: CephClient, answers: Entry, seconds: float) -> dict[str, Any]:
 class _FactGatherer:
     def __init__(self, client: CephClient, answers: Entry, seconds: float) -> None:
         self._client, self._answers = client, answers
-        self._until = time.monotonic() + seconds
+        self._deadline = time.monotonic() + seconds
         self._keys = {user["entity"]: user.get("key") for user in answers["auth ls"]["auth_dump"]}
         self._caps = {
             user["entity"]: user.get("caps", {}) for user in answers["auth ls"]["auth_dump"]
@@ -84,38 +84,38 @@ class _FactGatherer:
         states = {}
         with ThreadPoolExecutor(_MAX_THREADS) as threads:
             rbd_queries = {
-                name: threads.submit(self._ask_rbd, name.partition("/")[2])
+                name: threads.submit(self._rbd_info_and_summary, name.partition("/")[2])
                 for name in records
                 if name.startswith(mirror_records.POOL)
             }
             for name, record in records.items():
                 ceph_name = name.partition("/")[2]
-                read = (
-                    partial(self._pool, ceph_name, rbd_queries[name].result)
-                    if name in rbd_queries
-                    else partial(self._filesystem, ceph_name)
-                )
-                token = self._token_digest("" if name in rbd_queries else ceph_name, record)
+                if name in rbd_queries:
+                    read = partial(self._pool_state, ceph_name, rbd_queries[name].result)
+                    token = self._token_digest(record)
+                else:
+                    read = partial(self._filesystem_state, ceph_name)
+                    token = self._token_digest(record, filesystem=ceph_name)
                 checked = mirror_copies.format_time(time.time())
-                states[name] = {"checked": checked, "token": token, **_or_error(read, record)}
+                states[name] = {"checked": checked, "token": token, **_state_or_error(read, record)}
         self._probes.run_and_store_in(states)
         return states
 
-    def _token_digest(self, filesystem: str, record: Entry) -> str:
+    def _token_digest(self, record: Entry, filesystem: str = "") -> str:
         """Return the digest of our own bootstrap token. `filesystem` is "" for the pools' token."""
         key = self._keys.get(FS_MIRROR_USER if filesystem else RBD_PEER_USER)
         namespace = record.get("cluster_namespace", "")
-        return (
-            owned.digest(mirror_tokens.build(self._mons, key, filesystem, namespace)) if key else ""
-        )
+        if not key:
+            return ""
+        return owned.digest(mirror_tokens.build(self._mons, key, filesystem, namespace))
 
     def _seconds_left(self) -> float:
-        left = self._until - time.monotonic()
+        left = self._deadline - time.monotonic()
         if left <= 0:
             raise HostError("not asked, the cluster is too slow")
         return left
 
-    def _ask_rbd(self, place: str) -> tuple[Entry, Entry]:
+    def _rbd_info_and_summary(self, place: str) -> tuple[Entry, Entry]:
         info = mirror_pools.query(place, "info", self._seconds_left())
         if info["mode"] in (mirror_pools.DISABLED, mirror_pools.INIT_ONLY):
             return info, {}
@@ -130,7 +130,7 @@ class _FactGatherer:
             self._mgr_answer_cache[key] = self._client.command(prefix, target="mgr", **arguments)
         return self._mgr_answer_cache[key]
 
-    def _pool(
+    def _pool_state(
         self, place: str, wait_for_rbd: Callable[[], tuple[Entry, Entry]], record: Entry
     ) -> dict[str, Any]:
         info, summary = wait_for_rbd()
@@ -155,12 +155,12 @@ class _FactGatherer:
             "schedules": schedules,
         }
 
-    def _filesystem(self, name: str, record: Entry) -> dict[str, Any]:
+    def _filesystem_state(self, name: str, record: Entry) -> dict[str, Any]:
         peers = mirror_filesystems.peers_in(self._answers["fs dump"], name)
         if peers is None:
             return {"drifted": ["it is off"]}
         paths = {schedule["path"] for schedule in record.get("schedules") or ()}
-        listed = {
+        schedules_by_path = {
             path: snapshot_schedules.query(self._ask_mgr, name, path) for path in sorted(paths)
         }
         recorded_paths = record.get("directories") or ()
@@ -171,7 +171,7 @@ class _FactGatherer:
                 for path in recorded_paths
                 if path not in directories
             ),
-            *snapshot_schedules.drift(record, listed),
+            *snapshot_schedules.drift(record, schedules_by_path),
             *self._missing_caps(name),
         ]
         daemons = self._ask_mgr(f"{mirror_filesystems.MIRROR} daemon status")
@@ -183,7 +183,9 @@ class _FactGatherer:
             "daemons": daemons,
             "directories": directories,
             "peers": {uuid: _NO_KEY for uuid in peers if uuid not in accesses},
-            "schedules": [schedule for schedules in listed.values() for schedule in schedules],
+            "schedules": [
+                schedule for schedules in schedules_by_path.values() for schedule in schedules
+            ],
         }
 
     def _directories(self, name: str, recorded_paths: Sequence[str]) -> list[str]:
@@ -197,8 +199,8 @@ class _FactGatherer:
 
     def _missing_caps(self, name: str) -> Iterator[str]:
         caps = self._caps.get(FS_MIRROR_USER)
-        granted = map(str.strip, (caps or {}).get("mds", "").split(","))
-        if caps is not None and f"allow rwps fsname={name}" not in granted:
+        mds_caps = map(str.strip, (caps or {}).get("mds", "").split(","))
+        if caps is not None and f"allow rwps fsname={name}" not in mds_caps:
             yield "the user of its token may not write to it"
 
 
@@ -259,7 +261,7 @@ def _lost_peers(record: Entry, uuids: Collection[str]) -> Iterator[str]:
     return (peer["secret"] for peer in record.get("peers") or () if peer["uuid"] not in uuids)
 
 
-def _or_error(read: Callable[[Entry], dict[str, Any]], record: Entry) -> dict[str, Any]:
+def _state_or_error(read: Callable[[Entry], dict[str, Any]], record: Entry) -> dict[str, Any]:
     try:
         return read(record)
     except (CephError, HostError) as error:

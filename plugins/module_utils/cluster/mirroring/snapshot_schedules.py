@@ -91,7 +91,9 @@ class Schedules:
         If we shortened that retention, Ceph would delete snapshots that somebody wants to keep.
         """
         for rule in wanted:
-            count = 0 if _has_rule(recorded_rules, rule) else count_of(rule, self._listed(rule))
+            if _has_rule(recorded_rules, rule):
+                continue
+            count = count_of(rule, self._read_schedules(rule))
             if count not in (0, rule["count"]):
                 raise HostError(
                     f"somebody else has given {rule['path']} the retention "
@@ -113,7 +115,7 @@ class Schedules:
             self._set_retention(entry, entry["count"])
         for entry in record.get("retention") or ():
             if not _has_rule(wanted["retention"], entry):
-                self._set_retention(entry, 0)
+                self._set_retention(entry, count=0)
         for entry in record.get("schedules") or ():
             if entry not in wanted["schedules"]:
                 self._remove(
@@ -123,7 +125,8 @@ class Schedules:
 
     def _add(self, schedule: Entry) -> None:
         """Add a schedule if it is missing, or activate it if Ceph has stopped it."""
-        matches, interval = matching(schedule, self._listed(schedule)), schedule["interval"]
+        matches = matching(schedule, self._read_schedules(schedule))
+        interval = schedule["interval"]
         if not matches:
             self._send_command("add", schedule, snap_schedule=interval, start=schedule["start"])
         elif not any(match["active"] for match in matches):
@@ -131,22 +134,23 @@ class Schedules:
 
     def _remove(self, schedule: Entry, wanted_schedules: Sequence[Entry]) -> None:
         """Remove Ceph's schedules that match `schedule`, unless a wanted one matches them too."""
-        for existing in matching(schedule, self._listed(schedule)):
+        for existing in matching(schedule, self._read_schedules(schedule)):
             if not any(matching(other, [existing]) for other in wanted_schedules):
                 self._send_command(
                     "remove", schedule, repeat=existing["schedule"], start=existing["start"]
                 )
 
     def _set_retention(self, rule: Entry, count: int) -> None:
-        before = count_of(rule, self._listed(rule))
-        if before == count:
+        """Set how many snapshots Ceph keeps for the rule's period. 0 removes the rule."""
+        old_count = count_of(rule, self._read_schedules(rule))
+        if old_count == count:
             return
-        self._send_retention_command("remove", rule, before)  # Ceph cannot replace a rule
+        self._send_retention_command("remove", rule, old_count)  # Ceph cannot replace a rule
         try:
             self._send_retention_command("add", rule, count)
         except CephError:
             # Restore the old rule. Without it, Ceph would prune the snapshots that it retained.
-            self._send_retention_command("add", rule, before)
+            self._send_retention_command("add", rule, old_count)
             raise
 
     def _send_retention_command(self, verb: str, rule: Entry, count: int) -> None:
@@ -154,7 +158,7 @@ class Schedules:
             spec = f"{count}{rule['period']}"
             self._send_command(f"retention {verb}", rule, retention_spec_or_period=spec)
 
-    def _listed(self, item: Entry) -> list[Entry]:
+    def _read_schedules(self, item: Entry) -> list[Entry]:
         return query(self._session.ask_mgr, self._filesystem, item["path"])
 
     def _send_command(self, verb: str, item: Entry, **arguments: str) -> None:

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 
     Request = Mapping[str, Any]
 
-_INCOMPLETE = ("degraded", "recover", "stale", "unfound")
+_INCOMPLETE_STATE_PARTS = ("degraded", "recover", "stale", "unfound")
 
 
 class Checks:
@@ -43,7 +43,9 @@ class Checks:
     def __init__(
         self, client: CephClient, requests: Mapping[str, Request], dump: Mapping[str, Any]
     ) -> None:
-        self._client, self.requests, self.dump = client, requests, dump
+        self._client = client
+        self.requests = requests
+        self.dump = dump
         self.osds = {osd["osd"]: osd for osd in dump["osds"]}
 
     def old_osd(self, request: Request) -> Mapping[str, Any] | None:
@@ -83,12 +85,8 @@ class Checks:
 
     @cached_property
     def _safe_to_destroy(self) -> list[int]:
-        return (
-            spare_osds.safe_to_destroy(
-                self._client, [request["id"] for request in self._removal_requests]
-            )
-            or []
-        )
+        osd_ids = [request["id"] for request in self._removal_requests]
+        return spare_osds.safe_to_destroy(self._client, osd_ids) or []
 
     @cached_property
     def _incomplete_states(self) -> list[str]:
@@ -100,7 +98,7 @@ class Checks:
         return [
             state
             for state in stoppable.pg_counts(self._client)
-            if _is_inactive(state) or any(word in state for word in _INCOMPLETE)
+            if _is_inactive(state) or any(part in state for part in _INCOMPLETE_STATE_PARTS)
         ]
 
     def _blocker_during_recovery(self, request: Request) -> str:
@@ -154,14 +152,12 @@ class Checks:
         any moment. Raise CephError if Ceph does not answer, so that a missing answer is not
         reported as a refusal.
         """
-        others = self.maintenances
+        stopping_hosts = (request, *self.maintenances)
         for kind, field in (("osd", "osds"), ("mon", "mons"), ("mds", "mds")):
-            ids = sorted(
-                {name for maintenance in (request, *others) for name in maintenance.get(field, ())}
-            )
-            why = self._why_not_stop(kind, ids) if request.get(field) else ""
-            if why:
-                yield f"{', '.join(f'{kind}.{name}' for name in ids)} may not stop: {why}"
+            ids = sorted({name for host in stopping_hosts for name in host.get(field, ())})
+            reason = self._why_not_stop(kind, ids) if request.get(field) else ""
+            if reason:
+                yield f"{', '.join(f'{kind}.{name}' for name in ids)} may not stop: {reason}"
 
     def _why_not_stop(self, kind: str, ids: list[Any]) -> str:
         if kind == "osd":
@@ -220,5 +216,5 @@ def _states(checks: Checks, *, has_mgr: bool) -> Iterator[tuple[str, RequestFact
         if key.startswith("host/") and request.get("goal") == "maintenance":
             yield key, checks.maintenance_state(request)
         elif key.startswith("osd/") and checks.old_osd(request):
-            why = checks.why_not_destroy(request) if has_mgr else "no mgr is active"
-            yield key, {"objection": why}
+            reason = checks.why_not_destroy(request) if has_mgr else "no mgr is active"
+            yield key, {"objection": reason}

@@ -31,7 +31,7 @@ if TYPE_CHECKING:
     from ...ceph.ceph_client import CephClient
     from ...shared.removal_arguments import RetirementAction, RetirementOrder
 
-_DESTROYING = ("remove", "replace")
+_DESTROYING_GOALS = ("remove", "replace")
 
 
 class DecommissionCommand:
@@ -42,7 +42,9 @@ class DecommissionCommand:
     """
 
     def __init__(self, client: CephClient, order: RetirementOrder, *, check: bool) -> None:
-        self._client, self._order, self._check = client, order, check
+        self._client = client
+        self._order = order
+        self._check = check
         self._key = order["key"]
         self._users: list[str] = order.get("users") or []
         requests = stored_requests.read_all(client)  # all stored requests, by key
@@ -53,10 +55,10 @@ class DecommissionCommand:
 
     def objection(self) -> str:
         """Return why the OSD must not be stopped and destroyed now, or an empty text."""
-        if self._request.get("goal") not in _DESTROYING or not self._old_osd:
+        if self._request.get("goal") not in _DESTROYING_GOALS or not self._old_osd:
             return f"{self._key}: the request or its OSD is gone"
-        why = self._checks.why_not_destroy(self._request)
-        return f"osd.{self._request['id']}: {why}" if why else ""
+        reason = self._checks.why_not_destroy(self._request)
+        return f"osd.{self._request['id']}: {reason}" if reason else ""
 
     def store(self) -> None:
         """Store a new or changed request. Raise RefusedError if it is unsafe or comes too late."""
@@ -68,14 +70,14 @@ class DecommissionCommand:
         elif request["goal"] == "drain" and self._request.get("noout"):
             # The maintenance is over. If the host dies now, Ceph must be free to restore its data.
             self._unset_noout()
-            self._put({**request, "noout": False})
+            self._store_request({**request, "noout": False})
         else:
-            self._put(request)
+            self._store_request(request)
 
     def _begin_maintenance(self, request: Mapping[str, Any]) -> None:
         """Check that the host's daemons may stop, store the request, and set `noout`."""
-        why = "" if request["force"] else "; ".join(self._checks.reasons_not_to_stop(request))
-        if why:
+        reason = "" if request["force"] else "; ".join(self._checks.reasons_not_to_stop(request))
+        if reason:
             other_hosts = {maintenance.get("host", "") for maintenance in self._checks.maintenances}
             other_hosts -= {request.get("host"), ""}
             remedy = (
@@ -84,9 +86,11 @@ class DecommissionCommand:
                 else "Wait until the cluster has recovered, add the daemons that it lacks "
                 "(for an MDS: activeStandby), or use --force"
             )
-            raise RefusedError(f"{why}. {remedy}")
+            raise RefusedError(f"{reason}. {remedy}")
         is_noout_set_by_us = bool(self._request.get("noout"))
-        self._put({**request, "epoch": self._checks.dump["epoch"], "noout": is_noout_set_by_us})
+        self._store_request(
+            {**request, "epoch": self._checks.dump["epoch"], "noout": is_noout_set_by_us}
+        )
         self.set_noout()
 
     def forget(self) -> None:
@@ -117,7 +121,7 @@ class DecommissionCommand:
         while data is moving. The caller must do that check first, and then stop the OSD.
         """
         request = self._request
-        if request.get("goal") not in _DESTROYING or request["done"]:
+        if request.get("goal") not in _DESTROYING_GOALS or request["done"]:
             return
         if self._old_osd and self._old_osd["in"]:
             raise RefusedError(f"osd.{request['id']} was marked in again, so it is not destroyed")
@@ -134,21 +138,22 @@ class DecommissionCommand:
             self._send("osd purge-actual", id=osd, yes_i_really_mean_it=True)
         if self._request["source"] == "node gone":
             self._remove_empty_bucket()
-        self._set_request_field("done")
+        self._set_request_flag("done")
 
     def note_wipe(self) -> None:
-        self._set_request_field("wiped")
+        self._set_request_flag("wiped")
 
     def finish_replacement(self) -> None:
         """Once the new OSD is up, set its weight and mark the request as done."""
         new_osd = self._checks.osds.get(self._request.get("id"))
-        if new_osd and new_osd["up"] and not self._old_osd and not self._request["done"]:
+        is_replaced = new_osd and new_osd["up"] and not self._old_osd
+        if is_replaced and not self._request["done"]:
             self._set_weight()
             # A finished request names the old disk, but a rebuild leaves none.
             if self._request["source"] == "rebuild" and not self._request.get("claim"):
                 self.forget()
             else:
-                self._set_request_field("done")
+                self._set_request_flag("done")
 
     def set_noout(self) -> None:
         """Set `noout` on the CRUSH bucket of a host in maintenance, if the flag is missing.
@@ -159,7 +164,7 @@ class DecommissionCommand:
         """
         bucket = self._request.get("bucket")
         if bucket and self._request["goal"] == "maintenance" and not self._checks.has_noout(bucket):
-            self._set_request_field("noout")
+            self._set_request_flag("noout")
             self._send("osd set-group", flags="noout", who=[bucket])
 
     def hand_over(self) -> None:
@@ -180,7 +185,7 @@ class DecommissionCommand:
             self._remove_empty_bucket()
             for user in self._users:
                 self._send("auth rm", entity=user)
-            self._set_request_field("done")
+            self._set_request_flag("done")
 
     def _unset_noout(self) -> None:
         if self._request["noout"] and self._checks.has_noout(self._request["bucket"]):
@@ -196,11 +201,11 @@ class DecommissionCommand:
         if weight is not None:
             self._send("osd crush reweight", name=f"osd.{self._request['id']}", weight=weight)
 
-    def _set_request_field(self, field: str) -> None:
+    def _set_request_flag(self, field: str) -> None:
         if self._request:
-            self._put({**self._request, field: True})
+            self._store_request({**self._request, field: True})
 
-    def _put(self, request: Mapping[str, Any]) -> None:
+    def _store_request(self, request: Mapping[str, Any]) -> None:
         if request != self._request:
             self.change_log.append(f"config-key set {stored_requests.PREFIX}{self._key}")
             if not self._check:

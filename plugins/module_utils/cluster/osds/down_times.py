@@ -1,8 +1,8 @@
 """Finds out since when OSDs are down.
 
 The OSD map has a `down_stamp` for each OSD. But an OSD that stops cleanly declares itself dead in
-the same epoch, and the mons then keep the stamp of its outage before. For such an OSD, the time is
-that of the map in which it went down.
+the same epoch, and the mons then keep the stamp of its previous outage. For such an OSD, the time
+is that of the map in which it went down.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     Json = Mapping[str, Any]
 
 _KEPT_MAPS = 500  # the default of mon_min_osdmap_epochs
-_MOST_MAPS_READ = 3  # each may have megabytes
+_MAX_MAPS_READ = 3  # each may have megabytes
 
 
 def from_stamps(dump: Json) -> dict[int, float]:
@@ -47,7 +47,7 @@ def query(client: CephClient, dump: Json | None) -> dict[int, float]:
         if _has_declared_itself_dead(osd, info)
     }
     time_by_epoch = {}
-    for epoch in sorted(set(epoch_by_osd.values()))[:_MOST_MAPS_READ]:
+    for epoch in sorted(set(epoch_by_osd.values()))[:_MAX_MAPS_READ]:
         with suppress(CephError):
             old_map = dump if epoch == dump["epoch"] else client.command("osd dump", epoch=epoch)
             if (time := _unix_time(old_map.get("modified"))) is not None:

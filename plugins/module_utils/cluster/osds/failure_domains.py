@@ -29,7 +29,9 @@ class Crush:
         If the CRUSH `rules` have different failure domains, use the smallest. Without rules, use
         the host. An OSD that is in no bucket of such a type is alone in its domain.
         """
-        types = {name for rule in rules for name in _separated_types(self._steps[rule])} or {"host"}
+        types = {name for rule in rules for name in _separated_types(self._steps[rule])}
+        if not types:
+            types = {"host"}
         node = self._nodes.get(osd)
         while node and node["type"] not in types:
             node = self._nodes.get(self._parents.get(node["id"]))
@@ -38,18 +40,18 @@ class Crush:
     def sites(self, rule: int, type_id: int) -> Mapping[int, int]:
         """Map each OSD that the rule can choose to the id of its bucket of this type."""
         if (rule, type_id) not in self._sites:
-            nodes = (node for root in self._roots(rule) for node in self._subtree(root))
-            self._sites[rule, type_id] = {
-                osd: node["id"]
-                for node in nodes
-                if node["type_id"] == type_id
-                for osd in self._osds_in(node)
-            }
+            site_by_osd: dict[int, int] = {}
+            for root in self._roots(rule):
+                for node in self._subtree(root):
+                    if node["type_id"] == type_id:
+                        site_by_osd.update(dict.fromkeys(self._osds_in(node), node["id"]))
+            self._sites[rule, type_id] = site_by_osd
         return self._sites[rule, type_id]
 
     def _roots(self, rule: int) -> list[Node]:
-        taken = (step["item_name"] for step in self._steps[rule] if step["op"] == "take")
-        names = {name.partition("~")[0] for name in taken}  # "default~ssd" is for one device class
+        take_targets = (step["item_name"] for step in self._steps[rule] if step["op"] == "take")
+        # A target such as "default~ssd" is for one device class.
+        names = {name.partition("~")[0] for name in take_targets}
         return [node for node in self._nodes.values() if node["name"] in names]
 
     def _osds_in(self, bucket: Node) -> list[int]:
@@ -67,8 +69,8 @@ def _separated_types(steps: Sequence[Mapping[str, Any]]) -> Iterator[str]:
     A step that picks one item inside each bucket of the previous step spreads nothing. A rule that
     picks several OSDs in each host has the failure domain `host`.
     """
-    for before, step in zip(steps, steps[1:]):
-        only_descends = before["op"].startswith("choose") and (
+    for previous_step, step in zip(steps, steps[1:]):
+        only_descends = previous_step["op"].startswith("choose") and (
             step.get("num") == 1 or step.get("type") == "osd"
         )
         if step["op"].startswith("choose") and not only_descends:

@@ -13,8 +13,8 @@ if TYPE_CHECKING:
     from ...ceph.ceph_client import CephClient
 
 _COMMAND = "osd df"
-_KIB_OF_TIB = 1024**3
-_GROWN = 1.01
+_KIB_PER_TIB = 1024**3
+_GROWTH_THRESHOLD = 1.01
 """An OSD counts as grown if its size is more than 1 % above its CRUSH weight, as in Rook.
 
 A smaller difference is ignored. It may come from Ceph's rounding, and correcting it would
@@ -44,11 +44,13 @@ def parse_osd_df(nodes: list[object]) -> list[dict[str, Any]]:
     use).
     """
     osds = (_osd(node) for node in nodes if isinstance(node, dict))
-    return [osd for osd in osds if osd and 0 < osd["weight"] * _GROWN < osd["size"]]
+    return [osd for osd in osds if osd and 0 < osd["weight"] * _GROWTH_THRESHOLD < osd["size"]]
 
 
 def _osd(node: dict[str, Any]) -> dict[str, Any] | None:
-    osd, kib, weight = (node.get(name) for name in ("id", "kb", "crush_weight"))
+    osd = node.get("id")
+    kib = node.get("kb")
+    weight = node.get("crush_weight")
     if not isinstance(osd, int) or not isinstance(kib, int) or not isinstance(weight, (int, float)):
         return None
-    return {"id": osd, "weight": float(weight), "size": kib / _KIB_OF_TIB}
+    return {"id": osd, "weight": float(weight), "size": kib / _KIB_PER_TIB}

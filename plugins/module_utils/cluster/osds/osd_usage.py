@@ -45,7 +45,9 @@ def parse(nodes: Sequence[Mapping[str, Any]]) -> dict[str, dict[str, int]]:
     """
     used_kib_by_class: Counter[str] = Counter()
     pgs_by_class: Counter[str] = Counter()
-    for node in (node for node in nodes if node["kb"]):
+    for node in nodes:
+        if not node["kb"]:
+            continue
         used_kib_by_class[node.get("device_class", "")] += node["kb_used"]
         pgs_by_class[node.get("device_class", "")] += node["pgs"]
 

@@ -80,10 +80,13 @@ class PgCopies:
     def stop_risks(self, osd: int, stopping: Collection[int]) -> dict[str, StopRisk]:
         """Return the PGs that make it unsafe to stop `osd` together with the OSDs in `stopping`."""
         stopped = {osd, *stopping}
-        groups = self._pgs_by_osd[osd].items()
-        return {name: danger for name, pg in groups if (danger := self._danger(pg, stopped))}
+        risks = {}
+        for pgid, pg in self._pgs_by_osd[osd].items():
+            if risk := self._stop_risk(pg, stopped):
+                risks[pgid] = risk
+        return risks
 
-    def _danger(self, pg: _PlacementGroup, stopped: Collection[int]) -> StopRisk | None:
+    def _stop_risk(self, pg: _PlacementGroup, stopped: Collection[int]) -> StopRisk | None:
         if pg.pool not in self._pools:
             return StopRisk.NO_POOL
         if pg.states & {"stale", "unknown"}:
@@ -114,15 +117,21 @@ class PgCopies:
         """
         site_of = self._crush.sites(pool["crush_rule"], pool["peering_crush_bucket_barrier"])
         sites = {site_of[osd] for osd in copies if osd in site_of}
-        mandatory = {pool["peering_crush_bucket_mandatory_member"]} - {_NO_ITEM}
-        return len(sites) >= pool["peering_crush_bucket_count"] and mandatory <= sites
+        mandatory_site = pool["peering_crush_bucket_mandatory_member"]
+        has_mandatory_site = mandatory_site == _NO_ITEM or mandatory_site in sites
+        return len(sites) >= pool["peering_crush_bucket_count"] and has_mandatory_site
 
 
 def _parse(report: Mapping[str, Any]) -> _PlacementGroup:
-    states, copies = frozenset(report["state"].split("+")), report["acting"]
+    states = frozenset(report["state"].split("+"))
+    copies = report["acting"]
     if states & _MAY_LACK_OBJECTS:
-        whole = set(report["avail_no_missing"])  # "7" for a copy, "7(2)" for the third shard
-        copies = [osd for shard, osd in enumerate(copies) if whole & {f"{osd}", f"{osd}({shard})"}]
+        complete = set(report["avail_no_missing"])  # "7" for a copy, "7(2)" for the third shard
+        copies = [
+            osd
+            for shard, osd in enumerate(copies)
+            if str(osd) in complete or f"{osd}({shard})" in complete
+        ]
     return _PlacementGroup(
         pool=int(report["pgid"].partition(".")[0]),
         states=states,

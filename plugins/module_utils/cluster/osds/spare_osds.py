@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from ...ceph.ceph_client import CephClient
 
 _COMMAND = "osd safe-to-destroy"
-_NEW = "new"
+_NEW_STATE = "new"
 """The state of an OSD that never came up. It has no data yet, and the cluster may still need it."""
 
 
@@ -24,7 +24,7 @@ def candidates(osd_dump: Mapping[str, Any]) -> list[int]:
     return [
         int(osd["osd"])
         for osd in osd_dump["osds"]
-        if not osd["up"] and not osd["in"] and _NEW not in (osd.get("state") or ())
+        if not osd["up"] and not osd["in"] and _NEW_STATE not in (osd.get("state") or ())
     ]
 
 
@@ -35,13 +35,13 @@ def query(client: CephClient, dump: object, mgrs: object) -> list[int] | None:
     """
     if not isinstance(dump, dict):
         return None
-    wanted = candidates(dump)
-    if not wanted:
+    down_and_out = candidates(dump)
+    if not down_and_out:
         return []
     if not isinstance(mgrs, dict) or not mgrs.get("available"):
         return None
-    safe = safe_to_destroy(client, wanted)
-    return None if safe is None else [osd for osd in safe if osd in wanted]
+    safe = safe_to_destroy(client, down_and_out)
+    return None if safe is None else [osd for osd in safe if osd in down_and_out]
 
 
 def safe_to_destroy(client: CephClient, osds: Sequence[int]) -> list[int] | None:

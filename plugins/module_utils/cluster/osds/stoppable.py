@@ -30,8 +30,8 @@ _MAX_PGS_SHOWN = 5
 _MAX_UNDERSIZED_PGS = 5000
 """How many undersized PGs we list at once. Each takes 2.5 kB, and the mgr is blocked meanwhile."""
 
-_NO_ANSWER = (CephError, AttributeError, KeyError, TypeError, ValueError)
-_CEPHS_DANGERS = {
+_NO_ANSWER_ERRORS = (CephError, AttributeError, KeyError, TypeError, ValueError)
+_RISK_BY_CEPH_FIELD = {
     "unknown_pgs": StopRisk.UNKNOWN,
     "bad_no_pool_pgs": StopRisk.NO_POOL,
     "bad_already_inactive": StopRisk.INACTIVE,
@@ -82,7 +82,7 @@ def check_until_ok(
     try:
         for answer in _Check(client, osd_map).search(osds, max_osds, deadline):
             answers[answer.osd] = answer
-    except _NO_ANSWER as error:
+    except _NO_ANSWER_ERRORS as error:
         unanswered_osd = next((osd for osd in osds if osd not in answers), osds[-1])
         answers[unanswered_osd] = _unanswered(unanswered_osd, error)
     return [answer.result() for answer in answers.values()]
@@ -100,7 +100,7 @@ def check_osds(client: CephClient, osds: Sequence[int]) -> OkToStopResult:
             osd for osd in _osds_in_maintenance(client) if osd not in osds and check.is_up(osd)
         ]
         answer = check.check_copies_and_ask_ceph([*osds, *in_maintenance])
-    except _NO_ANSWER as error:
+    except _NO_ANSWER_ERRORS as error:
         return _unanswered(osds[0], error)
     if in_maintenance and not answer.ok:
         return replace(answer, reason=f"{answer.reason} (a host in maintenance counts as off)")
@@ -125,7 +125,8 @@ class _Check:
     def __init__(self, client: CephClient, osd_map: Mapping[str, Any] | None = None) -> None:
         self._client = client
         osd_map = osd_map or client.command("osd dump")
-        tree, rules = client.command("osd tree"), client.command("osd crush rule dump")
+        tree = client.command("osd tree")
+        rules = client.command("osd crush rule dump")
         # `PgCopies` tracks which OSDs have a copy of each PG. `up_since` has the OSDs that are up.
         self._copies = PgCopies(osd_map, failure_domains.Crush(tree, rules))
         self._osds_with_unread_pgs = set(self._copies.up_since)
@@ -134,11 +135,11 @@ class _Check:
         return osd in self._copies.up_since
 
     def check_copies_and_ask_ceph(self, osds: Sequence[int]) -> OkToStopResult:
-        dangers: dict[str, StopRisk] = {}
+        risks: dict[str, StopRisk] = {}
         for osd in osds:
             self._read_pgs_of(osd)
-            dangers.update(self._copies.stop_risks(osd, osds))
-        return _negative_answer(osds[0], dangers) if dangers else _ask_ceph(self._client, osds)
+            risks.update(self._copies.stop_risks(osd, osds))
+        return _negative_answer(osds[0], risks) if risks else _ask_ceph(self._client, osds)
 
     def search(
         self, waiting: Sequence[int], max_osds: int, deadline: float
@@ -146,10 +147,10 @@ class _Check:
         """Yield an answer for each OSD in `waiting`, until a batch may stop or the time is up."""
         self._read_undersized()
         for index, osd in enumerate(waiting):
-            if dangers := self._dangers(osd, ()):
-                answer = _negative_answer(osd, dangers)
+            if risks := self._stop_risks(osd, stopping=()):
+                answer = _negative_answer(osd, risks)
             else:
-                answer = self._ask_ok_to_stop(
+                answer = self._ask_ceph_for_batch_or_first(
                     self._batch(osd, waiting[index + 1 :], max_osds, deadline)
                 )
             yield answer
@@ -164,22 +165,24 @@ class _Check:
         A failure domain is a set of OSDs here, and depends on the pools that an OSD serves. The
         batch stays inside the failure domain of each of its members.
         """
-        batch, domain = [first], self._copies.failure_domain(first)
+        batch = [first]
+        domain = self._copies.failure_domain(first)
         for osd in others:
             if len(batch) >= max_osds or time.monotonic() > deadline:
                 break
-            if osd in domain and not self._dangers(osd, batch):
+            if osd in domain and not self._stop_risks(osd, batch):
                 common_domain = domain & self._copies.failure_domain(osd)
                 if common_domain.issuperset(batch):
-                    batch, domain = [*batch, osd], common_domain
+                    batch.append(osd)
+                    domain = common_domain
         return batch
 
-    def _ask_ok_to_stop(self, batch: Sequence[int]) -> OkToStopResult:
+    def _ask_ceph_for_batch_or_first(self, batch: Sequence[int]) -> OkToStopResult:
         """Run `osd ok-to-stop` for the batch. If Ceph says no, try its first OSD alone."""
         answer = _ask_ceph(self._client, batch)
         return answer if answer.ok or len(batch) == 1 else _ask_ceph(self._client, batch[:1])
 
-    def _dangers(self, osd: int, stopping: Sequence[int]) -> dict[str, StopRisk]:
+    def _stop_risks(self, osd: int, stopping: Sequence[int]) -> dict[str, StopRisk]:
         """Return the PGs that make it unsafe to stop `osd` together with `stopping`.
 
         Skip reading the OSD's PGs if a PG that was read earlier already blocks the stop.
@@ -199,11 +202,8 @@ class _Check:
         One OSD that is down can block hundreds of others. This saves a command for each of them.
         """
         counts = pg_counts(self._client)
-        if (
-            0
-            < sum(counts[state] for state in counts if "undersized" in state)
-            <= _MAX_UNDERSIZED_PGS
-        ):
+        undersized_count = sum(counts[state] for state in counts if "undersized" in state)
+        if 0 < undersized_count <= _MAX_UNDERSIZED_PGS:
             listing = self._client.command("pg ls", target="mgr", states=["undersized"])
             self._copies.add(_reports(listing))
 
@@ -234,17 +234,18 @@ def _ask_ceph(client: CephClient, osds: Sequence[int]) -> OkToStopResult:
         if report["ok_to_stop"] is True and set(osds) <= set(report["osds"]):
             return OkToStopResult(osds[0], ok=True, osds=tuple(osds))
     # A PG can be in two of Ceph's lists. In reverse order, the earlier and more telling one wins.
-    listed = reversed(_CEPHS_DANGERS.items())
-    return _negative_answer(
-        osds[0], {pg: danger for key, danger in listed for pg in report.get(key, ())}
-    )
+    risks = {}
+    for field, risk in reversed(_RISK_BY_CEPH_FIELD.items()):
+        for pg in report.get(field, ()):
+            risks[pg] = risk
+    return _negative_answer(osds[0], risks)
 
 
-def _negative_answer(osd: int, dangers: Mapping[str, StopRisk]) -> OkToStopResult:
-    for danger in StopRisk:
-        if pgs := [pg for pg in dangers if dangers[pg] is danger]:
+def _negative_answer(osd: int, risks: Mapping[str, StopRisk]) -> OkToStopResult:
+    for risk in StopRisk:
+        if pgs := [pg for pg in risks if risks[pg] is risk]:
             more = f" and {len(pgs) - _MAX_PGS_SHOWN} more" if len(pgs) > _MAX_PGS_SHOWN else ""
-            reason = f"pg {', '.join(pgs[:_MAX_PGS_SHOWN])}{more} {danger.value}"
+            reason = f"pg {', '.join(pgs[:_MAX_PGS_SHOWN])}{more} {risk.value}"
             return OkToStopResult(osd, ok=False, reason=reason)
     return OkToStopResult(osd, ok=False, reason="Ceph says that it is not ok to stop")
 

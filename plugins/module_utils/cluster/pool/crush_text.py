@@ -22,9 +22,9 @@ if TYPE_CHECKING:
 
 PROGRAM = "crushtool"
 _SECONDS = 30.0
-_END = "# end crush map"
-_ID = re.compile(r"^[ \t]*(?:id|ruleset) (\d+)$", re.MULTILINE)
-_WORDS = re.compile(r"[\w. -]+", re.ASCII)
+_END_MARKER = "# end crush map"
+_RULE_ID = re.compile(r"^[ \t]*(?:id|ruleset) (\d+)$", re.MULTILINE)
+_ALLOWED_TEXT = re.compile(r"[\w. -]+", re.ASCII)
 
 
 def text_with_rule(text: str, name: str, steps: Sequence[str]) -> str:
@@ -33,29 +33,27 @@ def text_with_rule(text: str, name: str, steps: Sequence[str]) -> str:
     In Ceph 16 and older, rules also have `min_size` and `max_size`. We add these two fields if the
     existing rules have them.
     """
-    _check_words(name, *steps)
-    body, end, rest = text.partition(_END)
+    _check_characters(name, *steps)
+    body, end, tail = text.partition(_END_MARKER)
     rules = body[body.find("# rules") :]
-    number = 1 + max((int(rule_id) for rule_id in _ID.findall(rules)), default=-1)
+    new_id = 1 + max((int(rule_id) for rule_id in _RULE_ID.findall(rules)), default=-1)
     sizes = ["min_size 1", "max_size 10"] if "min_size" in rules else []
-    lines = [f"id {number}", "type replicated", *sizes, *(f"step {step}" for step in steps)]
+    lines = [f"id {new_id}", "type replicated", *sizes, *(f"step {step}" for step in steps)]
     rule = "".join(f"\t{line}\n" for line in lines)
-    return f"{body.rstrip()}\nrule {name} {{\n{rule}}}\n\n{end}{rest}"
+    return f"{body.rstrip()}\nrule {name} {{\n{rule}}}\n\n{end}{tail}"
 
 
-def _check_words(*parts: str) -> None:
-    for words in parts:
-        if not _WORDS.fullmatch(words):
-            raise HostError(
-                f"{words!r} cannot stand in a CRUSH rule: use letters, digits and . _ -"
-            )
+def _check_characters(*parts: str) -> None:
+    for part in parts:
+        if not _ALLOWED_TEXT.fullmatch(part):
+            raise HostError(f"{part!r} cannot stand in a CRUSH rule: use letters, digits and . _ -")
 
 
 def text_with_root(text: str, name: str, root: str) -> str:
     """Change a rule's root in the text of a CRUSH map. Its id and its pools do not change."""
-    _check_words(root)
-    before, heading, rest = text.partition(f"\nrule {name} {{")
-    rule, brace, after = rest.partition("}")
+    _check_characters(root)
+    before, heading, tail = text.partition(f"\nrule {name} {{")
+    rule, brace, after = tail.partition("}")
     rule = re.sub(r"step take \S+", f"step take {root}", rule)
     return f"{before}{heading}{rule}{brace}{after}"
 
@@ -80,13 +78,15 @@ def _edit_map(client: CephClient, edit: Callable[[str], str], is_done: Callable[
     program.require([PROGRAM])
     version = int(client.command("osd dump")["crush_version"])
     with tempfile.TemporaryDirectory() as folder:
-        old, text, new = (str(Path(folder) / name) for name in ("old", "text", "new"))
-        program.run(["ceph", "osd", "getcrushmap", "-o", old], _SECONDS)
-        program.run([PROGRAM, "-d", old, "-o", text], _SECONDS)
-        changed = edit(Path(text).read_text("utf-8"))
-        Path(text).write_text(changed, "utf-8")
-        program.run([PROGRAM, "-c", text, "-o", new], _SECONDS)
-        compiled = Path(new).read_bytes()
+        old_map_path = str(Path(folder) / "old")
+        text_path = str(Path(folder) / "text")
+        new_map_path = str(Path(folder) / "new")
+        program.run(["ceph", "osd", "getcrushmap", "-o", old_map_path], _SECONDS)
+        program.run([PROGRAM, "-d", old_map_path, "-o", text_path], _SECONDS)
+        changed = edit(Path(text_path).read_text("utf-8"))
+        Path(text_path).write_text(changed, "utf-8")
+        program.run([PROGRAM, "-c", text_path, "-o", new_map_path], _SECONDS)
+        compiled = Path(new_map_path).read_bytes()
     try:
         client.command("osd setcrushmap", inbuf=compiled, prior_version=version)
     except CephError as error:

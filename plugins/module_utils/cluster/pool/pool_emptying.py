@@ -22,8 +22,9 @@ _BLOCKED_SECONDS = 1200.0
 
 def start_for_pool(client: CephClient, pool: str) -> None:
     """Start to empty a pool: delete its RBD snapshots, and ask the mgr to delete its images."""
-    for place in (pool, *(f"{pool}/{namespace}" for namespace in pool_removal.namespaces(pool))):
-        start_for_namespace(client, place)
+    namespace_paths = [f"{pool}/{namespace}" for namespace in pool_removal.namespaces(pool)]
+    for namespace_path in (pool, *namespace_paths):
+        start_for_namespace(client, namespace_path)
 
 
 def start_for_namespace(client: CephClient, namespace_path: str) -> None:
@@ -32,10 +33,8 @@ def start_for_namespace(client: CephClient, namespace_path: str) -> None:
     Pass a namespace as `images/team-a`, or only the pool name for the default namespace. Raise
     HostError if mirroring is enabled there.
     """
-    if (
-        pool_removal.run_rbd("mirror", "pool", "info", namespace_path).get("mode", "disabled")
-        != "disabled"
-    ):
+    mirroring = pool_removal.run_rbd("mirror", "pool", "info", namespace_path)
+    if mirroring.get("mode", "disabled") != "disabled":
         raise HostError(
             f"{namespace_path} is mirrored, and its copies would go too: end the mirroring first"
         )

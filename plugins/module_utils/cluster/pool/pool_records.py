@@ -62,14 +62,14 @@ def after_changes(stored: Records, done: Iterable[Pool], existing: Mapping[str, 
     A pool's `released` settings are no longer in the manifest, and are dropped from its record.
     """
     released = {pool["name"]: pool["released"] for pool in done}
-    return {
-        _scope(name): {
-            **earlier_values.drop_settings(_valid_record(stored, pool), released.get(name, ())),
-            "id": pool["id"],
-        }
-        for name, pool in existing.items()
-        if pool["owner"] or name in released
-    }
+    records = {}
+    for name, pool in existing.items():
+        if pool["owner"] or name in released:
+            record = earlier_values.drop_settings(
+                _valid_record(stored, pool), released.get(name, ())
+            )
+            records[_scope(name)] = {**record, "id": pool["id"]}
+    return records
 
 
 def _scope(pool: str) -> str:
@@ -83,9 +83,8 @@ def _valid_record(stored: Records, pool: Pool) -> Mapping[str, Any]:
 
 
 def _settings(pool: Pool) -> dict[str, object]:
-    return {
-        **{
-            name: value for name, value in pool["parameters"].items() if name not in _NEVER_RESTORED
-        },
-        **{name: pool[name] for name in POOL_QUOTAS if pool[name] is not None},
+    parameters = {
+        name: value for name, value in pool["parameters"].items() if name not in _NEVER_RESTORED
     }
+    quotas = {name: pool[name] for name in POOL_QUOTAS if pool[name] is not None}
+    return {**parameters, **quotas}

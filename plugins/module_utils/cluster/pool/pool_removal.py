@@ -22,7 +22,8 @@ if TYPE_CHECKING:
 
 _SECONDS = 60.0
 NAMED = 5
-_DATA = "rbd_data."
+"""How many names a message lists."""
+_IMAGE_DATA_PREFIX = "rbd_data."
 _RBD_AND_CSI_PREFIXES = ("rbd_", "csi.")
 """Name prefixes of the RADOS objects that `rbd` and the CSI drivers create.
 
@@ -39,8 +40,8 @@ def commands(
     pool uses it. The argument `rules_in_use` lists the other pools' rules.
     """
     if existing:
-        sure = {"yes_i_really_really_mean_it": True}
-        yield Command("osd pool delete", {"pool": name, "pool2": name, **sure})
+        confirmation = {"yes_i_really_really_mean_it": True}
+        yield Command("osd pool delete", {"pool": name, "pool2": name, **confirmation})
         # The entry below `NEW_POOL` exists while we create a pool. It may be left over if the pool
         # never got the tag that names its owner.
         if not existing.get("owner"):
@@ -54,8 +55,8 @@ def commands(
 
 def pool_and_namespace_options(pool: str, namespace: str | None = None) -> tuple[str, ...]:
     """Return the options with which `rbd` and `rados` select a pool, or a namespace in it."""
-    inner = () if namespace is None else arguments.option("--namespace", namespace)
-    return (*arguments.option("--pool", pool), *inner)
+    namespace_option = () if namespace is None else arguments.option("--namespace", namespace)
+    return (*arguments.option("--pool", pool), *namespace_option)
 
 
 def describe_images(pool: str) -> str:
@@ -63,9 +64,9 @@ def describe_images(pool: str) -> str:
 
     Return "" if there are none.
     """
-    inner = (pool_and_namespace_options(pool, name) for name in namespaces(pool))
-    places = [pool_and_namespace_options(pool), *inner]
-    return ", ".join(text for place in places for text in _describe_rbd_contents(place))
+    namespace_selectors = (pool_and_namespace_options(pool, name) for name in namespaces(pool))
+    selectors = [pool_and_namespace_options(pool), *namespace_selectors]
+    return ", ".join(text for selector in selectors for text in _describe_rbd_contents(selector))
 
 
 def namespace_contents(pool: str, name: str) -> str:
@@ -89,11 +90,11 @@ def describe_remaining_objects(pool: str) -> str:
     lines = program.run(
         ["rados", *pool_and_namespace_options(pool), "ls", "--all"], _SECONDS
     ).splitlines()
-    listed = [line.split("\t")[1] for line in lines if "\t" in line]
+    object_names = [line.split("\t")[1] for line in lines if "\t" in line]
     # Check for image data first, so that we never advise a `rados purge` that would destroy it.
-    if count := sum(name.startswith(_DATA) for name in listed):
+    if count := sum(name.startswith(_IMAGE_DATA_PREFIX) for name in object_names):
         return f"{pluralize(count, 'object')} of images that are listed in other pools"
-    if others := sum(not name.startswith(_RBD_AND_CSI_PREFIXES) for name in listed):
+    if others := sum(not name.startswith(_RBD_AND_CSI_PREFIXES) for name in object_names):
         objects = pluralize(others, "object that is", "objects that are")
         remedy = f"orchestrator rados -- purge {shlex.quote(pool)} --yes-i-really-really-mean-it"
         return (
@@ -120,10 +121,10 @@ def _describe_rbd_contents(pool_arguments: tuple[str, ...]) -> Iterator[str]:
 
 def abbreviate_names(names: list[str]) -> str:
     """Join the first five names with spaces, and append "…" if there are more."""
-    more = ["…"] if len(names) > NAMED else []
-    return " ".join([*names[:NAMED], *more])
+    ellipsis = ["…"] if len(names) > NAMED else []
+    return " ".join([*names[:NAMED], *ellipsis])
 
 
-def run_rbd(*words: str) -> Any:  # noqa: ANN401 - JSON
+def run_rbd(*subcommand: str) -> Any:  # noqa: ANN401 - JSON
     """Run `rbd` and return its parsed JSON output."""
-    return json.loads(program.run(["rbd", *words, "--format", "json"], _SECONDS) or "[]")
+    return json.loads(program.run(["rbd", *subcommand, "--format", "json"], _SECONDS) or "[]")

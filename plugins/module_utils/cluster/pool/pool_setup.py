@@ -57,7 +57,7 @@ def commands(
     """
     marker_key = f"{NEW_POOL}{wanted['name']}"
     # A pool also counts as new if an interrupted run has begun to create it.
-    new = existing is None or (
+    is_new = existing is None or (
         marker_key in creation_markers and _has_our_rule_or_profile(existing)
     )
     if existing is None:
@@ -67,7 +67,7 @@ def commands(
             yield Command("config-key set", {"key": marker_key, "val": wanted["owner"]})
         yield creation
     is_erasure_coded = existing["erasure_coded"] if existing else wanted["data_chunks"]
-    if new and is_erasure_coded:
+    if is_new and is_erasure_coded:
         yield _pool_set_command(wanted["name"], "allow_ec_overwrites", "true")
     set_at_creation = {} if existing else _initial_parameters(wanted["parameters"])
     settings = (
@@ -78,8 +78,8 @@ def commands(
     yield from sorted(settings, key=_sort_key)
     yield from _application_commands(wanted, existing or {})
     yield from _quota_commands(wanted, existing or {})
-    yield from _owner_tag_commands(wanted, existing or {}, new=new)
-    if marker_key in creation_markers or (new and wanted["owner"]):
+    yield from _owner_tag_commands(wanted, existing or {}, new=is_new)
+    if marker_key in creation_markers or (is_new and wanted["owner"]):
         yield Command("config-key rm", {"key": marker_key})
 
 
@@ -175,11 +175,9 @@ def _pool_set_command(pool: str, name: str, value: str, **confirmation: bool) ->
 
 
 def _size_commands(wanted: Pool, existing: Pool | None) -> Iterator[Command]:
-    if (
-        existing
-        and not (wanted["data_chunks"] or existing["erasure_coded"])
-        and existing["size"] != wanted["size"]
-    ):
+    if not existing or wanted["data_chunks"] or existing["erasure_coded"]:
+        return
+    if existing["size"] != wanted["size"]:
         confirmation = {"yes_i_really_mean_it": True} if wanted["size"] == 1 else {}
         yield _pool_set_command(wanted["name"], "size", str(wanted["size"]), **confirmation)
 
@@ -192,7 +190,9 @@ def _rule_commands(
     This moves the pool's data, so it is done only if a rule is explicitly requested.
     """
     name = wanted["rule"]
-    if not existing or not name or existing["erasure_coded"] or existing["rule"] == name:
+    if not existing or not name:
+        return
+    if existing["erasure_coded"] or existing["rule"] == name:
         return
     if name not in existing_rules:
         yield _new_rule(name, wanted)
@@ -208,7 +208,8 @@ def _parameter_commands(wanted: Pool, existing: Pool) -> Iterator[Command]:
 
 
 def _application_commands(wanted: Pool, existing: Pool) -> Iterator[Command]:
-    pool, application = wanted["name"], wanted["application"]
+    pool = wanted["name"]
+    application = wanted["application"]
     if application in existing.get("applications", ()):
         return
     if application == RBD:
@@ -227,11 +228,13 @@ def _owner_tag_commands(wanted: Pool, existing: Pool, *, new: bool) -> Iterator[
     a tag only when we adopt the pool. That tag has `=taken` after the resource's kind and name,
     as in `CephFilesystem=files=taken`.
     """
-    tag, current_tag = wanted["owner"], existing.get("owner")
+    tag = wanted["owner"]
+    current_tag = existing.get("owner")
     is_adoption = "taken" in tag.split("=")[2:]
     if new and is_adoption:  # the planner missed our creation marker; the pool is ours after all
         tag = tag.removesuffix("=taken")
-    if tag and tag != current_tag and (new or current_tag or is_adoption):
+    may_tag = new or current_tag or is_adoption
+    if tag and tag != current_tag and may_tag:
         application = {"pool": wanted["name"], "app": wanted["application"]}
         yield Command("osd pool application set", {**application, "key": OWNER, "value": tag})
 

@@ -10,7 +10,7 @@ from ...common.crush_rules import named_steps
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
-_ERASURE = 3
+_ERASURE_POOL_TYPE = 3
 OWNER = "ceph-orchestrator"
 """A key in a pool's application metadata. Its value says which resource owns the pool."""
 _FLAGS = {
@@ -35,7 +35,7 @@ _FIELDS = {
     "pgp_num": "pg_placement_num_target",
 }
 """Maps parameters of `ceph osd pool set` to their fields in `ceph osd dump`."""
-_CHECKSUMS = dict(enumerate(("none", "xxhash32", "xxhash64", "crc32c", "crc32c_16", "crc32c_8"), 1))
+_CHECKSUMS = {1: "none", 2: "xxhash32", 3: "xxhash64", 4: "crc32c", 5: "crc32c_16", 6: "crc32c_8"}
 """`csum_type` is set by its name, and `ceph osd dump` has its number."""
 
 
@@ -49,7 +49,7 @@ def pools(
         {
             "id": int(pool["pool"]),
             "name": str(pool["pool_name"]),
-            "erasure_coded": pool["type"] == _ERASURE,
+            "erasure_coded": pool["type"] == _ERASURE_POOL_TYPE,
             "size": int(pool["size"]),
             "min_size": int(pool["min_size"]),
             "pg_num": int(pool.get("pg_num_target") or pool["pg_num"]),
@@ -144,9 +144,10 @@ def _rule(rule: Mapping[str, Any]) -> dict[str, Any]:
 
 def _step(step: Mapping[str, Any]) -> str:
     """Return a step of a rule in the syntax of a decompiled CRUSH map."""
-    verb, __, way = str(step["op"]).partition("_")
+    verb, __, mode = str(step["op"]).partition("_")
     if verb == "take":
         root, tilde, device_class = str(step["item_name"]).partition("~")
         return f"take {root}{' class ' if tilde else ''}{device_class}"
-    chosen = f"{verb} {way} {step.get('num', 0)} type {step.get('type')}"
-    return chosen if verb.startswith("choose") else str(step["op"])
+    if verb.startswith("choose"):
+        return f"{verb} {mode} {step.get('num', 0)} type {step.get('type')}"
+    return str(step["op"])

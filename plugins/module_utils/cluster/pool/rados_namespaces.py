@@ -13,7 +13,8 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
 _RECORD_PREFIX = f"{managed_resources.PREFIX}CephBlockPoolRadosNamespace/"
-_OBJECT, _KEY_PREFIX = "rbd_namespace", "name_"
+_OBJECT = "rbd_namespace"
+_KEY_PREFIX = "name_"
 """The RADOS object and omap key prefix under which librbd lists a pool's namespaces.
 
 We read the object directly, because `rbd namespace ls` would start a process for each pool.
@@ -57,10 +58,13 @@ def _list_all(pools: Sequence[str], cluster: Any) -> dict[str, list[str]]:  # no
 
 def _names(ioctx: Any, new_read: Any) -> Iterator[str]:  # noqa: ANN401 - types of rados
     """Yield a pool's namespaces. Each read continues after the last key of the read before."""
-    keys = [""]
-    while keys:
+    last_key = ""
+    while True:
         with new_read() as read:
-            entries, __ = ioctx.get_omap_vals(read, keys[-1], _KEY_PREFIX, _KEYS_PER_READ)
+            entries, __ = ioctx.get_omap_vals(read, last_key, _KEY_PREFIX, _KEYS_PER_READ)
             ioctx.operate_read_op(read, _OBJECT)
             keys = [key for key, __ in entries]
+        if not keys:
+            return
         yield from (key[len(_KEY_PREFIX) :] for key in keys)
+        last_key = keys[-1]

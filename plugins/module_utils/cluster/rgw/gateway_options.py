@@ -48,7 +48,8 @@ def remove_stale_options(
 
 def forget(client: CephClient, store: str) -> None:
     """Unset the secret options of a deleted object store, and delete both of its option lists."""
-    list(remove_stale_options(client, store, (), check=False, kind=SECRETS))
+    # The generator sends its commands only while it is consumed.
+    list(remove_stale_options(client, store, options=(), check=False, kind=SECRETS))
     for kind in (KIND, SECRETS):
         managed_resources.delete_record(client, kind, store)
 

@@ -40,10 +40,10 @@ def describe_buckets(
     `shared_pool` is the metadata pool of a store with `spec.sharedPools`. There, the RADOS
     namespace `<store>.meta.root` has the store's buckets.
     """
-    if shared_pool in pools and (
-        shared_pool_buckets := buckets_from_rados(shared_pool, f"{name}.meta.root")
-    ):
-        return pool_removal.abbreviate_names(shared_pool_buckets)
+    if shared_pool in pools:
+        shared_pool_buckets = buckets_from_rados(shared_pool, f"{name}.meta.root")
+        if shared_pool_buckets:
+            return pool_removal.abbreviate_names(shared_pool_buckets)
     if f"{name}.rgw.meta" not in pools:
         return ""
     if name not in existing.zones:
@@ -59,8 +59,8 @@ def buckets_from_rados(pool: str, namespace: str) -> list[str]:
 
     `radosgw-admin` cannot list buckets if the zone is missing, as after an interrupted removal.
     """
-    place = pool_removal.pool_and_namespace_options(pool, namespace)
-    listed = program.run(["rados", *place, "ls"], _SECONDS).splitlines()
+    pool_options = pool_removal.pool_and_namespace_options(pool, namespace)
+    listed = program.run(["rados", *pool_options, "ls"], _SECONDS).splitlines()
     return [name for name in listed if not name.startswith(".bucket.meta.")]
 
 
@@ -78,7 +78,7 @@ def realm_commands(name: str, existing: object_stores.ExistingSites) -> Iterator
 
 def is_last_store(name: str, existing: object_stores.ExistingSites) -> bool:
     """Return whether this is the last object store: no other realm, zone group or zone exists."""
-    return existing.realms | existing.groups | existing.zones <= {name}
+    return (existing.realms | existing.groups | existing.zones) <= {name}
 
 
 def pool_commands(

@@ -56,7 +56,8 @@ def commands(wanted: Mapping[str, Any], existing: ExistingSites) -> Iterator[tup
     period. The id matters: buckets refer to their zone group by id, and only the period's master
     zone may commit. The last command commits the period, if that is needed.
     """
-    name, committed = wanted["name"], existing.committed
+    name = wanted["name"]
+    committed = existing.committed
     default = ("--default",) if wanted["default"] else ()
     if committed:
         yield from _restore_commands(name, existing, committed, default)
@@ -85,7 +86,9 @@ def _restore_commands(
 
 def observe(name: str) -> ExistingSites:
     """Read which realms, zone groups and zones exist, and the state of the store `name`."""
-    realms, groups, zones = (_names(name, noun) for noun in ("realm", "zonegroup", "zone"))
+    realms = _names(name, "realm")
+    groups = _names(name, "zonegroup")
+    zones = _names(name, "zone")
     committed = _committed_group(name) if name in realms else None
     orphans = set()
     if not committed:
@@ -101,9 +104,9 @@ def _is_orphan(name: str, noun: str, realms: Collection[str]) -> bool:
     If it belongs to another realm, or never had one, it is somebody else's.
     """
     realm_id = parse_json(run_admin(name, (noun, "get"), realm="")).get("realm_id")
-    return bool(realm_id) and realm_id not in (
-        query_admin(realm, ("realm", "get"))["id"] for realm in realms
-    )
+    if not realm_id:
+        return False
+    return all(query_admin(realm, ("realm", "get"))["id"] != realm_id for realm in realms)
 
 
 def _names(store: str, noun: str) -> frozenset[str]:
@@ -120,15 +123,16 @@ def _names(store: str, noun: str) -> frozenset[str]:
 
 def _committed_group(name: str) -> Mapping[str, Any] | None:
     """Return the zone group that has the store's zone in the current period, or None."""
-    groups = (query_admin(name, ("period", "get")).get("period_map") or {}).get("zonegroups") or ()
-    store_groups = (
-        group for group in groups for zone in group.get("zones") or () if zone["name"] == name
-    )
-    return next(store_groups, None)
+    period_map = query_admin(name, ("period", "get")).get("period_map") or {}
+    groups: Sequence[Mapping[str, Any]] = period_map.get("zonegroups") or ()
+    for group in groups:
+        if any(zone["name"] == name for zone in group.get("zones") or ()):
+            return group
+    return None
 
 
-def query_admin(name: str, words: Sequence[str]) -> Any:  # noqa: ANN401 - JSON
-    return parse_json(run_admin(name, words))
+def query_admin(name: str, arguments: Sequence[str]) -> Any:  # noqa: ANN401 - JSON
+    return parse_json(run_admin(name, arguments))
 
 
 def run_for_user(user: Mapping[str, Any], arguments: Sequence[str]) -> str:
@@ -181,5 +185,5 @@ def run_admin(
 
 def parse_json(output: str) -> Any:  # noqa: ANN401 - JSON
     """Parse the JSON in `output`, and skip any messages before it."""
-    starts = [at for at in (output.find("{"), output.find("[")) if at >= 0]
+    starts = [index for index in (output.find("{"), output.find("[")) if index >= 0]
     return json.JSONDecoder().raw_decode(output, min(starts))[0] if starts else {}

@@ -11,10 +11,11 @@ from typing import TYPE_CHECKING, Any
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
-    Words = tuple[str, ...]
+    Arguments = tuple[str, ...]
 
 EVERY = "read, write, delete"  # the `op_mask` that allows all operations
-STANDARD = "STANDARD"
+STANDARD = "STANDARD"  # the default storage class
+_NO_LIMIT = -1
 UNKNOWN = "no user info saved"
 """If a user does not exist, the output of `radosgw-admin user info` has these words."""
 SENT_TO_MASTER = "SentToMaster"
@@ -24,7 +25,7 @@ It is written only if the change was sent to the master zone instead of the stor
 """
 
 
-def key_commands(name: str, existing: Mapping[str, Any] | None) -> Iterator[Words]:
+def key_commands(name: str, existing: Mapping[str, Any] | None) -> Iterator[Arguments]:
     """Yield the command that creates an S3 key, if the user exists but has no active key."""
     if existing and not any(key.get("active", True) for key in existing.get("keys") or ()):
         yield (
@@ -37,7 +38,7 @@ def key_commands(name: str, existing: Mapping[str, Any] | None) -> Iterator[Word
         )
 
 
-def commands(wanted: Mapping[str, Any], existing: Mapping[str, Any] | None) -> Iterator[Words]:
+def commands(wanted: Mapping[str, Any], existing: Mapping[str, Any] | None) -> Iterator[Arguments]:
     """List the `radosgw-admin` commands that create or update the user, in order.
 
     Ceph generates the user's keys, so no command contains a key.
@@ -73,19 +74,25 @@ def differences(wanted: Mapping[str, Any], existing: Mapping[str, Any]) -> list[
         if _current_value(existing, name) != value
     ]
     if options := _placement_options(wanted, existing):
-        present = existing.get("default_placement") or "none"
-        changes.append(f"{' '.join(options)} instead of {present}/{storage_class(existing)}")
-    caps = (
-        *_caps_commands("rm", "", _caps(existing), wanted["caps"]),
-        *_caps_commands("add", "", wanted["caps"], _caps(existing)),
+        current_placement = existing.get("default_placement") or "none"
+        changes.append(
+            f"{' '.join(options)} instead of {current_placement}/{storage_class(existing)}"
+        )
+    caps_commands = (
+        *_caps_commands("rm", uid="", caps=_caps(existing), others=wanted["caps"]),
+        *_caps_commands("add", uid="", caps=wanted["caps"], others=_caps(existing)),
     )
-    changes += [" ".join(filter(None, words)) for words in caps]
+    changes += [_join_non_empty(command) for command in caps_commands]
     quota = existing.get("user_quota") or {}
     for name in ("max_size", "max_objects"):
-        present = max(-1, quota.get(name, -1)) if quota.get("enabled") else -1
-        if present != max(-1, wanted[name]):
-            changes.append(f"quota {name} {wanted[name]} instead of {present}")
+        limit = max(_NO_LIMIT, quota.get(name, _NO_LIMIT)) if quota.get("enabled") else _NO_LIMIT
+        if limit != max(_NO_LIMIT, wanted[name]):
+            changes.append(f"quota {name} {wanted[name]} instead of {limit}")
     return changes
+
+
+def _join_non_empty(arguments: Arguments) -> str:
+    return " ".join(argument for argument in arguments if argument)
 
 
 def _basic_options(wanted: Mapping[str, Any]) -> dict[str, str]:
@@ -100,12 +107,13 @@ def storage_class(user: Mapping[str, Any]) -> str:
     return str(user.get("default_storage_class") or STANDARD)
 
 
-def _placement_options(wanted: Mapping[str, Any], existing: Mapping[str, Any]) -> Words:
+def _placement_options(wanted: Mapping[str, Any], existing: Mapping[str, Any]) -> Arguments:
     """Return the options that change the user's default placement and storage class, if needed.
 
     Ceph sets the two only together. As in Rook, a value that the manifest omits is kept.
     """
-    placement, wanted_class = wanted.get("placement"), wanted.get("storage_class")
+    placement = wanted.get("placement")
+    wanted_class = wanted.get("storage_class")
     if not placement:
         return ()
     is_class_right = wanted_class in {None, "", storage_class(existing)}
@@ -124,16 +132,16 @@ def _caps(user: Mapping[str, Any] | None) -> dict[str, str]:
 
 def _caps_commands(
     verb: str, uid: str, caps: Mapping[str, str], others: Mapping[str, str]
-) -> Iterator[Words]:
+) -> Iterator[Arguments]:
     """List the command that adds or removes the rights which `caps` has and `others` lacks."""
     surplus = {name: _rights(text) - _rights(others.get(name, "")) for name, text in caps.items()}
-    words = [
+    cap_texts = [
         f"{name}={'*' if len(rights) > 1 else min(rights)}"
         for name, rights in surplus.items()
         if rights
     ]
-    if words:
-        yield ("caps", verb, uid, f"--caps={';'.join(words)}")
+    if cap_texts:
+        yield ("caps", verb, uid, f"--caps={';'.join(cap_texts)}")
 
 
 def _rights(text: str) -> set[str]:
@@ -142,7 +150,7 @@ def _rights(text: str) -> set[str]:
 
 def _quota_commands(
     uid: str, wanted: Mapping[str, Any], current_quota: Mapping[str, Any]
-) -> Iterator[Words]:
+) -> Iterator[Arguments]:
     """List the commands that set the user's quota. The value -1 means "no limit"."""
     scope = (uid, "--quota-scope=user")
     limits = {name: wanted[name] for name in ("max_size", "max_objects")}

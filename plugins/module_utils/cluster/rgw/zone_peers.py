@@ -24,12 +24,12 @@ def query(client: ceph_client.CephClient, versions: Any, seconds: float) -> dict
     if not versions_only_on_gateways:
         return None
 
-    def ask(*words: str) -> Any:  # noqa: ANN401 - JSON
-        return object_stores.parse_json(program.run(["radosgw-admin", *words], seconds))
+    def query_admin(*arguments: str) -> Any:  # noqa: ANN401 - JSON
+        return object_stores.parse_json(program.run(["radosgw-admin", *arguments], seconds))
 
     try:
-        realms = ask("realm", "list")["realms"]
-        periods = [ask("period", "get", f"--rgw-realm={realm}") for realm in realms]
+        realms = query_admin("realm", "list")["realms"]
+        periods = [query_admin("period", "get", f"--rgw-realm={realm}") for realm in realms]
         return gateways_with_peers(periods, client.command("service dump", target="mgr"))
     except (managed_file.HostError, KeyError, TypeError, ValueError) as error:
         raise ceph_client.CephError(errno.EIO, f"the zones of the realms: {error}") from error
@@ -38,11 +38,12 @@ def query(client: ceph_client.CephClient, versions: Any, seconds: float) -> dict
 def gateways_with_peers(
     periods: Iterable[Mapping[str, Any]], service_dump: Mapping[str, Any]
 ) -> dict[str, str]:
-    zone_ids_per_realm = (
-        [zone["id"] for group in period["period_map"]["zonegroups"] for zone in group["zones"]]
-        for period in periods
-    )
-    syncing_zone_ids = {zone for zones in zone_ids_per_realm if len(zones) > 1 for zone in zones}
+    syncing_zone_ids: set[str] = set()
+    for period in periods:
+        groups = period["period_map"]["zonegroups"]
+        zone_ids = [zone["id"] for group in groups for zone in group["zones"]]
+        if len(zone_ids) > 1:
+            syncing_zone_ids.update(zone_ids)
     daemons = service_dump["services"].get("rgw", {}).get("daemons", {}).values()
     gateways = (daemon["metadata"] for daemon in daemons if isinstance(daemon, dict))
     return {

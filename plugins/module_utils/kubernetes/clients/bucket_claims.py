@@ -17,7 +17,9 @@ if TYPE_CHECKING:
 
     Object = dict[str, Any]
 
-VERSION, CLAIM, OBJECT_BUCKET = "objectbucket.io/v1alpha1", "ObjectBucketClaim", "ObjectBucket"
+VERSION = "objectbucket.io/v1alpha1"
+CLAIM = "ObjectBucketClaim"
+OBJECT_BUCKET = "ObjectBucket"
 FINALIZER = "objectbucket.io/finalizer"
 
 
@@ -42,7 +44,8 @@ def claimed(api: Api, namespace: str, only: list[str] | None = None) -> list[tup
         state = spec.get("additionalState") or {}
         if state.get("objectStoreNamespace") != namespace:
             continue
-        store, user = state.get("objectStoreName", ""), state.get("cephUser", "")
+        store = state.get("objectStoreName", "")
+        user = state.get("cephUser", "")
         bucket = (spec.get("endpoint") or {}).get("bucketName", "")
         if store and bucket and user:
             claimed_buckets.append((store, bucket, user))
@@ -72,7 +75,8 @@ class ClaimObjectsWriter:
 
     def __init__(self, api: Api, entry: Mapping[str, Any]) -> None:
         self._namespace, __, self._name = entry["claim"].partition("/")
-        self._api, self._entry = api.elsewhere(self._namespace), entry
+        self._api = api.elsewhere(self._namespace)
+        self._entry = entry
         self.written: list[str] = []
 
     def write(self, keys: Mapping[str, str], variables: Mapping[str, str]) -> None:
@@ -89,7 +93,7 @@ class ClaimObjectsWriter:
             digest = hashlib.sha256(json.dumps(list(data.values())).encode()).hexdigest()
             self._write_owned("Secret", data, {DIGEST_ANNOTATION: digest})
         if "ConfigMap" in self._entry["outdated"]:
-            self._write_owned("ConfigMap", variables, {})
+            self._write_owned("ConfigMap", variables, new_annotations={})
         self._write_object_bucket(variables)
         self._complete_claim(variables["BUCKET_NAME"])
 
@@ -108,36 +112,35 @@ class ClaimObjectsWriter:
         self, kind: str, data: Mapping[str, str], new_annotations: Mapping[str, str]
     ) -> None:
         """Create the claim's Secret or ConfigMap, or merge data and annotations into it."""
-        live = self._owned(kind)
+        existing = self._read_owned(kind)
         owner = {**self._reference, "controller": True, "blockOwnerDeletion": True}
         new_metadata = {**self._metadata(self._name), "ownerReferences": [owner]}
-        base = live or {"apiVersion": "v1", "kind": kind, "metadata": new_metadata}
+        base = existing or {"apiVersion": "v1", "kind": kind, "metadata": new_metadata}
         annotations = {**(base["metadata"].get("annotations") or {}), **new_annotations}
         metadata = {**base["metadata"], **({"annotations": annotations} if annotations else {})}
         self._save(
-            live, {**base, "metadata": metadata, "data": {**(base.get("data") or {}), **data}}
+            existing, {**base, "metadata": metadata, "data": {**(base.get("data") or {}), **data}}
         )
 
-    def _owned(self, kind: str) -> Object | None:
+    def _read_owned(self, kind: str) -> Object | None:
         """Return the bucket claim's Secret or ConfigMap, or None if it does not exist.
 
         If the object is being deleted, remove our finalizer so that the deletion can finish, and
         return None. Raise KubernetesError if the object does not belong to this claim.
         """
-        live = self._api.get(kind, self._name)
-        if live is None:
+        existing = self._api.get(kind, self._name)
+        if existing is None:
             return None
-        metadata = live["metadata"]
-        if self._entry["uid"] not in [
-            owner["uid"] for owner in metadata.get("ownerReferences") or ()
-        ]:
+        metadata = existing["metadata"]
+        owner_uids = [owner["uid"] for owner in metadata.get("ownerReferences") or ()]
+        if self._entry["uid"] not in owner_uids:
             raise KubernetesError(f"{kind} {self._name} is not this OBC's, so it stays as it is")
         if not metadata.get("deletionTimestamp"):
-            return live
+            return existing
         others = [
             finalizer for finalizer in metadata.get("finalizers") or () if finalizer != FINALIZER
         ]
-        self._api.replace({**live, "metadata": {**metadata, "finalizers": others}})
+        self._api.replace({**existing, "metadata": {**metadata, "finalizers": others}})
         return None
 
     def _write_object_bucket(self, variables: Mapping[str, str]) -> None:
@@ -147,9 +150,10 @@ class ClaimObjectsWriter:
         the policy.
         """
         name = object_bucket_name(self._entry["claim"])
-        live = self._api.get(OBJECT_BUCKET, name)
-        base = live or self._new_object_bucket(name, variables)
-        spec, reference = base["spec"], {**self._reference, "namespace": self._namespace}
+        existing = self._api.get(OBJECT_BUCKET, name)
+        base = existing or self._new_object_bucket(name, variables)
+        spec = base["spec"]
+        reference = {**self._reference, "namespace": self._namespace}
         claim_ref = spec.get("claimRef") or {}
         if (claim_ref.get("namespace"), claim_ref.get("name")) != (self._namespace, self._name):
             raise KubernetesError(f"ObjectBucket {name} belongs to another OBC")
@@ -163,7 +167,7 @@ class ClaimObjectsWriter:
         metadata = base["metadata"]
         if not (metadata.get("finalizers") or metadata.get("deletionTimestamp")):
             metadata = {**metadata, "finalizers": [FINALIZER]}  # removed with an earlier claim
-        saved = self._save(live, {**base, "metadata": metadata, "spec": spec})
+        saved = self._save(existing, {**base, "metadata": metadata, "spec": spec})
         if _set_phase(self._api, saved, "Bound"):
             self.written.append(f"phase of {OBJECT_BUCKET}")
 
@@ -184,17 +188,22 @@ class ClaimObjectsWriter:
 
     def _complete_claim(self, bucket: str) -> None:
         """Write the names of the bucket and of the ObjectBucket, and our label, into the claim."""
-        live = self._api.get(CLAIM, self._name)
-        if live is None or live["metadata"]["uid"] != self._entry["uid"]:
+        existing = self._api.get(CLAIM, self._name)
+        if existing is None or existing["metadata"]["uid"] != self._entry["uid"]:
             return
-        named = {"bucketName": bucket, "objectBucketName": object_bucket_name(self._entry["claim"])}
-        labels = {PROVISIONER_LABEL: self._entry["label"], **(live["metadata"].get("labels") or {})}
-        metadata = {**live["metadata"], "labels": labels}
-        self._save(live, {**live, "metadata": metadata, "spec": {**live["spec"], **named}})
+        names = {"bucketName": bucket, "objectBucketName": object_bucket_name(self._entry["claim"])}
+        labels = {
+            PROVISIONER_LABEL: self._entry["label"],
+            **(existing["metadata"].get("labels") or {}),
+        }
+        metadata = {**existing["metadata"], "labels": labels}
+        self._save(
+            existing, {**existing, "metadata": metadata, "spec": {**existing["spec"], **names}}
+        )
 
-    def _save(self, live: Object | None, wanted: Object) -> Object:
-        if live == wanted:
+    def _save(self, existing: Object | None, wanted: Object) -> Object:
+        if existing == wanted:
             return wanted
-        saved = self._api.replace(wanted) if live else self._api.create(wanted)
+        saved = self._api.replace(wanted) if existing else self._api.create(wanted)
         self.written.append(wanted["kind"])
         return saved

@@ -22,9 +22,9 @@ if TYPE_CHECKING:
 
     from ..api import Api
 
-_MONS = "app=rook-ceph-mon"
-_VARIABLE = "CEPH_CONF"
-_TOOLS = "CEPH_ORCHESTRATOR_TOOLS_DIR"
+_MON_SELECTOR = "app=rook-ceph-mon"
+_CONF_VARIABLE = "CEPH_CONF"
+_TOOLS_VARIABLE = "CEPH_ORCHESTRATOR_TOOLS_DIR"
 """The environment variable that says in which folder Rook's tools look for Ceph's config."""
 
 
@@ -37,17 +37,19 @@ def write(fsid: str, mon_host: str, user: str, key: str, namespace: str = "") ->
     Rook's tools also run Ceph commands in the operator's pod, but read a different folder. If
     `namespace` is given, that folder gets a copy of both files.
     """
-    path = os.environ.get(_VARIABLE, "")
-    if not path or not (fsid and key):
+    path = os.environ.get(_CONF_VARIABLE, "")
+    if not path or not fsid or not key:
         return ""
     _write_conf_and_keyring(
         Path(path), Path(path).with_name("keyring"), (fsid, mon_host, user, key)
     )
-    tools = os.environ.get(_TOOLS, "")
+    tools = os.environ.get(_TOOLS_VARIABLE, "")
     if tools and namespace:
         folder = Path(tools) / namespace
-        keys = folder / "client.admin.keyring"
-        _write_conf_and_keyring(folder / f"{namespace}.config", keys, (fsid, mon_host, user, key))
+        keyring_path = folder / "client.admin.keyring"
+        _write_conf_and_keyring(
+            folder / f"{namespace}.config", keyring_path, (fsid, mon_host, user, key)
+        )
     return path
 
 
@@ -67,11 +69,11 @@ def _write_private_file(path: Path, content: str) -> None:
 
     The mode matters because an existing folder may be readable by other users.
     """
-    fresh = path.with_name(f".{path.name}.{os.getpid()}")
-    descriptor = os.open(fresh, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600)
+    temporary = path.with_name(f".{path.name}.{os.getpid()}")
+    descriptor = os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600)
     with os.fdopen(descriptor, "w", encoding="utf-8") as stream:
         stream.write(content)
-    fresh.replace(path)
+    temporary.replace(path)
 
 
 @dataclass(frozen=True)
@@ -101,7 +103,7 @@ def objects_for_client(api: Api | Stored) -> dict[str, Any]:
         ("ConfigMap", MON_ENDPOINTS),
     )
     objects = {f"{kind}/{name}": api.get(kind, name) for kind, name in named}
-    return {**objects, "Deployment": api.list("Deployment", _MONS)}
+    return {**objects, "Deployment": api.list("Deployment", _MON_SELECTOR)}
 
 
 def load_and_write_conf(
@@ -117,14 +119,16 @@ def load_and_write_conf(
         credentials = api.get("Secret", OPERATOR_CREDENTIALS)
         identity = kubernetes_identity.add_operator_credentials(identity, credentials)
     mons = read_mon_map(api)
-    namespace = str(((mon_secret or {}).get("metadata") or {}).get("namespace") or "")
+    metadata = (mon_secret or {}).get("metadata") or {}
+    namespace = str(metadata.get("namespace") or "")
     # The ConfigMap may be stale, for example after a restore, and correcting it needs a connection
     # to Ceph. So also try the addresses from the mons' Deployments.
     known_addresses = {mon.address for name, mon in mons.mons.items() if name not in mons.out}
     extra_addresses = (
         mon.addrs for mon in deployed_mons(api).mons.values() if mon.address not in known_addresses
     )
-    hosts = ",".join(filter(None, (kubernetes_identity.mon_host(mons), *extra_addresses)))
+    all_addresses = (kubernetes_identity.mon_host(mons), *extra_addresses)
+    hosts = ",".join(address for address in all_addresses if address)
     write(identity.fsid, hosts, identity.user, identity.user_key, namespace)
     return identity, mons
 
@@ -141,4 +145,4 @@ def read_mon_map(api: Api | Stored) -> kubernetes_identity.MonMap:
 
 
 def deployed_mons(api: Api | Stored) -> kubernetes_identity.MonMap:
-    return kubernetes_identity.recover_mon_map(api.list("Deployment", _MONS))
+    return kubernetes_identity.recover_mon_map(api.list("Deployment", _MON_SELECTOR))

@@ -29,14 +29,14 @@ SECRETS = (
     "rook-csi-cephfs-provisioner",
     "rook-csi-cephfs-node",
 )
-_PREFIX = "client.csi-"
+_CSI_USER_PREFIX = "client.csi-"
 _GENERATION = re.compile(r"\.\d+$")
 
 
 def secret_name(entity: str) -> str:
     """Return the name of a CSI user's Secret, or "" if the entity is not a CSI user."""
     base = _GENERATION.sub("", entity)
-    return base.replace("client.", "rook-", 1) if base.startswith(_PREFIX) else ""
+    return base.replace("client.", "rook-", 1) if base.startswith(_CSI_USER_PREFIX) else ""
 
 
 def user_secret_data(entity: str, key: str) -> dict[str, str]:
@@ -138,9 +138,9 @@ def _parse_entries(data: Mapping[str, str]) -> list[Object]:
         entries = json.loads(data.get(KEY) or "[]")
     except ValueError:
         return []
-    return (
-        [entry for entry in entries if hasattr(entry, "items")] if isinstance(entries, list) else []
-    )
+    if not isinstance(entries, list):
+        return []
+    return [entry for entry in entries if isinstance(entry, dict)]
 
 
 def config_map(

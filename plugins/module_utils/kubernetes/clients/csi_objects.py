@@ -25,7 +25,8 @@ if TYPE_CHECKING:
     """The existing resources by kind. None means that a kind cannot be read."""
 
 VERSION = "csi.ceph.io/v1"
-CONNECTION, PROFILE = "CephConnection", "ClientProfile"
+CONNECTION = "CephConnection"
+PROFILE = "ClientProfile"
 PLURALS = {CONNECTION: "cephconnections", PROFILE: "clientprofiles"}
 MIRROR = "CephRBDMirror"
 
@@ -131,15 +132,15 @@ def drift_messages(cluster: Cluster, mons: Sequence[str], existing: Held) -> lis
 
 def _describe_drift(wanted: Object, existing: Held) -> str:
     name = wanted["metadata"]["name"]
-    live = [
+    matches = [
         resource
         for resource in existing[wanted["kind"]] or ()
         if resource["metadata"]["name"] == name
     ]
-    if not live:
+    if not matches:
         return "missing"
     paths = kubernetes_drift.differences(
-        {"spec": live[0].get("spec")}, {"spec": wanted.get("spec")}
+        {"spec": matches[0].get("spec")}, {"spec": wanted.get("spec")}
     )
     return f"differs: {kubernetes_drift.summarize_paths(paths or ['spec'])}"
 
@@ -150,9 +151,9 @@ def _merge_spec(live: Mapping[str, Any], wanted: Object) -> Object:
     `readAffinity` is replaced as a whole. All other existing fields stay, even a single mount
     option that somebody else added.
     """
-    before = {key: value for key, value in (live.get("spec") or {}).items() if key != _AFFINITY}
+    live_spec = {key: value for key, value in (live.get("spec") or {}).items() if key != _AFFINITY}
     metadata = {key: value for key, value in live["metadata"].items() if key != "managedFields"}
-    return {**wanted, "metadata": metadata, "spec": _deep_merge(before, wanted["spec"])}
+    return {**wanted, "metadata": metadata, "spec": _deep_merge(live_spec, wanted["spec"])}
 
 
 def _deep_merge(existing: Any, wanted: Any) -> Any:  # noqa: ANN401 - JSON
@@ -185,14 +186,14 @@ def _profile(cluster: Cluster) -> Object:
         }
         for kind, name in _PROVISIONERS.items()
     }
-    mounting = {
+    mount_options = {
         name: parse_mount_options(text)
         for name, text in kubernetes_csi.mount_options(cluster).items()
     }
     spec = {
         "cephConnectionRef": {"name": cluster.namespace},
         **secrets,
-        "cephFs": {**secrets["cephFs"], **mounting},
+        "cephFs": {**secrets["cephFs"], **mount_options},
     }
     return _object(cluster, PROFILE, spec)
 

@@ -23,8 +23,9 @@ class RecordSecret:
     """
 
     def __init__(self, api: Api) -> None:
-        self._api, self._live = api, api.get("Secret", NAME)
-        text = kubernetes_identity.secret_values(self._live).get("records")
+        self._api = api
+        self._secret = api.get("Secret", NAME)
+        text = kubernetes_identity.secret_values(self._secret).get("records")
         self.records: dict[str, str] = json.loads(text or "{}")
 
     def command(self, prefix: str, key: str = "", inbuf: bytes = b"") -> Any:  # noqa: ANN401 - JSON
@@ -41,7 +42,12 @@ class RecordSecret:
 
     def _write(self, records: dict[str, str]) -> None:
         if records != self.records:
-            head = self._live or {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": NAME}}
+            base = self._secret or {
+                "apiVersion": "v1",
+                "kind": "Secret",
+                "metadata": {"name": NAME},
+            }
             data = {"records": base64.b64encode(json.dumps(records).encode()).decode()}
-            write = self._api.replace if self._live else self._api.create
-            self._live, self.records = write({**head, "data": data}), records
+            write = self._api.replace if self._secret else self._api.create
+            self._secret = write({**base, "data": data})
+            self.records = records

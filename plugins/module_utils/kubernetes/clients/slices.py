@@ -19,7 +19,8 @@ if TYPE_CHECKING:
 
     Object = dict[str, Any]
 
-KIND, SERVICE = "EndpointSlice", "rook-ceph-active-mons"
+KIND = "EndpointSlice"
+SERVICE = "rook-ceph-active-mons"
 FAMILIES = {4: "IPv4", 6: "IPv6"}
 
 
@@ -29,17 +30,15 @@ def slices(cluster: Cluster, mon_map: MonMap, api_version: str) -> list[Object]:
     An EndpointSlice without addresses is left out. Mons out of quorum are left out too.
     """
     active = [mon.address for name, mon in sorted(mon_map.mons.items()) if name not in mon_map.out]
-    families = {
-        number: [address for address in active if _family(address) == number] for number in FAMILIES
-    }
-    return [
-        _slice(cluster, number, addresses, api_version)
-        for number, addresses in families.items()
-        if addresses
-    ]
+    endpoint_slices = []
+    for ip_version in FAMILIES:
+        addresses = [address for address in active if _ip_version(address) == ip_version]
+        if addresses:
+            endpoint_slices.append(_slice(cluster, ip_version, addresses, api_version))
+    return endpoint_slices
 
 
-def _family(address: str) -> int:
+def _ip_version(address: str) -> int:
     """Return the IP version of an address: 4 or 6.
 
     Return 0 if the address is a host name. An external cluster may use host names for its mons.
@@ -79,7 +78,7 @@ def drift_messages(
     A different apiVersion is ignored.
     """
     messages = []
-    for wanted in slices(cluster, mon_map, ""):
+    for wanted in slices(cluster, mon_map, api_version=""):
         name = wanted["metadata"]["name"]
         live_slice = live.get(name)
         if live_slice is None:

@@ -20,10 +20,13 @@ if TYPE_CHECKING:
     Object = dict[str, Any]
 
 # Port numbers.
-METRICS, DAEMON = 9283, 6800
-SECURE_DASHBOARD, PLAIN_DASHBOARD = 8443, 7000
+METRICS = 9283
+DAEMON = 6800
+SECURE_DASHBOARD = 8443
+PLAIN_DASHBOARD = 7000
 _FIRST_UNPRIVILEGED_PORT = 1024
 _MGRS_FOR_A_STANDBY = 2
+_DATA_VOLUME = "ceph-daemon-data"
 
 
 def keyring_secret_name(mgr: str) -> str:
@@ -43,10 +46,16 @@ def deployment(
     `spec.mgr` of the CephCluster.
     """
     mgr = str(daemon["id"])
-    data = f"/var/lib/ceph/mgr/ceph-{mgr}"
-    mounted = [*kubernetes_pod.mounts(keyring_secret_name(mgr)), {"name": _DATA, "mountPath": data}]
+    data_dir = f"/var/lib/ceph/mgr/ceph-{mgr}"
+    volume_mounts = [
+        *kubernetes_pod.mounts(keyring_secret_name(mgr)),
+        {"name": _DATA_VOLUME, "mountPath": data_dir},
+    ]
     has_standby = cluster.count("mgr", 1) >= _MGRS_FOR_A_STANDBY
     host_network = cluster.section("mgr").get("hostNetwork")
+    sidecars = []
+    if has_standby and sidecar_source:
+        sidecars.append(_watch_active_sidecar(cluster, mgr, fsid, volume_mounts, sidecar_source))
     pod: Object = {
         **kubernetes_scheduling.add_fast_eviction(kubernetes_scheduling.placement(cluster, "mgr")),
         **kubernetes_pod.network(cluster, host_network),
@@ -54,21 +63,17 @@ def deployment(
         "serviceAccountName": "rook-ceph-mgr",
         "initContainers": [
             kubernetes_pod.chown_container(
-                cluster, mounted, [data], kubernetes_pod.resources(cluster, "mgr")
+                cluster, volume_mounts, [data_dir], kubernetes_pod.resources(cluster, "mgr")
             )
         ],
         "containers": [
-            _container(cluster, mgr, fsid, mounted),
-            *(
-                [_watch_active_sidecar(cluster, mgr, fsid, mounted, sidecar_source)]
-                if has_standby and sidecar_source
-                else []
-            ),
-            *kubernetes_pod.log_collector(cluster, "mgr", mgr, mounted),
+            _container(cluster, mgr, fsid, volume_mounts),
+            *sidecars,
+            *kubernetes_pod.log_collector(cluster, "mgr", mgr, volume_mounts),
         ],
         "volumes": [
             *kubernetes_pod.volumes(cluster, keyring_secret_name(mgr)),
-            {"name": _DATA, "emptyDir": {}},
+            {"name": _DATA_VOLUME, "emptyDir": {}},
         ],
     }
     if cluster.operator.get("mgrModule"):
@@ -89,7 +94,6 @@ def deployment(
     return built
 
 
-_DATA = "ceph-daemon-data"
 _WRITE_MODULE = (
     'printf %s "$2" >"$1/module.py" && echo "from .module import Module" >"$1/__init__.py"'
 )

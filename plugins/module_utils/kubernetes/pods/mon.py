@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 KEYRING = "rook-ceph-mons-keyring"
 MSGR2, MSGR1 = 3300, 6789
-_DATA = "ceph-daemon-data"
+_DATA_VOLUME = "ceph-daemon-data"
 _MONS_THAT_TOLERATE_TWO_FAILURES = 5
 REFUSED = 77
 """The exit code of an init container after a permanent error.
@@ -109,13 +109,25 @@ def deployment(
     is bound to `node`, unless the claim has `pinned: false`, as for a mon that Rook created on a
     PVC. `daemon["record"]` is the mon's config hash.
     """
-    mon, claim = str(daemon["id"]), daemon.get("claim") or {}
-    data = f"/var/lib/ceph/mon/ceph-{mon}"
+    mon = str(daemon["id"])
+    claim = daemon.get("claim") or {}
+    data_dir = f"/var/lib/ceph/mon/ceph-{mon}"
     sub_path = {"subPath": "data"} if claim else {}  # the root of a volume may have lost+found
-    mounted = [*kubernetes_pod.mounts(KEYRING), {"name": _DATA, "mountPath": data, **sub_path}]
+    volume_mounts = [
+        *kubernetes_pod.mounts(KEYRING),
+        {"name": _DATA_VOLUME, "mountPath": data_dir, **sub_path},
+    ]
     arguments = _arguments(cluster, mon, fsid, address)
     store_location = f"the claim {claim['name']}" if claim else f"{cluster.data_dir}/mon-{mon}"
     variables = daemon.get("environment") or {}
+    mkfs_parameters = (
+        data_dir,
+        fsid,
+        store_location,
+        kubernetes_pod.KEYRING,
+        mon,
+        mon_election.LOWEST_LAST,
+    )
     pod = {
         **kubernetes_scheduling.mon_placement(cluster, variables.get("CEPH_ARGS", "")),
         **kubernetes_pod.network(cluster),
@@ -124,30 +136,19 @@ def deployment(
         **({"nodeSelector": {cluster.hostname_label: node}} if claim.get("pinned", True) else {}),
         "initContainers": [
             kubernetes_pod.chown_container(
-                cluster, mounted, [data], kubernetes_pod.resources(cluster, "mon")
+                cluster, volume_mounts, [data_dir], kubernetes_pod.resources(cluster, "mon")
             ),
             {
-                **kubernetes_pod.container(cluster, "init-mon-fs", mounted),
+                **kubernetes_pod.container(cluster, "init-mon-fs", volume_mounts),
                 "command": ["sh", "-c", _MKFS, "init-mon-fs"],
-                "args": [
-                    *(
-                        data,
-                        fsid,
-                        store_location,
-                        kubernetes_pod.KEYRING,
-                        mon,
-                        mon_election.LOWEST_LAST,
-                    ),
-                    *arguments,
-                    f"--public-addr={address}",
-                ],
+                "args": [*mkfs_parameters, *arguments, f"--public-addr={address}"],
                 "terminationMessagePolicy": "FallbackToLogsOnError",
                 "resources": kubernetes_pod.resources(cluster, "mon"),
             },
         ],
         "containers": [
             {
-                **kubernetes_pod.container(cluster, "mon", mounted),
+                **kubernetes_pod.container(cluster, "mon", volume_mounts),
                 "env": [
                     *kubernetes_pod.environment(cluster),
                     *({"name": name, "value": value} for name, value in variables.items()),
@@ -157,19 +158,19 @@ def deployment(
                     *arguments,
                     "--foreground",
                     *_address_arguments(cluster, daemon, address),
-                    f"--setuser-match-path={data}/store.db",
+                    f"--setuser-match-path={data_dir}/store.db",
                 ],
                 "ports": _ports(cluster),
                 "resources": kubernetes_pod.resources(cluster, "mon"),
                 **kubernetes_pod.probes(cluster, "mon", mon),
             },
-            *kubernetes_pod.log_collector(cluster, "mon", mon, mounted),
+            *kubernetes_pod.log_collector(cluster, "mon", mon, volume_mounts),
         ],
         "volumes": [
             *kubernetes_pod.volumes(cluster, KEYRING),
-            kubernetes_volume_claims.volume(claim["name"], _DATA)
+            kubernetes_volume_claims.volume(claim["name"], _DATA_VOLUME)
             if claim
-            else kubernetes_pod.host_path(_DATA, f"{store_location}/data"),
+            else kubernetes_pod.host_path(_DATA_VOLUME, f"{store_location}/data"),
         ],
     }
     one_per_node = not cluster.section("mon").get("allowMultiplePerNode")
@@ -244,9 +245,8 @@ def quorum_budget(
     managed = cluster.section("disruptionManagement").get("managePodBudgets")
     if not managed or mon_count <= 2:  # noqa: PLR2004 - two mons need both for quorum
         return None
-    max_unavailable = max(
-        0, (2 if mon_count >= _MONS_THAT_TOLERATE_TWO_FAILURES else 1) - len(away)
-    )
+    tolerated_failures = 2 if mon_count >= _MONS_THAT_TOLERATE_TWO_FAILURES else 1
+    max_unavailable = max(0, tolerated_failures - len(away))
     budget = disruption_budget(cluster, api_version, "mon", max_unavailable)
     if away:
         not_in_maintenance = {"key": "mon", "operator": "NotIn", "values": list(away)}

@@ -25,12 +25,12 @@ if TYPE_CHECKING:
 _METRICS_PORT = 9587
 _LONGEST_HOSTNAME = 63
 _NFS_PROGRAM = "100003"
-_CEPH = {"name": "etc-ceph", "mountPath": "/etc/ceph"}
-_KEYRING = {"name": "keyring", "mountPath": "/etc/ceph/keyring-store/", "readOnly": True}
-_CONFIG = {"name": "ganesha-config", "mountPath": "/etc/ganesha"}
-_DBUS = {"name": "run-dbus", "mountPath": "/run/dbus"}
-_RUN = {"name": "run-ganesha", "mountPath": "/run/ganesha"}
-_CEPH_CONF = r"""set -eu
+_CEPH_MOUNT = {"name": "etc-ceph", "mountPath": "/etc/ceph"}
+_KEYRING_MOUNT = {"name": "keyring", "mountPath": "/etc/ceph/keyring-store/", "readOnly": True}
+_CONFIG_MOUNT = {"name": "ganesha-config", "mountPath": "/etc/ganesha"}
+_DBUS_MOUNT = {"name": "run-dbus", "mountPath": "/run/dbus"}
+_RUN_MOUNT = {"name": "run-ganesha", "mountPath": "/run/ganesha"}
+_WRITE_CEPH_CONF = r"""set -eu
 printf '[global]\nfsid = %s\nmon_host = %s\n\n[%s]\nkeyring = %s\n' \
   "$1" "$ROOK_CEPH_MON_HOST" "$2" "$3" >/etc/ceph/ceph.conf
 """
@@ -44,7 +44,8 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
     the pod settings of the CephNFS. `daemon["object"]["server"]` has the server's settings, and
     `daemon["record"]` is the hash of its configuration.
     """
-    server_id, server = str(daemon["id"]), daemon["object"]["server"]
+    server_id = str(daemon["id"])
+    server = daemon["object"]["server"]
     network = kubernetes_pod.network(cluster, server.get("host_network"))
     pod = {
         **kubernetes_scheduling.add_fast_eviction(kubernetes_scheduling.placement(cluster, "nfs")),
@@ -79,20 +80,24 @@ def _volumes(server_id: str) -> list[Object]:
     nfs_type = daemon_types.by_name("nfs")
     items = [{"key": "config", "path": "ganesha.conf"}]
     return [
-        *({"name": mount["name"], "emptyDir": {}} for mount in (_CEPH, _DBUS, _RUN)),
-        {"name": _KEYRING["name"], "secret": {"secretName": nfs_type.secret(server_id)}},
+        *(
+            {"name": mount["name"], "emptyDir": {}}
+            for mount in (_CEPH_MOUNT, _DBUS_MOUNT, _RUN_MOUNT)
+        ),
+        {"name": _KEYRING_MOUNT["name"], "secret": {"secretName": nfs_type.secret(server_id)}},
         {
-            "name": _CONFIG["name"],
+            "name": _CONFIG_MOUNT["name"],
             "configMap": {"name": nfs_type.deployment(server_id), "items": items},
         },
     ]
 
 
 def _ceph_conf_container(cluster: Cluster, server_id: str, fsid: str) -> Object:
-    name, entity = "generate-minimal-ceph-conf", daemon_types.by_name("nfs").entity(server_id)
+    name = "generate-minimal-ceph-conf"
+    entity = daemon_types.by_name("nfs").entity(server_id)
     return {
-        **kubernetes_pod.container(cluster, name, [_CEPH]),
-        "command": ["sh", "-c", _CEPH_CONF, name, fsid, entity, kubernetes_pod.KEYRING],
+        **kubernetes_pod.container(cluster, name, [_CEPH_MOUNT]),
+        "command": ["sh", "-c", _WRITE_CEPH_CONF, name, fsid, entity, kubernetes_pod.KEYRING],
         "resources": kubernetes_pod.resources(cluster, "nfs"),
     }
 
@@ -110,17 +115,27 @@ def _container(cluster: Cluster, server: Mapping[str, Any], name: str, *mounts: 
 
 
 def _ganesha(cluster: Cluster, server: Mapping[str, Any]) -> Object:
-    name, port = kubernetes_cluster.container_name("nfs"), int(server["port"])
-    pid = f"{_RUN['mountPath']}/ganesha.pid"
+    name = kubernetes_cluster.container_name("nfs")
+    port = int(server["port"])
+    pid_file = f"{_RUN_MOUNT['mountPath']}/ganesha.pid"
     # After a power cut, an MDS refuses the first mount. So once the port is open, the startup
     # probe sends SIGHUP, which makes the server try the mount again.
     startup_check = {
-        "command": ["bash", "-c", f": </dev/tcp/127.0.0.1/{port} && kill -HUP $(<{pid})"]
+        "command": ["bash", "-c", f": </dev/tcp/127.0.0.1/{port} && kill -HUP $(<{pid_file})"]
     }
     return {
-        **_container(cluster, server, name, _CEPH, _KEYRING, _CONFIG, _DBUS, _RUN),
+        **_container(
+            cluster,
+            server,
+            name,
+            _CEPH_MOUNT,
+            _KEYRING_MOUNT,
+            _CONFIG_MOUNT,
+            _DBUS_MOUNT,
+            _RUN_MOUNT,
+        ),
         "command": ["ganesha.nfsd"],
-        "args": ["-F", "-L", "STDERR", "-p", pid, "-N", str(server["log_level"])],
+        "args": ["-F", "-L", "STDERR", "-p", pid_file, "-N", str(server["log_level"])],
         # With host networking, this makes the scheduler avoid nodes where the port is in use.
         "ports": [{"name": "nfs", "containerPort": port}],
         "startupProbe": {
@@ -153,7 +168,7 @@ def _dbus(cluster: Cluster, server: Mapping[str, Any]) -> Object:
     Instead, the container starts as root, and D-Bus switches to that user itself.
     """
     return {
-        **_container(cluster, server, "dbus-daemon", _DBUS),
+        **_container(cluster, server, "dbus-daemon", _DBUS_MOUNT),
         "command": ["dbus-daemon"],
         "args": ["--nofork", "--system", "--nopidfile"],
     }
@@ -161,7 +176,8 @@ def _dbus(cluster: Cluster, server: Mapping[str, Any]) -> Object:
 
 def supporting_objects(cluster: Cluster, daemon: Mapping[str, Any]) -> list[Object]:
     """Return the server's Service, and the ConfigMap with its ganesha.conf."""
-    server_id, server = str(daemon["id"]), daemon["object"]["server"]
+    server_id = str(daemon["id"])
+    server = daemon["object"]["server"]
     name = kubernetes_cluster.deployment_name("nfs", server_id)
     labels = kubernetes_cluster.labels(cluster, "nfs", server_id)
     ports = {"nfs": int(server["port"]), "nfs-metrics": _METRICS_PORT}

@@ -37,7 +37,10 @@ class _Additions:
     mounts: list[Object] = field(default_factory=list)
 
     def mount(self, name: str, source: Mapping[str, Any], path: str, file: str = "") -> Object:
-        """Add a volume to the pod. Return a mount for the whole volume or for one of its files."""
+        """Add a volume to the pod. Return a mount for the whole volume or for one of its files.
+
+        `source` is ignored if a volume with this name was added already.
+        """
         if all(volume["name"] != name for volume in self.volumes):
             self.volumes.append({"name": name, **source})
         return {"name": name, "mountPath": path, **({"subPath": file} if file else {})}
@@ -54,12 +57,12 @@ def add_kerberos_and_sssd(cluster: Cluster, pod: Object, security: Mapping[str, 
     if sidecar := (security.get("sssd") or {}).get("sidecar"):
         _add_sssd(additions, cluster, sidecar)
     ganesha, *others = pod["containers"]
-    mounted = {**ganesha, "volumeMounts": [*ganesha["volumeMounts"], *additions.mounts]}
+    ganesha_with_mounts = {**ganesha, "volumeMounts": [*ganesha["volumeMounts"], *additions.mounts]}
     return {
         **pod,
         "volumes": [*pod["volumes"], *additions.volumes],
         "initContainers": [*pod["initContainers"], *additions.init],
-        "containers": [mounted, *others, *additions.sidecars],
+        "containers": [ganesha_with_mounts, *others, *additions.sidecars],
     }
 
 
@@ -84,15 +87,16 @@ def _add_files(
     additions: _Additions, cluster: Cluster, name: str, files: Mapping[str, str]
 ) -> None:
     """Add an init container that writes the given files, and mount the files in /etc."""
-    volume, writer = f"generated-{name}", f"generate-{name}"
+    volume = f"generated-{name}"
+    container_name = f"generate-{name}"
     staging = additions.mount(volume, {"emptyDir": {}}, _STAGING)
     # Escape the line breaks. A changed argument restarts the pod only if the argument is a single
     # line (see renewal.py).
-    words = (word.replace("\n", r"\n") for pair in files.items() for word in pair)
+    script_arguments = (text.replace("\n", r"\n") for pair in files.items() for text in pair)
     additions.init.append(
         {
-            **kubernetes_pod.container(cluster, writer, [staging]),
-            "command": ["sh", "-c", _WRITE_FILES, writer, *words],
+            **kubernetes_pod.container(cluster, container_name, [staging]),
+            "command": ["sh", "-c", _WRITE_FILES, container_name, *script_arguments],
             "resources": kubernetes_pod.resources(cluster, "nfs"),
         }
     )

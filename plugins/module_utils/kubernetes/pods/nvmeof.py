@@ -32,11 +32,11 @@ The restart is needed because the pod copies the key only when it starts.
 """
 
 _TYPE = "nvmeof"
-_CONF = {"name": "ceph-conf-emptydir", "mountPath": "/etc/ceph"}
-_KEYRING = {"name": "ceph-admin-keyring", "mountPath": "/run/admin", "readOnly": True}
-_GATEWAY_CONFIG = {"name": "gateway-config", "mountPath": "/config", "readOnly": True}
+_ETC_CEPH_MOUNT = {"name": "ceph-conf-emptydir", "mountPath": "/etc/ceph"}
+_KEYRING_MOUNT = {"name": "ceph-admin-keyring", "mountPath": "/run/admin", "readOnly": True}
+_CONFIG_MOUNT = {"name": "gateway-config", "mountPath": "/config", "readOnly": True}
 _PRIVILEGED = {"privileged": True, "capabilities": {"add": ["SYS_ADMIN"], "drop": ["NET_RAW"]}}
-_PREPARE = """set -eu
+_PREPARE_SCRIPT = """set -eu
 cd /etc/ceph
 printf '[global]\\nmon_host = %s\\nkeyring = /etc/ceph/keyring\\n' "$ROOK_CEPH_MON_HOST" >ceph.conf
 install -m 0440 /run/admin/keyring keyring
@@ -71,7 +71,8 @@ def objects(
     `record`, it assumes that all the other objects were written too. No ConfigMap is built if the
     user has named an existing one. `key_digest` is the result of `admin_key_digest`.
     """
-    owner, settings = cluster.for_daemon({**workload, "type": _TYPE}), workload["settings"]
+    owner = cluster.for_daemon({**workload, "type": _TYPE})
+    settings = workload["settings"]
     labels = kubernetes_cluster.labels(owner, _TYPE, f"{owner.name}-{settings['id']}")
     config = {
         "apiVersion": "v1",
@@ -146,7 +147,8 @@ def _deployment(
 
 
 def _pod(owner: Cluster, workload: Mapping[str, Any], fsid: str) -> Object:
-    name, settings = workload["name"], workload["settings"]
+    name = workload["name"]
+    settings = workload["settings"]
     spread = {
         "maxSkew": 1,
         "topologyKey": owner.hostname_label,
@@ -169,9 +171,12 @@ def _pod(owner: Cluster, workload: Mapping[str, Any], fsid: str) -> Object:
 def _volumes(config_map: str) -> list[Object]:
     items = [{"key": "config", "path": "nvmeof.conf"}]
     return [
-        {"name": _CONF["name"], "emptyDir": {}},
-        {"name": _KEYRING["name"], "secret": {"secretName": kubernetes_identity.ADMIN_KEYRING}},
-        {"name": _GATEWAY_CONFIG["name"], "configMap": {"name": config_map, "items": items}},
+        {"name": _ETC_CEPH_MOUNT["name"], "emptyDir": {}},
+        {
+            "name": _KEYRING_MOUNT["name"],
+            "secret": {"secretName": kubernetes_identity.ADMIN_KEYRING},
+        },
+        {"name": _CONFIG_MOUNT["name"], "configMap": {"name": config_map, "items": items}},
     ]
 
 
@@ -182,8 +187,10 @@ def _preparing_container(owner: Cluster, name: str, settings: Mapping[str, Any])
         "ANA_GROUP": settings["group"],
     }
     return {
-        **kubernetes_pod.container(owner, "generate-ceph-conf", [_KEYRING, _CONF, _GATEWAY_CONFIG]),
-        "command": ["bash", "-c", _PREPARE],
+        **kubernetes_pod.container(
+            owner, "generate-ceph-conf", [_KEYRING_MOUNT, _ETC_CEPH_MOUNT, _CONFIG_MOUNT]
+        ),
+        "command": ["bash", "-c", _PREPARE_SCRIPT],
         "env": _environment(owner, variables),
         "resources": kubernetes_pod.resources(owner, _TYPE),
     }
@@ -204,7 +211,7 @@ def _gateway_container(owner: Cluster, settings: Mapping[str, Any], fsid: str) -
             {"name": name, "containerPort": port, "protocol": "TCP"}
             for name, port in _ports(settings)
         ],
-        "volumeMounts": [_CONF],
+        "volumeMounts": [_ETC_CEPH_MOUNT],
         "resources": kubernetes_pod.resources(owner, _TYPE),
         "securityContext": _PRIVILEGED,
         **_liveness_probe(settings),
@@ -221,10 +228,10 @@ def _liveness_probe(settings: Mapping[str, Any]) -> Object:
 
     There is no default probe, because the I/O port is closed until a listener is created.
     """
-    given = settings["liveness_probe"]
-    if given is None:
+    configured_probe = settings["liveness_probe"]
+    if configured_probe is None:
         return {}
-    own_handler = {"exec", "grpc", "httpGet", "tcpSocket"} & set(given)
-    handler = {} if own_handler else {"tcpSocket": {"port": int(settings["ports"]["io"])}}
+    configured_handlers = {"exec", "grpc", "httpGet", "tcpSocket"} & set(configured_probe)
+    handler = {} if configured_handlers else {"tcpSocket": {"port": int(settings["ports"]["io"])}}
     times = {"initialDelaySeconds": 10, "timeoutSeconds": 5, "failureThreshold": 10}
-    return {"livenessProbe": {**handler, **times, **given}}
+    return {"livenessProbe": {**handler, **times, **configured_probe}}

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
 # A flapping OSD exits with code 0. This script then sleeps, because the OSD would flap again after
 # an immediate restart. The pod can still be stopped during the sleep.
-_FLAPPING = """stopped=
+_FLAPPING_SCRIPT = """stopped=
 trap 'stopped=1; kill -TERM $!' TERM
 ceph-osd "$@" &
 wait $!; ended=$?
@@ -52,8 +52,10 @@ If the expansion fails, the container's termination message has the error.
 
 GROWTH_TOOL = "ceph-bluestore-tool"
 
-_DATA, _DEVICES, _UDEV = "activate-osd", "devices", "run-udev"
-_ADMIN = kubernetes_identity.ADMIN_KEYRING
+_DATA_VOLUME = "activate-osd"
+_DEVICES_VOLUME = "devices"
+_UDEV_VOLUME = "run-udev"
+_ADMIN_SECRET = kubernetes_identity.ADMIN_KEYRING
 
 
 def deployment(
@@ -68,9 +70,10 @@ def deployment(
     `programs` maps the path of each init container script to its source code. `daemon["conf_map"]`
     names the ConfigMap with the OSD's ceph.conf.
     """
-    osd, uuid = str(daemon["id"]), str(daemon["osd_uuid"])
-    data = f"/var/lib/ceph/osd/ceph-{osd}"
-    mounted = [*kubernetes_pod.mounts(), *_mounts(data)]
+    osd = str(daemon["id"])
+    uuid = str(daemon["osd_uuid"])
+    data_dir = f"/var/lib/ceph/osd/ceph-{osd}"
+    volume_mounts = [*kubernetes_pod.mounts(), *_mounts(data_dir)]
     resources = _resources(cluster, daemon, node)
     pod = {
         **kubernetes_scheduling.osd_placement(cluster),
@@ -80,22 +83,25 @@ def deployment(
         "nodeSelector": {cluster.hostname_label: node},
         "initContainers": [
             *(
-                _init_container(cluster, daemon, step, mounted, programs, node)
+                _init_container(cluster, daemon, step, volume_mounts, programs, node)
                 for step in daemon["before_start"]
             ),
-            {**_growth_container(cluster, mounted, data, programs), "resources": resources},
-            kubernetes_pod.chown_container(cluster, mounted, [data], resources),
+            {
+                **_growth_container(cluster, volume_mounts, data_dir, programs),
+                "resources": resources,
+            },
+            kubernetes_pod.chown_container(cluster, volume_mounts, [data_dir], resources),
         ],
         "containers": [
-            _container(cluster, daemon, fsid, mounted, node),
-            *kubernetes_pod.log_collector(cluster, "osd", osd, mounted),
+            _container(cluster, daemon, fsid, volume_mounts, node),
+            *kubernetes_pod.log_collector(cluster, "osd", osd, volume_mounts),
         ],
         "volumes": [
             *kubernetes_pod.volumes(cluster, conf=daemon.get("conf_map") or CONFIG_OVERRIDE),
-            {"name": _ADMIN, "secret": {"secretName": _ADMIN, "optional": True}},
-            kubernetes_pod.host_path(_DEVICES, "/dev", "Directory"),
-            kubernetes_pod.host_path(_UDEV, "/run/udev", "DirectoryOrCreate"),
-            kubernetes_pod.host_path(_DATA, f"{cluster.namespace_dir}/{fsid}_{uuid}"),
+            {"name": _ADMIN_SECRET, "secret": {"secretName": _ADMIN_SECRET, "optional": True}},
+            kubernetes_pod.host_path(_DEVICES_VOLUME, "/dev", "Directory"),
+            kubernetes_pod.host_path(_UDEV_VOLUME, "/run/udev", "DirectoryOrCreate"),
+            kubernetes_pod.host_path(_DATA_VOLUME, f"{cluster.namespace_dir}/{fsid}_{uuid}"),
         ],
     }
     return kubernetes_pod.deployment(
@@ -120,9 +126,9 @@ def _restart_annotation(daemon: Mapping[str, Any]) -> dict[str, str]:
 
 def _mounts(data_dir: str) -> list[Object]:
     return [
-        {"name": _DEVICES, "mountPath": "/dev"},
-        {"name": _UDEV, "mountPath": "/run/udev"},
-        {"name": _DATA, "mountPath": data_dir},
+        {"name": _DEVICES_VOLUME, "mountPath": "/dev"},
+        {"name": _UDEV_VOLUME, "mountPath": "/run/udev"},
+        {"name": _DATA_VOLUME, "mountPath": data_dir},
     ]
 
 
@@ -190,7 +196,7 @@ def admin_mount() -> Object:
     That container needs the keyring to fetch the OSD's current key from Ceph. The copy on
     the OSD's disk may be outdated.
     """
-    return {"name": _ADMIN, "mountPath": "/etc/ceph/admin-keyring-store/", "readOnly": True}
+    return {"name": _ADMIN_SECRET, "mountPath": "/etc/ceph/admin-keyring-store/", "readOnly": True}
 
 
 def _growth_container(
@@ -224,10 +230,8 @@ def _resources(cluster: Cluster, daemon: Mapping[str, Any], node: str) -> Object
     the OSD's node, they override the base values, as in Rook.
     """
     class_key = f"osd-{daemon.get('device_class') or ''}"
-    base, node_values = (
-        kubernetes_pod.resources(cluster, class_key, "osd"),
-        _node_resources(cluster, node),
-    )
+    base = kubernetes_pod.resources(cluster, class_key, "osd")
+    node_values = _node_resources(cluster, node)
     merged = {
         part: {**(base.get(part) or {}), **(node_values.get(part) or {})}
         for part in ("limits", "requests")
@@ -248,8 +252,8 @@ def _node_resources(cluster: Cluster, node: str) -> Object:
     loose_matches = [
         entry for name, entry in names if _short_hostname(name) == _short_hostname(node)
     ]
-    node_spec = (exact_matches or loose_matches or [{}])[0]
-    return dict(node_spec.get("resources") or {})
+    matches = exact_matches or loose_matches
+    return dict(matches[0].get("resources") or {}) if matches else {}
 
 
 def _short_hostname(name: str) -> str:
@@ -291,7 +295,7 @@ def _container(
 
 
 def _command(cluster: Cluster) -> Object:
-    flapping = ["sh", "-c", _FLAPPING, "ceph-osd"]
+    flapping = ["sh", "-c", _FLAPPING_SCRIPT, "ceph-osd"]
     return {"command": flapping if _flapping_pause_env(cluster) else ["ceph-osd"]}
 
 

@@ -50,7 +50,7 @@ _ADMIN_SOCKET_CLIENT = (
 
 
 _OLD_LOG_FILES = 7
-_ROTATION = """set -eu
+_ROTATION_SCRIPT = """set -eu
 log=/var/log/ceph/ceph-$1.log; conf=/tmp/$1.conf
 printf '%s {\n%s\nrotate %s\nmaxsize %s\n' "$log" "$2" "$3" "$4" >"$conf"
 printf 'su ceph ceph\ncompress\nmissingok\nnotifempty\nnodateext\n' >>"$conf"
@@ -181,7 +181,8 @@ def log_collector(
     """
     if not _has_log_collector(cluster):
         return []
-    name, socket = f"{kind}.{daemon_id}", f"/run/ceph/ceph-{kind}.{daemon_id}.asok"
+    name = f"{kind}.{daemon_id}"
+    socket = f"/run/ceph/ceph-{name}.asok"
     script_values = (
         name,
         *_logrotate_settings(cluster),
@@ -191,7 +192,7 @@ def log_collector(
     return [
         {
             **container(cluster, "log-collector", volume_mounts),
-            "command": ["sh", "-c", _ROTATION, "log-collector", *map(str, script_values)],
+            "command": ["sh", "-c", _ROTATION_SCRIPT, "log-collector", *map(str, script_values)],
             "resources": resources(cluster, "logcollector"),
         }
     ]
@@ -311,7 +312,9 @@ def network(cluster: Cluster, host_network: Any = None) -> Object:  # noqa: ANN4
     `host_network` is the hostNetwork setting of one daemon type. If it is not None, it
     overrides the cluster-wide setting.
     """
-    if not (cluster.host_network if host_network is None else host_network):
+    if host_network is None:
+        host_network = cluster.host_network
+    if not host_network:
         return {}
     return {"hostNetwork": True, "dnsPolicy": "ClusterFirstWithHostNet"}
 
@@ -339,11 +342,11 @@ def _hash(settings: Object) -> str:
 
 def pod_settings(cluster: Cluster, kind: str) -> Object:
     """Return the manifest settings that affect the pods of this daemon type, for hashing."""
-    network_ = cluster.section("network")
+    network_section = cluster.section("network")
     shared = {
         "image": [cluster.image, cluster.section("cephVersion").get("imagePullPolicy")],
         "data": cluster.data_dir,
-        "network": [network(cluster), cluster.msgr2_only, network_.get("dualStack")],
+        "network": [network(cluster), cluster.msgr2_only, network_section.get("dualStack")],
         **_log_settings(cluster),
     }
     if kind in kubernetes_cluster.OF_OBJECTS:  # MDS and RGW pod settings are in the `record` hash
@@ -353,7 +356,7 @@ def pod_settings(cluster: Cluster, kind: str) -> Object:
         **shared,
         "placement": kubernetes_scheduling.placement(cluster, kind),
         "priority": kubernetes_scheduling.priority(cluster, kind),
-        "probes": probes(cluster, kind, ""),
+        "probes": probes(cluster, kind, daemon_id=""),
         "labels": kubernetes_cluster.labels_or_annotations(cluster, "labels", kind),
         "annotations": kubernetes_cluster.labels_or_annotations(cluster, "annotations", kind),
         "resources": {

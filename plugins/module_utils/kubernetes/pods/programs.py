@@ -43,13 +43,14 @@ def with_references(deployment: Object) -> Object:
 def config_map_names(deployment: Mapping[str, Any]) -> list[str]:
     """List the ConfigMaps from which the Deployment's init containers get their programs."""
     pod = (deployment["spec"].get("template") or {}).get("spec") or {}
-    references = (
-        (variable.get("valueFrom") or {}).get("configMapKeyRef")
-        for container in pod.get("initContainers") or ()
-        for variable in container.get("env") or ()
-        if variable["name"] == VARIABLE
-    )
-    return [reference["name"] for reference in references if reference]
+    names = []
+    for container in pod.get("initContainers") or ():
+        for variable in container.get("env") or ():
+            if variable["name"] != VARIABLE:
+                continue
+            if reference := (variable.get("valueFrom") or {}).get("configMapKeyRef"):
+                names.append(reference["name"])
+    return names
 
 
 def config_maps(cluster: Cluster, sources: Iterable[str]) -> dict[str, Object]:

@@ -34,10 +34,12 @@ As in Rook, clients use the port in the manifest, and the Service forwards it to
 CERTIFICATE_AND_KEY = "cert"
 """The name of a Secret entry that can hold a certificate plus its private key, as in Rook."""
 
-_DATA, _MIME, _TLS = "ceph-daemon-data", "mime-types", "rook-ceph-rgw-cert"
+_DATA_VOLUME = "ceph-daemon-data"
+_MIME_VOLUME = "mime-types"
+_TLS_VOLUME = "rook-ceph-rgw-cert"
 _CERTIFICATES = "/etc/ceph/private"
 _TLS_KEYS = ("tls.crt", "tls.key")
-_BUSY, _BROKEN = "503", "500"
+_HTTP_BUSY, _HTTP_SERVER_ERROR = "503", "500"
 
 _PROBE_SCRIPT = """import socket, sys
 port, path, way, *fine = sys.argv[1:]
@@ -74,8 +76,8 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
     """
     gateway = daemon["object"]["gateway"]
     keyring = daemon_types.by_name("rgw").secret(str(daemon["id"]))
-    data = f"/var/lib/ceph/rgw/ceph-{cluster.name}"
-    mounted = [*kubernetes_pod.mounts(keyring), {"name": _DATA, "mountPath": data}]
+    data_dir = f"/var/lib/ceph/rgw/ceph-{cluster.name}"
+    volume_mounts = [*kubernetes_pod.mounts(keyring), {"name": _DATA_VOLUME, "mountPath": data_dir}]
     resources = kubernetes_pod.resources(cluster, "rgw")
     # These pod fields are empty unless the gateway uses the host network.
     network = kubernetes_pod.network(cluster, gateway.get("host_network"))
@@ -84,12 +86,17 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
         **network,
         **kubernetes_scheduling.priority(cluster, "rgw"),
         "serviceAccountName": "rook-ceph-rgw",
-        "initContainers": [kubernetes_pod.chown_container(cluster, mounted, [data], resources)],
-        "containers": [_container(cluster, daemon, fsid, mounted)],
+        "initContainers": [
+            kubernetes_pod.chown_container(cluster, volume_mounts, [data_dir], resources)
+        ],
+        "containers": [_container(cluster, daemon, fsid, volume_mounts)],
         "volumes": [
             *kubernetes_pod.volumes(cluster, keyring),
-            {"name": _DATA, "emptyDir": {}},
-            {"name": _MIME, "configMap": {"name": mime_types_name(cluster.name), "optional": True}},
+            {"name": _DATA_VOLUME, "emptyDir": {}},
+            {
+                "name": _MIME_VOLUME,
+                "configMap": {"name": mime_types_name(cluster.name), "optional": True},
+            },
             *_certificate_volumes(gateway),
         ],
     }
@@ -112,16 +119,12 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
 def _container(
     cluster: Cluster, daemon: Mapping[str, Any], fsid: str, volume_mounts: list[Object]
 ) -> Object:
-    gateway, ports = daemon["object"]["gateway"], _ports(cluster, daemon["object"]["gateway"])
+    gateway = daemon["object"]["gateway"]
+    ports = _ports(cluster, gateway)
     settings = {rgw_frontends.OPTION: _frontends(gateway, ports), **(daemon.get("settings") or {})}
-    rgw_mounts = [
-        {"name": _MIME, "mountPath": "/etc/ceph/rgw", "readOnly": True},
-        *(
-            [{"name": _TLS, "mountPath": _CERTIFICATES, "readOnly": True}]
-            if _tls_secret_name(gateway)
-            else []
-        ),
-    ]
+    rgw_mounts = [{"name": _MIME_VOLUME, "mountPath": "/etc/ceph/rgw", "readOnly": True}]
+    if _tls_secret_name(gateway):
+        rgw_mounts.append({"name": _TLS_VOLUME, "mountPath": _CERTIFICATES, "readOnly": True})
     return {
         **kubernetes_pod.container(cluster, "rgw", [*volume_mounts, *rgw_mounts]),
         "command": ["radosgw"],
@@ -161,7 +164,8 @@ def _host_ports(cluster: Cluster, gateway: Mapping[str, Any], ports: Mapping[str
 
 def _ports(cluster: Cluster, gateway: Mapping[str, Any]) -> dict[str, int]:
     """Map `http` and `https` to the ports on which the gateway listens in its pod."""
-    plain, secure = int(gateway.get("port") or 0), int(gateway.get("secure_port") or 0)
+    plain = int(gateway.get("port") or 0)
+    secure = int(gateway.get("secure_port") or 0)
     on_host = kubernetes_pod.network(cluster, gateway.get("host_network"))
     ports = {}
     if plain:
@@ -190,24 +194,26 @@ def with_certificate_type(daemon: Mapping[str, Any], secret: Mapping[str, Any] |
     `certificate_type` is `tls.crt` or `cert`. It says under which name the TLS Secret stores
     the certificate. Raise HostError if the Secret is missing or incomplete.
     """
-    keys = (secret or {}).get("data") or {}
-    forms = (_TLS_KEYS, (CERTIFICATE_AND_KEY,))
-    key_names = next((form for form in forms if all(map(keys.get, form))), None)
-    if key_names is None:
+    data = (secret or {}).get("data") or {}
+    if all(data.get(key) for key in _TLS_KEYS):
+        certificate_type = _TLS_KEYS[0]
+    elif data.get(CERTIFICATE_AND_KEY):
+        certificate_type = CERTIFICATE_AND_KEY
+    else:
         state = "lacks certificate or key" if secret else "is not there"
         raise HostError(
             f"rgw.{daemon['id']}: the Secret {certificate_secret_name(daemon)} of spec.gateway."
             f"sslCertificateRef {state}. Make it with `kubectl create secret tls`"
         )
     owner = daemon["object"]
-    gateway = {**owner["gateway"], "certificate_type": key_names[0]}
+    gateway = {**owner["gateway"], "certificate_type": certificate_type}
     return {**daemon, "object": {**owner, "gateway": gateway}}
 
 
 def mounted_certificate_secret(pod: Mapping[str, Any]) -> str:
     """Return the name of the TLS Secret that a gateway's pod has mounted, or ""."""
     for volume in pod["spec"].get("volumes") or ():
-        if volume["name"] == _TLS and "secret" in volume:
+        if volume["name"] == _TLS_VOLUME and "secret" in volume:
             return str(volume["secret"]["secretName"])
     return ""
 
@@ -223,7 +229,7 @@ def _certificate_volumes(gateway: Mapping[str, Any]) -> list[Object]:
         files = {CERTIFICATE_AND_KEY: "rgw-cert.pem"}
     items = [{"key": key, "path": path} for key, path in files.items()]
     name = _tls_secret_name(gateway)
-    return [{"name": _TLS, "secret": {"secretName": name, "items": items}}] if name else []
+    return [{"name": _TLS_VOLUME, "secret": {"secretName": name, "items": items}}] if name else []
 
 
 def _probes(cluster: Cluster, gateway: Mapping[str, Any], ports: Mapping[str, int]) -> Object:
@@ -238,7 +244,10 @@ def _probes(cluster: Cluster, gateway: Mapping[str, Any], ports: Mapping[str, in
     protocol = next(iter(ports))
     port = str(ports[protocol])
     command = ["python3", "-S", "-c", _PROBE_SCRIPT, port, arguments.in_pod(path), protocol]
-    accepted_errors = {"startupProbe": [_BUSY], "readinessProbe": [_BUSY, _BROKEN]}
+    accepted_errors = {
+        "startupProbe": [_HTTP_BUSY],
+        "readinessProbe": [_HTTP_BUSY, _HTTP_SERVER_ERROR],
+    }
     timings = {
         "startupProbe": {"periodSeconds": 5, "failureThreshold": 66},
         "readinessProbe": {"periodSeconds": 10, "failureThreshold": 3},
@@ -263,15 +272,15 @@ def supporting_objects(cluster: Cluster, daemon: Mapping[str, Any]) -> list[Obje
 
 def service(cluster: Cluster, daemon: Mapping[str, Any]) -> Object:
     gateway = daemon["object"]["gateway"]
-    given = gateway.get("service") or {}
+    service_settings = gateway.get("service") or {}
     labels = kubernetes_cluster.labels(cluster, "rgw", str(daemon["id"]))
     return {
         "apiVersion": "v1",
         "kind": "Service",
         "metadata": cluster.metadata(
             service_name(cluster.name),
-            {**(given.get("labels") or {}), **labels},
-            given.get("annotations") or {},
+            {**(service_settings.get("labels") or {}), **labels},
+            service_settings.get("annotations") or {},
         ),
         "spec": {
             "type": "ClusterIP",
@@ -282,9 +291,14 @@ def service(cluster: Cluster, daemon: Mapping[str, Any]) -> Object:
 
 
 def _service_ports(gateway: Mapping[str, Any], ports: Mapping[str, int]) -> Iterator[Object]:
-    outside = {"http": gateway["port"], "https": gateway["secure_port"]}
+    service_ports = {"http": gateway["port"], "https": gateway["secure_port"]}
     for name, port in ports.items():
-        yield {"name": name, "port": int(outside[name]), "targetPort": port, "protocol": "TCP"}
+        yield {
+            "name": name,
+            "port": int(service_ports[name]),
+            "targetPort": port,
+            "protocol": "TCP",
+        }
 
 
 def mime_types(cluster: Cluster) -> Object:
@@ -292,11 +306,11 @@ def mime_types(cluster: Cluster) -> Object:
 
     As in Rook, it is created once and never updated, so users can edit it.
     """
-    endings: dict[str, list[str]] = {}
+    extensions_by_type: dict[str, list[str]] = {}
     # `types_map[1]` is Python's table of the standard types, by file extension.
-    for ending, kind in sorted(mimetypes.MimeTypes(filenames=()).types_map[1].items()):
-        endings.setdefault(kind, []).append(ending.lstrip("."))
-    lines = [f"{kind} {' '.join(names)}" for kind, names in sorted(endings.items())]
+    for extension, kind in sorted(mimetypes.MimeTypes(filenames=()).types_map[1].items()):
+        extensions_by_type.setdefault(kind, []).append(extension.lstrip("."))
+    lines = [f"{kind} {' '.join(names)}" for kind, names in sorted(extensions_by_type.items())]
     return {
         "apiVersion": "v1",
         "kind": "ConfigMap",

@@ -13,20 +13,21 @@ if TYPE_CHECKING:
 
     Object = dict[str, Any]
 
-_FILES, _LOG = "/etc/vault/rgw", "/run/rgw"
+_FILES_DIR = "/etc/vault/rgw"
+_LOG_DIR = "/run/rgw"
 _SYSTEM_BUNDLES = (
     "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
     "/etc/ssl/certs/ca-certificates.crt",
 )
-_COPY = f"""install -o ceph -g ceph -m 0400 -t {_FILES} /given/* || exit
-cat {" ".join(_SYSTEM_BUNDLES)} /given/cabundle > {_FILES}/authorities 2>/dev/null || true"""
+_COPY_SCRIPT = f"""install -o ceph -g ceph -m 0400 -t {_FILES_DIR} /given/* || exit
+cat {" ".join(_SYSTEM_BUNDLES)} /given/cabundle > {_FILES_DIR}/authorities 2>/dev/null || true"""
 """Copies the files of Secrets from /given, and joins the system's CA bundle with the user's.
 
 The copy is needed because Ceph refuses a token that others can read, and the files of a mounted
 Secret belong to root.
 """
-_MAKE_PIPE = f"rm -f {_LOG}/ops-log; mkfifo -m 0666 {_LOG}/ops-log"
-_PRINT = f"trap 'sleep 5; exit' TERM; cat <> {_LOG}/ops-log & wait"
+_MAKE_PIPE = f"rm -f {_LOG_DIR}/ops-log; mkfifo -m 0666 {_LOG_DIR}/ops-log"
+_PRINT_SCRIPT = f"trap 'sleep 5; exit' TERM; cat <> {_LOG_DIR}/ops-log & wait"
 """The sidecar's script, which prints the ops log from a named pipe.
 
 A regular file would fill the node's disk. On SIGTERM the script waits five seconds, so that the
@@ -50,9 +51,11 @@ def add(cluster: Cluster, pod: Object, gateway: Mapping[str, Any]) -> None:
     if files := gateway.get("given_files"):
         _add_files(cluster, pod, files)
     if sidecar_fields := gateway.get("ops_log"):
-        pipe = _mount(pod, "ops-log", _LOG, {"emptyDir": {}})
-        pod["initContainers"].append(_shell(cluster, "make-ops-log", _MAKE_PIPE, pipe))
-        pod["containers"].append({**_shell(cluster, "ops-log", _PRINT, pipe), **sidecar_fields})
+        pipe = _mount(pod, "ops-log", _LOG_DIR, {"emptyDir": {}})
+        pod["initContainers"].append(_shell_container(cluster, "make-ops-log", _MAKE_PIPE, pipe))
+        pod["containers"].append(
+            {**_shell_container(cluster, "ops-log", _PRINT_SCRIPT, pipe), **sidecar_fields}
+        )
 
 
 def _mount(pod: Object, name: str, path: str, source: Mapping[str, Any]) -> Object:
@@ -63,7 +66,7 @@ def _mount(pod: Object, name: str, path: str, source: Mapping[str, Any]) -> Obje
     return mount
 
 
-def _shell(cluster: Cluster, name: str, script: str, *mounts: Object) -> Object:
+def _shell_container(cluster: Cluster, name: str, script: str, *mounts: Object) -> Object:
     return {
         **kubernetes_pod.container(cluster, name, mounts),
         "command": ["bash", "-c", script],
@@ -82,14 +85,17 @@ def _add_files(cluster: Cluster, pod: Object, files: Mapping[str, Any]) -> None:
         for name, source in sorted(files.items())
     ]
     pod["volumes"].append({"name": "given", "projected": {"sources": sources}})
-    given = {"name": "given", "mountPath": "/given"}
-    copies = _mount(pod, "given-copies", _FILES, {"emptyDir": {"medium": "Memory"}})
-    pod["initContainers"].append(_shell(cluster, "copy-given-files", _COPY, given, copies))
+    secrets_mount = {"name": "given", "mountPath": "/given"}
+    copies_mount = _mount(pod, "given-copies", _FILES_DIR, {"emptyDir": {"medium": "Memory"}})
+    pod["initContainers"].append(
+        _shell_container(cluster, "copy-given-files", _COPY_SCRIPT, secrets_mount, copies_mount)
+    )
     if "cabundle" in files:  # Ceph 20 reads the variable, and older releases the system's bundle
         main = pod["containers"][0]
-        main["env"].append({"name": "CURL_CA_BUNDLE", "value": f"{_FILES}/cabundle"})
+        main["env"].append({"name": "CURL_CA_BUNDLE", "value": f"{_FILES_DIR}/cabundle"})
         main["volumeMounts"] += [
-            {**copies, "mountPath": path, "subPath": "authorities"} for path in _SYSTEM_BUNDLES
+            {**copies_mount, "mountPath": path, "subPath": "authorities"}
+            for path in _SYSTEM_BUNDLES
         ]
 
 
@@ -98,7 +104,8 @@ def needed_objects(daemon: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 
     `daemon["object"]["gateway"]` has the same settings as the parameter `gateway` of `add`.
     """
-    for volume in (daemon.get("object") or {}).get("gateway", {}).get("mounts", {}).values():
+    gateway = (daemon.get("object") or {}).get("gateway", {})
+    for volume in gateway.get("mounts", {}).values():
         for source in (volume, *(volume.get("projected") or {}).get("sources", ())):
             for field, (kind, name_field) in _SOURCES.items():
                 reference = source.get(field)

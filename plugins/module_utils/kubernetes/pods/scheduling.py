@@ -19,8 +19,8 @@ if TYPE_CHECKING:
     Object = dict[str, Any]
 
 _ARBITER = "arbiter"
-_ZONE = "topology.kubernetes.io/zone"
-_UNREACHABLE = {
+_ZONE_LABEL = "topology.kubernetes.io/zone"
+_UNREACHABLE_TOLERATION = {
     "key": "node.kubernetes.io/unreachable",
     "operator": "Exists",
     "effect": "NoExecute",
@@ -80,7 +80,8 @@ def _intersect_affinities(sections: Iterable[Mapping[str, Any]]) -> Object:
     term_lists = [
         (affinity.get(REQUIRED_AFFINITY) or {}).get("nodeSelectorTerms") for affinity in affinities
     ]
-    terms = [_joined(parts) for parts in product(*filter(None, term_lists)) if parts]
+    non_empty_lists = [term_list for term_list in term_lists if term_list]
+    terms = [_joined(parts) for parts in product(*non_empty_lists) if parts]
     preferred = [term for affinity in affinities for term in affinity.get(PREFERRED_AFFINITY) or ()]
     return {
         **({REQUIRED_AFFINITY: {"nodeSelectorTerms": terms}} if terms else {}),
@@ -90,15 +91,12 @@ def _intersect_affinities(sections: Iterable[Mapping[str, Any]]) -> Object:
 
 def _joined(terms: Sequence[Mapping[str, Any]]) -> Object:
     """Combine node selector terms into one term that has the expressions of all of them."""
-    names = [
-        field
-        for field in ("matchExpressions", "matchFields")
-        if any(term.get(field) for term in terms)
-    ]
-    return {
-        name: [expression for term in terms for expression in term.get(name) or ()]
-        for name in names
-    }
+    joined = {}
+    for field in ("matchExpressions", "matchFields"):
+        expressions = [expression for term in terms for expression in term.get(field) or ()]
+        if expressions:
+            joined[field] = expressions
+    return joined
 
 
 def mon_placement(cluster: Cluster, arguments: str) -> Object:
@@ -122,10 +120,10 @@ def add_fast_eviction(placement: Object) -> Object:
     The eviction happens after 5 seconds. As in Rook, this is for pods that can run on any node. A
     placement that already has a toleration for unreachable nodes is returned unchanged.
     """
-    given = placement.get("tolerations") or []
-    if any(toleration.get("key") == _UNREACHABLE["key"] for toleration in given):
+    tolerations = placement.get("tolerations") or []
+    if any(toleration.get("key") == _UNREACHABLE_TOLERATION["key"] for toleration in tolerations):
         return placement
-    return {**placement, "tolerations": [*given, _UNREACHABLE]}
+    return {**placement, "tolerations": [*tolerations, _UNREACHABLE_TOLERATION]}
 
 
 def add_anti_affinity(
@@ -157,7 +155,7 @@ def add_anti_affinity(
         add_rule(PREFERRED_AFFINITY, {"weight": 50, "podAffinityTerm": term})
     stretch = cluster.section("mon", "stretchCluster")
     if stretch and daemon_type != "mon":  # a standby in the other site survives the loss of a site
-        site = {**term, "topologyKey": stretch.get("failureDomainLabel") or _ZONE}
+        site = {**term, "topologyKey": stretch.get("failureDomainLabel") or _ZONE_LABEL}
         add_rule(PREFERRED_AFFINITY, {"weight": 100, "podAffinityTerm": site})
     return {**spec, "affinity": {**affinity, "podAntiAffinity": anti_affinity}}
 

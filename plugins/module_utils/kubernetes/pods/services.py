@@ -36,8 +36,10 @@ USERS = {CRASH: "client.crash", EXPORTER: "client.ceph-exporter"}
 SECTIONS = {CRASH: "crashcollector", EXPORTER: "exporter"}
 """Maps each service to its key in manifest sections such as `resources` and `labels`."""
 
-PORT, PORT_NAME = 9926, "ceph-exporter-http-metrics"
-_DEFAULT_PRIO_LIMIT, _DEFAULT_STATS_PERIOD = 5, 5
+PORT = 9926
+PORT_NAME = "ceph-exporter-http-metrics"
+_DEFAULT_PRIO_LIMIT = 5
+_DEFAULT_STATS_PERIOD = 5
 
 
 def deployment(cluster: Cluster, name: str, node: str, record: str = "") -> Object:
@@ -97,11 +99,11 @@ def _prometheus_annotations(cluster: Cluster, name: str) -> dict[str, str]:
 
 def _pod(cluster: Cluster, name: str, node: str) -> Object:
     keyring = kubernetes_identity.keyring_name(USERS[name])
-    mounted = kubernetes_pod.mounts(keyring)
+    volume_mounts = kubernetes_pod.mounts(keyring)
     limits = kubernetes_pod.resources(cluster, SECTIONS[name])
-    init = [kubernetes_pod.chown_container(cluster, mounted, [])]
+    init = [kubernetes_pod.chown_container(cluster, volume_mounts, [])]
     if name == CRASH:
-        init.insert(0, _crash_dir_container(cluster, mounted))
+        init.insert(0, _crash_dir_container(cluster, volume_mounts))
     return {
         "restartPolicy": "Always",
         "nodeSelector": {cluster.hostname_label: node},
@@ -110,7 +112,7 @@ def _pod(cluster: Cluster, name: str, node: str) -> Object:
         **kubernetes_scheduling.priority(cluster, SECTIONS[name]),
         "serviceAccountName": "rook-ceph-default",
         "initContainers": [{**container, "resources": limits} for container in init],
-        "containers": [{**_container(cluster, name, mounted), "resources": limits}],
+        "containers": [{**_container(cluster, name, volume_mounts), "resources": limits}],
         "volumes": kubernetes_pod.volumes(cluster, keyring),
     }
 
@@ -122,10 +124,10 @@ def tolerations(cluster: Cluster, name: str) -> Object:
     """
     placement = cluster.section("placement")
     kinds = ("all", *daemon_types.TYPES, "arbiter", SECTIONS[name])
-    sets = cluster.section("storage").get("storageClassDeviceSets") or ()
+    device_sets = cluster.section("storage").get("storageClassDeviceSets") or ()
     merged: list[Object] = []
     placements = [placement.get(kind) for kind in kinds]
-    placements += [device_set.get("placement") for device_set in sets]
+    placements += [device_set.get("placement") for device_set in device_sets]
     for section in placements:
         listed = (section or {}).get("tolerations") or []
         merged += [dict(toleration) for toleration in listed if toleration not in merged]
@@ -172,7 +174,9 @@ def _options(cluster: Cluster) -> list[str]:
         "--prio-limit": _int_option(settings, "perfCountersPrioLimit", _DEFAULT_PRIO_LIMIT),
         "--stats-period": _int_option(settings, "statsPeriodSeconds", _DEFAULT_STATS_PERIOD),
     }
-    options = [word for pair in values.items() for word in map(str, pair)]
+    options: list[str] = []
+    for option, value in values.items():
+        options += [option, str(value)]
     network = cluster.section("network")
     uses_ipv6 = network.get("ipFamily") == "IPv6" or bool(network.get("dualStack"))
     return [*options, "--addrs", "::"] if uses_ipv6 else options
@@ -214,13 +218,14 @@ def deployments_by_node(name: str, deployments: Iterable[Mapping[str, Any]]) -> 
 
     Deployments marked `do-not-reconcile` are skipped.
     """
-    return {
-        node: live["metadata"]["name"]
-        for live in deployments
-        if (live["metadata"].get("labels") or {}).get("app") == APPS[name]
-        and not kubernetes_cluster.has_do_not_reconcile(live)
-        and (node := kubernetes_cluster.pinned_node(live["spec"]["template"]["spec"]))
-    }
+    names_by_node = {}
+    for live in deployments:
+        labels = live["metadata"].get("labels") or {}
+        if labels.get("app") != APPS[name] or kubernetes_cluster.has_do_not_reconcile(live):
+            continue
+        if node := kubernetes_cluster.pinned_node(live["spec"]["template"]["spec"]):
+            names_by_node[node] = live["metadata"]["name"]
+    return names_by_node
 
 
 def report_for_node(

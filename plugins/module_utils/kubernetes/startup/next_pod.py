@@ -84,22 +84,24 @@ class NextPods:
         to, so admission and references are not judged.
         """
         selector = kubernetes_cluster.format_selector(live["spec"]["selector"]["matchLabels"])
-        own_pods = self._api.list("Pod", selector)
-        running = list(filter(_is_running, own_pods))
+        deployment_pods = self._api.list("Pod", selector)
+        running = list(filter(_is_running, deployment_pods))
         if not running:
             return None
         pod, refusal = self._admit(template or live["spec"]["template"], running[0])
         # `references` looks for missing Secrets, ConfigMaps and PVCs.
-        if not has_unknown_edits and (
-            why := refusal or next(references.obstacles(self._api, pod), None)
-        ):
-            return why
+        if not has_unknown_edits:
+            obstacle = refusal or next(references.obstacles(self._api, pod), None)
+            if obstacle:
+                return obstacle
         obstacles = self._scheduling_obstacles(pod, running)
         if template or has_unknown_edits:
-            obstacles = chain(obstacles, self._rollout_obstacles(live, own_pods))
+            obstacles = chain(obstacles, self._rollout_obstacles(live, deployment_pods))
         return next(obstacles, None)
 
-    def _rollout_obstacles(self, live: Object, own_pods: Sequence[Object]) -> Iterator[Obstacle]:
+    def _rollout_obstacles(
+        self, live: Object, deployment_pods: Sequence[Object]
+    ) -> Iterator[Obstacle]:
         """Yield an obstacle for each pod that would keep a new template from getting any pod.
 
         The strategy Recreate waits until all old pods have ended, and only their kubelets can
@@ -107,8 +109,9 @@ class NextPods:
         """
         if (live["spec"].get("strategy") or {}).get("type") != "Recreate":
             return
-        for pod in own_pods:
-            name, node_name = pod["metadata"]["name"], _node_name(pod)
+        for pod in deployment_pods:
+            name = pod["metadata"]["name"]
+            node_name = _node_name(pod)
             has_ended = (pod.get("status") or {}).get("phase") in ("Succeeded", "Failed")
             node = self._nodes.get(node_name)
             if node and not has_ended and not node_rules.is_ready(node):
@@ -124,7 +127,8 @@ class NextPods:
         try:
             return self._api.try_create(requested), None
         except KubernetesError as error:
-            pod, text = _with_earlier_defaults(requested, old_pod), str(error)
+            pod = _with_earlier_defaults(requested, old_pod)
+            text = str(error)
             if "exceeded quota" in text:
                 # The old pod still counts against the quota. So check the quotas again without it.
                 all_quotas = self._list_if_allowed(self._api, "ResourceQuota")
@@ -141,10 +145,11 @@ class NextPods:
 
         Each old pod is tried while the others still hold their places.
         """
-        volumes, (nodes, pods) = self._volumes(pod), self._nodes_and_pods(running)
+        volumes = self._volumes(pod)
+        nodes, pods = self._nodes_and_pods(running)
         for old_pod in running:
-            leaving = old_pod["metadata"]["uid"]
-            others = [other for other in pods if other["metadata"]["uid"] != leaving]
+            old_uid = old_pod["metadata"]["uid"]
+            others = [other for other in pods if other["metadata"]["uid"] != old_uid]
             scheduler = Scheduler(pod, others, nodes, volumes, self._namespace_labels)
             if obstacle := scheduler.obstacle():
                 yield obstacle
@@ -178,8 +183,8 @@ class NextPods:
         volumes: list[Object] = []
         for claim_name in references.claim_names(pod):
             claim = self._api.get("PersistentVolumeClaim", claim_name)
-            if name := claim and claim["spec"].get("volumeName"):
-                by_name = f"metadata.name={name}"
+            if claim and claim["spec"].get("volumeName"):
+                by_name = f"metadata.name={claim['spec']['volumeName']}"
                 volumes += self._list_if_allowed(self._api, "PersistentVolume", by_name)
         return volumes
 
@@ -237,7 +242,9 @@ def _is_forbidden(error: KubernetesError) -> bool:
 
 def _is_running(pod: Object) -> bool:
     """Return whether the pod's first container, which is the daemon, has a process."""
-    return "deletionTimestamp" not in pod["metadata"] and any(
+    if "deletionTimestamp" in pod["metadata"]:
+        return False
+    return any(
         "running" in (container.get("state") or {})
         for container in (pod.get("status") or {}).get("containerStatuses") or ()
         if container["name"] == pod["spec"]["containers"][0]["name"]

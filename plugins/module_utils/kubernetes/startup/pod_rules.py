@@ -34,7 +34,8 @@ class PodRules:
 
     def obstacles(self, node: Object) -> Iterator[Obstacle]:
         """Yield each reason why these rules keep the pod off `node`."""
-        name, labels = node["metadata"]["name"], pod_spec.labels(node)
+        name = node["metadata"]["name"]
+        labels = pod_spec.labels(node)
         for label in labels.items():
             if rival := self._forbidden_domains.get(label):
                 yield Obstacle(
@@ -86,10 +87,14 @@ class PodRules:
         terms = _required_terms(self.pod, "podAffinity")
         partners = [other for other in self.placed if terms and self._selects_all(terms, other)]
         is_first = not partners and self._selects_all(terms, self.pod)
-        return [
-            (key, set() if is_first else {None, *(self._domain(pod, key) for pod in partners)})
-            for key in (term["topologyKey"] for term in terms)
-        ]
+        required = []
+        for term in terms:
+            key = term["topologyKey"]
+            domains = {self._domain(partner, key) for partner in partners}
+            if not is_first:
+                domains.add(None)
+            required.append((key, domains))
+        return required
 
     @cached_property
     def _domains_within_skew(self) -> list[tuple[str, set[str]]]:
@@ -140,18 +145,20 @@ class PodRules:
 
     def _selects(self, term: Object, owner: Object, target: Object) -> bool:
         """Return whether a term or a spread constraint of the pod `owner` counts `target`."""
-        own_labels, labels = pod_spec.labels(owner), pod_spec.labels(target)
-        equal_keys = own_labels.keys() & (term.get("matchLabelKeys") or ())
-        unequal_keys = own_labels.keys() & (term.get("mismatchLabelKeys") or ())
+        owner_labels = pod_spec.labels(owner)
+        labels = pod_spec.labels(target)
+        equal_keys = owner_labels.keys() & (term.get("matchLabelKeys") or ())
+        unequal_keys = owner_labels.keys() & (term.get("mismatchLabelKeys") or ())
         return (
             kube_matching.selects(term.get("labelSelector"), labels)
-            and all(labels.get(key) == own_labels[key] for key in equal_keys)
-            and all(labels.get(key) != own_labels[key] for key in unequal_keys)
+            and all(labels.get(key) == owner_labels[key] for key in equal_keys)
+            and all(labels.get(key) != owner_labels[key] for key in unequal_keys)
             and self._covers_namespace(term, owner, target["metadata"]["namespace"])
         )
 
     def _covers_namespace(self, term: Object, owner: Object, namespace: str) -> bool:
-        listed, selector = term.get("namespaces") or (), term.get("namespaceSelector")
+        listed = term.get("namespaces") or ()
+        selector = term.get("namespaceSelector")
         if selector is None:
             return namespace in (listed or [owner["metadata"]["namespace"]])
         if namespace in listed or not selector:

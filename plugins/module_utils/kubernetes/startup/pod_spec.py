@@ -33,8 +33,10 @@ def containers(pod: Pod) -> list[dict[str, Any]]:
 
 def amounts(quantities_by_resource: Mapping[str, Any] | None) -> Counter[str]:
     """Convert quantities such as `{"cpu": "500m"}` to thousandths."""
-    given = quantities_by_resource or {}
-    return Counter({resource: quantities.thousandths(given[resource]) for resource in given})
+    by_resource = quantities_by_resource or {}
+    return Counter(
+        {resource: quantities.thousandths(by_resource[resource]) for resource in by_resource}
+    )
 
 
 def resources(pod: Pod, section: str = "requests") -> Counter[str]:
@@ -62,9 +64,11 @@ def _overhead(pod: Pod) -> dict[str, str]:
 
 
 def _of_container(container: Mapping[str, Any], section: str) -> Counter[str]:
-    given = container.get("resources") or {}
+    container_resources = container.get("resources") or {}
     # Kubernetes uses a container's limit as the default for its request.
-    return amounts({**(given.get("limits") or {}), **(given.get(section) or {})})
+    return amounts(
+        {**(container_resources.get("limits") or {}), **(container_resources.get(section) or {})}
+    )
 
 
 def is_best_effort(pod: Pod) -> bool:

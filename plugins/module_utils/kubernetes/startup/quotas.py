@@ -21,7 +21,8 @@ if TYPE_CHECKING:
 def obstacles(quotas: Sequence[Object], pod: Object, old_pod: Object) -> Iterator[Obstacle]:
     """Yield each quota limit that `pod` would exceed when it replaces `old_pod`."""
     for quota in quotas:
-        status, name = quota.get("status") or {}, quota["metadata"]["name"]
+        status = quota.get("status") or {}
+        name = quota["metadata"]["name"]
         used = pod_spec.amounts(status.get("used")) - _charge(quota, old_pod)
         charge = _charge(quota, pod)
         for resource, limit in pod_spec.amounts(status.get("hard")).items():
@@ -53,7 +54,8 @@ def _is_in_scope(quota_spec: Object, pod: Object) -> bool:
     if priority_class := pod["spec"].get("priorityClassName"):
         scopes["PriorityClass"] = priority_class
     rules = (quota_spec.get("scopeSelector") or {}).get("matchExpressions") or ()
-    return scopes.keys() >= set(quota_spec.get("scopes") or ()) and all(
+    has_listed_scopes = scopes.keys() >= set(quota_spec.get("scopes") or ())
+    return has_listed_scopes and all(
         kube_matching.meets(scopes, rule["scopeName"], rule["operator"], rule.get("values") or ())
         for rule in rules
     )

@@ -67,15 +67,15 @@ class Scheduler:
                 "restore the node's labels, or correct the placement"
             )
         yield from node_rules.obstacles(self.pod, node)
-        staying = [
+        remaining_pods = [
             other
             for other in self._pods_by_node.get(name, ())
             if not pod_spec.can_preempt(self.pod, other)
         ]
-        yield from _lack_of_room(self.pod, node, staying)
+        yield from _lack_of_room(self.pod, node, remaining_pods)
         yield from self._pod_rules.obstacles(node)
         for rival in self._pending_rivals:
-            if _takes_the_room(rival, self.pod, node, staying):
+            if _takes_the_room(rival, self.pod, node, remaining_pods):
                 yield Obstacle(
                     f"the Pending pod {pod_spec.name(rival)} would take its room on {name}; "
                     "make room for that pod, or give the daemon a higher priorityClassName"
@@ -102,26 +102,31 @@ class Scheduler:
         return [
             other
             for other in self.others
-            if pending_pods.why_unscheduled(other) and not pod_spec.can_preempt(self.pod, other)
-            if not other["spec"].get("schedulingGates")
+            if pending_pods.why_unscheduled(other)
+            and not pod_spec.can_preempt(self.pod, other)
+            and not other["spec"].get("schedulingGates")
         ]
 
 
-def _takes_the_room(rival: Object, pod: Object, node: Object, staying: Sequence[Object]) -> bool:
+def _takes_the_room(
+    rival: Object, pod: Object, node: Object, remaining_pods: Sequence[Object]
+) -> bool:
     """Return whether a Pending pod waits for exactly the room that the old `pod` frees."""
     return (
         node_rules.is_selected(rival, node)
         and not any(node_rules.obstacles(rival, node))
-        and not any(_lack_of_room(rival, node, staying))
-        and any(_lack_of_room(pod, node, [*staying, rival]))
+        and not any(_lack_of_room(rival, node, remaining_pods))
+        and any(_lack_of_room(pod, node, [*remaining_pods, rival]))
     )
 
 
-def _lack_of_room(pod: Object, node: Object, staying: Sequence[Object]) -> Iterator[Obstacle]:
+def _lack_of_room(
+    pod: Object, node: Object, remaining_pods: Sequence[Object]
+) -> Iterator[Obstacle]:
     """Yield the resources and the ports that the node lacks for the pod."""
     name = node["metadata"]["name"]
     allocatable = pod_spec.amounts((node.get("status") or {}).get("allocatable"))
-    used: Counter[str] = sum(map(pod_spec.resources, staying), Counter())
+    used: Counter[str] = sum(map(pod_spec.resources, remaining_pods), Counter())
     for resource, requested in pod_spec.resources(pod).items():
         free = max(0, allocatable[resource] - used[resource])
         if requested > free and resource == "pods":
@@ -132,7 +137,7 @@ def _lack_of_room(pod: Object, node: Object, staying: Sequence[Object]) -> Itera
                 f"free, and it requests {pod_spec.format_amount(resource, requested)}; "
                 "move other pods away, or lower its resources"
             )
-    for other in staying:
+    for other in remaining_pods:
         if port := pod_spec.shared_host_port(pod, other):
             yield Obstacle(
                 f"pod {pod_spec.name(other)} uses port {port} of {name}; "

@@ -24,19 +24,23 @@ class Watch:
 
     def raise_if_stuck(self, name: str) -> None:
         """Raise KubernetesError with Kubernetes' reason if the Deployment stays without its pod."""
-        live = self._api.get("Deployment", name)
-        if not (why := live and self._why_stuck(live)):
+        deployment = self._api.get("Deployment", name)
+        reason = self._why_stuck(deployment) if deployment else ""
+        if not reason:
             self._stuck_since.pop(name, None)
             return
         since = self._stuck_since.setdefault(name, time.monotonic())
         if time.monotonic() - since >= pending_pods.GRACE_SECONDS:
-            raise KubernetesError(f"the pod of Deployment {name} does not start: {why}")
+            raise KubernetesError(f"the pod of Deployment {name} does not start: {reason}")
 
-    def _why_stuck(self, live: Mapping[str, Any]) -> str:
-        selector = kubernetes_cluster.format_selector(live["spec"]["selector"]["matchLabels"])
+    def _why_stuck(self, deployment: Mapping[str, Any]) -> str:
+        selector = kubernetes_cluster.format_selector(deployment["spec"]["selector"]["matchLabels"])
         pods = self._api.list("Pod", selector)
         if any("deletionTimestamp" in pod["metadata"] for pod in pods):
             return ""  # the old pod still holds its place and its quota
         waiting = (pod for pod in pods if not pending_pods.is_preempting(pod))
-        reasons = (pending_pods.why_not_created(live), *map(pending_pods.why_unscheduled, waiting))
-        return next(filter(None, reasons), "")
+        reasons = (
+            pending_pods.why_not_created(deployment),
+            *map(pending_pods.why_unscheduled, waiting),
+        )
+        return next((reason for reason in reasons if reason), "")

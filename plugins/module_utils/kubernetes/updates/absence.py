@@ -18,8 +18,6 @@ if TYPE_CHECKING:
     from ..api import Api
     from ..cluster import Cluster
 
-_KEPT = "keep"
-
 
 def remove_daemons(
     api: Api,
@@ -74,11 +72,12 @@ def remove_node_services(
 
 
 def _keeps_data(daemon: Mapping[str, Any]) -> bool:
-    return str(daemon.get("data") or _KEPT) == _KEPT
+    return str(daemon.get("data") or "keep") == "keep"
 
 
 def _objects(daemon: Mapping[str, Any]) -> list[tuple[str, str]]:
-    kind, daemon_id = str(daemon["type"]), str(daemon["id"])
+    kind = str(daemon["type"])
+    daemon_id = str(daemon["id"])
     name = kubernetes_cluster.deployment_name(kind, daemon_id)
     objects = [("Deployment", name)]
     if kind == "mon" and not _keeps_data(daemon):

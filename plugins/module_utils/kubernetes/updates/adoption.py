@@ -120,17 +120,14 @@ def differences(live: Mapping[str, Any], wanted: Object, daemon_type: str) -> li
 
     Settings that Rook adds by itself, such as tolerations, do not count.
     """
-    live_pod, wanted_pod = (deployment["spec"]["template"]["spec"] for deployment in (live, wanted))
-    main_containers = [_container(pod, daemon_type) for pod in (live_pod, wanted_pod)]
-    affinity = [(pod.get("affinity") or {}).get("nodeAffinity") for pod in (live_pod, wanted_pod)]
-    pairs = {
-        **{name: (live_pod.get(name), wanted_pod.get(name)) for name in _POD_FIELDS},
-        **{
-            name: (main_containers[0].get(name), main_containers[1].get(name))
-            for name in _CONTAINER_FIELDS
-        },
-        "nodeAffinity": (affinity[0], affinity[1]),
-    }
+    live_pod = live["spec"]["template"]["spec"]
+    wanted_pod = wanted["spec"]["template"]["spec"]
+    live_container = _container(live_pod, daemon_type)
+    wanted_container = _container(wanted_pod, daemon_type)
+    pairs = {name: (live_pod.get(name), wanted_pod.get(name)) for name in _POD_FIELDS}
+    for name in _CONTAINER_FIELDS:
+        pairs[name] = (live_container.get(name), wanted_container.get(name))
+    pairs["nodeAffinity"] = (_node_affinity(live_pod), _node_affinity(wanted_pod))
     if mounted := kubernetes_pod.mounted_conf_map_name(live_pod):
         pairs["ceph.conf"] = (mounted, kubernetes_pod.mounted_conf_map_name(wanted_pod))
     missing = [
@@ -145,6 +142,10 @@ def differences(live: Mapping[str, Any], wanted: Object, daemon_type: str) -> li
 def _container(spec: Mapping[str, Any], daemon_type: str) -> Mapping[str, Any]:
     name = kubernetes_cluster.container_name(daemon_type)
     return next((container for container in spec["containers"] if container["name"] == name), {})
+
+
+def _node_affinity(spec: Mapping[str, Any]) -> object:
+    return (spec.get("affinity") or {}).get("nodeAffinity")
 
 
 def _tolerations(spec: Mapping[str, Any]) -> list[Any]:

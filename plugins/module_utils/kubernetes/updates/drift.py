@@ -80,7 +80,7 @@ def differences(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str]
     An example of a path is `.spec.replicas`. Only fields of the desired object are compared, and
     the whole selector of a Service, because one more label there leaves it without pods.
     """
-    paths = list(_differences(live, wanted, ""))
+    paths = list(_differing_paths(live, wanted, path=""))
     if wanted.get("kind") == "Service":
         added = _selector(live).keys() - _selector(wanted).keys()
         paths += [f".spec.selector.{label}" for label in sorted(added)]
@@ -117,10 +117,9 @@ def paths_to_update(live: Mapping[str, Any], wanted: Object) -> list[str]:
 
 def template_differences(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str]:
     """List the pod template fields that differ. Updating them restarts the pods."""
-    live_template, wanted_template = (
-        deployment["spec"]["template"] for deployment in (live, wanted)
-    )
-    return [f"spec.template{path}" for path in _differences(live_template, wanted_template, "")]
+    live_template = live["spec"]["template"]
+    wanted_template = wanted["spec"]["template"]
+    return list(_differing_paths(live_template, wanted_template, path="spec.template"))
 
 
 def describe_missing_or_edited(
@@ -144,11 +143,11 @@ def summarize_paths(paths: list[str]) -> str:
     return ", ".join(path.lstrip(".") for path in paths[:_MAX_PATHS_SHOWN]) + more
 
 
-def _differences(live: Any, wanted: Any, path: str) -> Iterator[str]:  # noqa: ANN401 - JSON
+def _differing_paths(live: Any, wanted: Any, path: str) -> Iterator[str]:  # noqa: ANN401 - JSON
     if hasattr(wanted, "items"):
         live_fields = live if hasattr(live, "items") else {}
         for key, value in wanted.items():
-            yield from _differences(live_fields.get(key), value, f"{path}.{key}")
+            yield from _differing_paths(live_fields.get(key), value, f"{path}.{key}")
     elif isinstance(wanted, (list, tuple)):
         yield from _list_differences(live, wanted, path)
     elif not _is_same_value(live, wanted):
@@ -161,7 +160,7 @@ def _list_differences(live: Any, wanted: Any, path: str) -> Iterator[str]:  # no
         yield path
         return
     for index, (live_item, wanted_item) in enumerate(zip(live_items, wanted)):
-        yield from _differences(live_item, wanted_item, f"{path}[{index}]")
+        yield from _differing_paths(live_item, wanted_item, f"{path}[{index}]")
 
 
 def _is_same_value(live: Any, wanted: Any) -> bool:  # noqa: ANN401 - JSON

@@ -29,9 +29,8 @@ def kind_of(deployment: Object) -> str:
     """
     labels = deployment["metadata"].get("labels") or {}
     daemon_type = str(labels.get("app", "")).replace("rook-ceph-", "", 1)
-    return (
-        daemon_type if daemon_type in daemon_types.TYPES and labels.get(_CANARY) != "true" else ""
-    )
+    is_canary = labels.get(_CANARY) == "true"
+    return daemon_type if daemon_type in daemon_types.TYPES and not is_canary else ""
 
 
 def id_of(deployment: Object) -> str:
@@ -60,13 +59,16 @@ def one_deployment_per_daemon(deployments: Iterable[Object]) -> list[Object]:
     """Return one Deployment per daemon. Prefer the regular Deployment to a maintenance copy."""
     by_daemon: dict[tuple[str, str], Object] = {}
     for deployment in deployments:
-        name = kind_of(deployment), id_of(deployment)
-        if name[0] and (name not in by_daemon or _is_regular_deployment(deployment, *name)):
-            by_daemon[name] = deployment
+        kind = kind_of(deployment)
+        daemon_id = id_of(deployment)
+        if not kind:
+            continue
+        is_first = (kind, daemon_id) not in by_daemon
+        if is_first or _is_regular_deployment(deployment, kind, daemon_id):
+            by_daemon[kind, daemon_id] = deployment
     return list(by_daemon.values())
 
 
 def _is_regular_deployment(deployment: Object, kind: str, daemon_id: str) -> bool:
-    return kubernetes_cluster.deployment_name(kind, daemon_id) == str(
-        deployment["metadata"]["name"]
-    )
+    regular_name = kubernetes_cluster.deployment_name(kind, daemon_id)
+    return str(deployment["metadata"]["name"]) == regular_name

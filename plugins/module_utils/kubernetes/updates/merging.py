@@ -23,30 +23,21 @@ def merged(live: Mapping[str, Any], wanted: Object, keep: Iterable[str] = ()) ->
 
     The spec fields listed in `keep` are not updated.
     """
-    wanted_metadata, live_metadata = wanted["metadata"], live["metadata"]
+    wanted_metadata = wanted["metadata"]
+    live_metadata = live["metadata"]
     last_applied = kubernetes_drift.last_applied(live) or {}
     applied_metadata = last_applied.get("metadata") or {}
-    metadata = {
-        **live_metadata,
-        **wanted_metadata,
-        **{
-            part: _merge_mapping(
-                live_metadata.get(part), applied_metadata.get(part), wanted_metadata.get(part)
-            )
-            for part in ("labels", "annotations")
-        },
-        "finalizers": list(
-            dict.fromkeys(
-                [
-                    *(live_metadata.get("finalizers") or []),
-                    *(wanted_metadata.get("finalizers") or []),
-                ]
-            )
-        ),
-        "ownerReferences": wanted_metadata.get("ownerReferences")
-        or live_metadata.get("ownerReferences")
-        or [],
-    }
+    metadata = {**live_metadata, **wanted_metadata}
+    for part in ("labels", "annotations"):
+        metadata[part] = _merge_mapping(
+            live_metadata.get(part), applied_metadata.get(part), wanted_metadata.get(part)
+        )
+    live_finalizers = live_metadata.get("finalizers") or []
+    wanted_finalizers = wanted_metadata.get("finalizers") or []
+    metadata["finalizers"] = list(dict.fromkeys([*live_finalizers, *wanted_finalizers]))
+    metadata["ownerReferences"] = (
+        wanted_metadata.get("ownerReferences") or live_metadata.get("ownerReferences") or []
+    )
     metadata.pop("managedFields", None)
     body = {**wanted, "metadata": metadata}
     if "data" in wanted:

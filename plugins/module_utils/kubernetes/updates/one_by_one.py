@@ -22,7 +22,8 @@ def restart(api: kubernetes_api.Api, daemon: str, seconds: float) -> None:
     for deployment in _deployments(api, daemon):
         next_pod.require_start(api, deployment)  # raises if a replacement pod could not start
         selector = kubernetes_cluster.format_selector(deployment["spec"]["selector"]["matchLabels"])
-        ready_at_start, watch = _count_ready_pods(api, selector), stuck_pods.Watch(api)
+        ready_at_start = _count_ready_pods(api, selector)
+        watch = stuck_pods.Watch(api)
         for number, pod in enumerate(api.list("Pod", selector)):
             recovered = partial(_has_ready_pods, api, watch, deployment, ready_at_start)
             if number > 0 and not kubernetes_api.wait_until(recovered, seconds):
@@ -36,7 +37,8 @@ def _deployments(api: kubernetes_api.Api, daemon: str) -> list[dict[str, Any]]:
         deployments = api.list("Deployment", f"app={services.APPS[services.EXPORTER]}")
     else:
         kind, daemon_id = daemon_types.parse_entity(daemon)
-        deployments = list(filter(None, [api.get("Deployment", kind.deployment(daemon_id))]))
+        deployment = api.get("Deployment", kind.deployment(daemon_id))
+        deployments = [deployment] if deployment else []
     return [live for live in deployments if not kubernetes_cluster.has_do_not_reconcile(live)]
 
 

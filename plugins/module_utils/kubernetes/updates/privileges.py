@@ -26,20 +26,26 @@ def with_privileges_if_needed(
     `live` is the existing Deployment. If it is ready without privileges, it does not get them.
     `cluster.operator` has the operator's settings.
     """
-    if not cluster.operator.get("privileged") or (live and _unprivileged(live) and _is_ready(live)):
+    if not cluster.operator.get("privileged"):
+        return wanted
+    if live and _unprivileged_containers(live) and _is_ready(live):
         return wanted
     with_privileges = deepcopy(wanted)
-    for container in _unprivileged(with_privileges):
+    for container in _unprivileged_containers(with_privileges):
         container["securityContext"] = {**container["securityContext"], "privileged": True}
     return with_privileges
 
 
 def are_missing(cluster: Cluster, live: Mapping[str, Any]) -> bool:
     """Return whether the Deployment's pod is not ready and lacks the configured privileges."""
-    return bool(cluster.operator.get("privileged") and _unprivileged(live) and not _is_ready(live))
+    return bool(
+        cluster.operator.get("privileged")
+        and _unprivileged_containers(live)
+        and not _is_ready(live)
+    )
 
 
-def _unprivileged(deployment: Mapping[str, Any]) -> list[Object]:
+def _unprivileged_containers(deployment: Mapping[str, Any]) -> list[Object]:
     """Return the containers that explicitly have `privileged: false`."""
     pod = deployment["spec"]["template"]["spec"]
     containers = (*(pod.get("initContainers") or ()), *pod["containers"])

@@ -11,7 +11,7 @@ from typing import Any
 from ...shared.quantities import exact
 
 _UNITS = ("", *"munkMGTPE", *(f"{unit}i" for unit in "KMGTPE"))
-_MOST_DIGITS = 20
+_MAX_DIGITS = 20
 _KEYS_WITH_QUANTITIES = ("limits", "requests")
 
 
@@ -22,7 +22,7 @@ def quantity(value: Any) -> Decimal | None:  # noqa: ANN401 - JSON
     except (ValueError, KeyError, InvalidOperation):
         return None
     # A hash such as 12e345 only looks like a quantity.
-    return number if abs(number.adjusted()) < _MOST_DIGITS else None
+    return number if abs(number.adjusted()) < _MAX_DIGITS else None
 
 
 def shortest_form(value: Any) -> Any:  # noqa: ANN401 - JSON
@@ -48,11 +48,9 @@ def normalize_resources(value: Any) -> Any:  # noqa: ANN401 - JSON
             else normalize_resources(child)
             for key, child in value.items()
         }
-    return (
-        [normalize_resources(child) for child in value]
-        if isinstance(value, (list, tuple))
-        else value
-    )
+    if isinstance(value, (list, tuple)):
+        return [normalize_resources(child) for child in value]
+    return value
 
 
 def _normalize_quantities(value: Any) -> Any:  # noqa: ANN401 - JSON

@@ -62,21 +62,22 @@ def needs_new_pod(live: Mapping[str, Any], wanted: Object) -> bool:
     It does if the desired pod settings have changed since we last wrote the Deployment. It also
     does if somebody else edited the pod template.
     """
-    before = kubernetes_drift.last_applied(live)
-    if before is None or any(
+    last_applied = kubernetes_drift.last_applied(live)
+    if last_applied is None or any(
         path.startswith(_TEMPLATE) for path in kubernetes_drift.edited_paths(live)
     ):
         return True
     if _settings_hash(live) != _settings_hash(wanted):
         return True
-    old, new = (_restart_relevant_parts(body["spec"]["template"]) for body in (before, wanted))
+    old = _restart_relevant_parts(last_applied["spec"]["template"])
+    new = _restart_relevant_parts(wanted["spec"]["template"])
     return bool(kubernetes_drift.differences(old, new) + kubernetes_drift.differences(new, old))
 
 
 def with_previous_template(live: Mapping[str, Any], wanted: Object) -> Object:
     """Return the desired Deployment with the last applied pod template, to avoid a restart."""
-    before = kubernetes_drift.last_applied(live) or live
-    return {**wanted, "spec": {**wanted["spec"], "template": before["spec"]["template"]}}
+    last_applied = kubernetes_drift.last_applied(live) or live
+    return {**wanted, "spec": {**wanted["spec"], "template": last_applied["spec"]["template"]}}
 
 
 def pod_hash(wanted: Mapping[str, Any]) -> str:
@@ -97,7 +98,8 @@ def _restart_relevant_parts(template: Mapping[str, Any]) -> Object:
     Those parts come from the manifest and the gathered facts. Parts that depend on the operator
     release are left out.
     """
-    metadata, pod = template.get("metadata") or {}, template["spec"]
+    metadata = template.get("metadata") or {}
+    pod = template["spec"]
     labels = metadata.get("labels") or {}
     return {
         "labels": {key: value for key, value in labels.items() if key not in _INFORMATIONAL_LABELS},
@@ -116,7 +118,7 @@ def _restart_relevant_parts(template: Mapping[str, Any]) -> Object:
 
 def _container(container: Mapping[str, Any]) -> Object:
     # Earlier operator releases had the program in the command, where it is masked.
-    listed = [
+    variables = [
         variable
         for variable in container.get("env") or ()
         if variable["name"] != kubernetes_programs.VARIABLE
@@ -128,7 +130,7 @@ def _container(container: Mapping[str, Any]) -> Object:
         **_mask_scripts(container),
         **({"command": [kubernetes_osd.GROWTH_TOOL]} if is_growth_container else {}),
         "volumeMounts": _without_admin_keyring(container.get("volumeMounts")),
-        "env": [variable for variable in listed if not _is_rook_only_variable(variable)],
+        "env": [variable for variable in variables if not _is_rook_only_variable(variable)],
         "args": [_mask_scripts(flag) for flag in arguments if not flag.startswith(_BIND_ARGUMENT)],
     }
 

@@ -15,24 +15,28 @@ def why_not_serving(deployment: Mapping[str, Any], pods: Iterable[Mapping[str, A
 
     One ready pod is not enough: it may be an old pod that remains because its replacement fails.
     """
-    status, wanted = deployment.get("status") or {}, deployment["spec"].get("replicas", 1)
+    status = deployment.get("status") or {}
+    wanted = deployment["spec"].get("replicas", 1)
     if status.get("observedGeneration", 0) < deployment["metadata"].get("generation", 0):
         return "Kubernetes has not begun to replace its pods"
-    ready, updated = status.get("availableReplicas", 0), status.get("updatedReplicas", 0)
+    ready = status.get("availableReplicas", 0)
+    updated = status.get("updatedReplicas", 0)
     if ready < wanted:
-        why = f"{ready} of {wanted} pods are ready"
+        reason = f"{ready} of {wanted} pods are ready"
     elif updated < max(wanted, status.get("replicas", 0)):
-        why = "its former pods are not replaced yet"
+        reason = "its former pods are not replaced yet"
     else:
         return ""
     all_causes = {cause for pod in pods for cause in _causes(pod)}
-    causes = sorted({*all_causes, pending_pods.why_not_created(deployment)} - {""})
-    return f"{why} ({', '.join(causes)})" if causes else why
+    all_causes.add(pending_pods.why_not_created(deployment))
+    causes = sorted(cause for cause in all_causes if cause)
+    return f"{reason} ({', '.join(causes)})" if causes else reason
 
 
 def _causes(pod: Mapping[str, Any]) -> Iterator[str]:
     yield pending_pods.why_unscheduled(pod)
-    metadata, status = pod.get("metadata") or {}, pod.get("status") or {}
+    metadata = pod.get("metadata") or {}
+    status = pod.get("status") or {}
     if "deletionTimestamp" in metadata:
         yield f"pod {metadata['name']} is still terminating"
         return
@@ -44,5 +48,5 @@ def _causes(pod: Mapping[str, Any]) -> Iterator[str]:
         if "running" in state:
             yield f"container {container['name']} runs, but has not passed its probe"
         if last_end := (container.get("lastState") or {}).get("terminated"):
-            why = f"{last_end.get('reason') or 'Error'}, exit code {last_end.get('exitCode')}"
-            yield f"container {container['name']} has restarted after {why}"
+            reason = f"{last_end.get('reason') or 'Error'}, exit code {last_end.get('exitCode')}"
+            yield f"container {container['name']} has restarted after {reason}"

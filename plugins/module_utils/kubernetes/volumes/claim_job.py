@@ -55,7 +55,8 @@ def job(
       that takes the id. On the same PVCs, it also has the old `wiped_uuid` and the new `uuid`.
     """
     succession = request.get("succession") or {}
-    claim_name, uid = claim["metadata"]["name"], succession.get("uuid") or claim["metadata"]["uid"]
+    claim_name = claim["metadata"]["name"]
+    uuid = succession.get("uuid") or claim["metadata"]["uid"]
     labels = {
         **kubernetes_cluster.labels_or_annotations(cluster, "labels", _MANIFEST_KEY),
         "app": APP,
@@ -69,7 +70,11 @@ def job(
     annotations = {kubernetes_cluster.RECORD: request["record"]}
     annotations |= kubernetes_osd_encryption.annotation(request)
     metadata = cluster.metadata(name(claim_name), labels, annotations)
-    osd_arguments = [f"--fsid={fsid}", f"--uuid={uid}", f"--device-class={request['device_class']}"]
+    osd_arguments = [
+        f"--fsid={fsid}",
+        f"--uuid={uuid}",
+        f"--device-class={request['device_class']}",
+    ]
     pod = _pod(cluster, request, program, osd_arguments)
     first_steps = [_succession_container(pod, succession)] if succession else []
     if request.get("key_store"):
@@ -97,8 +102,10 @@ def job(
 def _pod(
     cluster: Cluster, request: Mapping[str, Any], program: str, osd_arguments: list[str]
 ) -> Object:
-    admin_keyring_secret, claims = kubernetes_identity.ADMIN_KEYRING, request["volumes"]
-    conf_mount, conf_volume = kubernetes_pod.mounts()[0], kubernetes_pod.volumes(cluster)[0]
+    admin_keyring_secret = kubernetes_identity.ADMIN_KEYRING
+    claims = request["volumes"]
+    conf_mount = kubernetes_pod.mounts()[0]
+    conf_volume = kubernetes_pod.volumes(cluster)[0]
     mounts = [conf_mount, kubernetes_osd.admin_mount()]
     container = {
         **kubernetes_pod.container(cluster, "provision", mounts),

@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
     Object = Mapping[str, Any]
 
-_LOCATION = "--crush-location="
+_LOCATION_OPTION = "--crush-location="
 _MAX_MESSAGE_LENGTH = 500
 
 
@@ -94,14 +94,16 @@ def _owner(claim: Object, mons_by_claim: dict[str, str]) -> dict[str, Any]:
     index = str(labels.get(kubernetes_volume_claims.INDEX))
     if labels.get(kubernetes_volume_claims.SET) and index.isdecimal():
         return {"device_set": labels[kubernetes_volume_claims.SET], "index": int(index)}
-    is_of_mon = labels.get("app") == kubernetes_cluster.app("mon") and labels.get("mon")
+    if labels.get("app") == kubernetes_cluster.app("mon") and labels.get("mon"):
+        return {"mon": labels["mon"]}
     # A PVC that was recreated by hand may lack the labels.
-    mon = labels["mon"] if is_of_mon else mons_by_claim.get(claim["metadata"]["name"])
+    mon = mons_by_claim.get(claim["metadata"]["name"])
     return {"mon": mon} if mon else {}
 
 
 def _claim(claim: Object) -> dict[str, Any]:
-    metadata, status = claim["metadata"], claim.get("status") or {}
+    metadata = claim["metadata"]
+    status = claim.get("status") or {}
     template = _annotations(claim).get(kubernetes_volume_claims.TEMPLATE)
     unbound = kubernetes_volume_claims.is_unbound(claim)
     return {
@@ -148,10 +150,14 @@ def _osd_of_deployment(deployment: Object, roles: Mapping[str, str]) -> dict[str
     `plain` means that we can deploy this OSD ourselves: it is in raw mode, and if it is encrypted,
     our annotation says where its key is stored (`key_store`).
     """
-    pod, labels = deployment["spec"]["template"]["spec"], deployment["metadata"]["labels"]
-    variables, annotations = kubernetes_daemons.environment_of(deployment), _annotations(deployment)
+    pod = deployment["spec"]["template"]["spec"]
+    labels = deployment["metadata"]["labels"]
+    variables = kubernetes_daemons.environment_of(deployment)
+    annotations = _annotations(deployment)
     location_arguments = (
-        word for word in pod["containers"][0].get("args") or () if word.startswith(_LOCATION)
+        argument
+        for argument in pod["containers"][0].get("args") or ()
+        if argument.startswith(_LOCATION_OPTION)
     )
     block_path = variables.get("ROOK_BLOCK_PATH", "")
     encrypted = labels.get("encrypted") == "true" or "-dmcrypt" in block_path
@@ -161,7 +167,7 @@ def _osd_of_deployment(deployment: Object, roles: Mapping[str, str]) -> dict[str
         "uuid": variables.get("ROOK_OSD_UUID", ""),
         "node": kubernetes_cluster.pinned_node(pod) or annotations.get(kubernetes_cluster.HOST, ""),
         "portable": labels.get("portable") == "true",
-        "location": next(location_arguments, "")[len(_LOCATION) :],
+        "location": next(location_arguments, "")[len(_LOCATION_OPTION) :],
         "affinity": variables.get("ROOK_TOPOLOGY_AFFINITY", ""),
         "volumes": _volumes(pod, roles),
         "plain": variables.get("ROOK_CV_MODE") == "raw" and (not encrypted or bool(key_store)),

@@ -21,9 +21,9 @@ if TYPE_CHECKING:
     Object = dict[str, Any]
 
 APP = "rook-ceph-osd-key-rotation"
-_KEY = "keyrotation"  # the key for these pods in `spec.labels` and `spec.annotations`
+_MANIFEST_KEY = "keyrotation"  # selects these pods in `spec.labels` and `spec.annotations`
 _ATTEMPTS = 3
-_LONGEST_SECONDS = 3600
+_DEADLINE_SECONDS = 3600
 """The time limit of a Job that rotates an OSD's encryption key.
 
 If the OSD is down, the Job could wait forever, and the next Job could never start.
@@ -46,19 +46,21 @@ def cron_job(
     - `program`: the source of the Python script that rotates the key
     """
     labels = {
-        **kubernetes_cluster.labels_or_annotations(cluster, "labels", _KEY),
+        **kubernetes_cluster.labels_or_annotations(cluster, "labels", _MANIFEST_KEY),
         "app": APP,
         "rook_cluster": cluster.namespace,
         kubernetes_volume_claims.OF_OSD: claim["metadata"]["name"],
     }
-    pod_annotations = kubernetes_cluster.labels_or_annotations(cluster, "annotations", _KEY)
+    pod_annotations = kubernetes_cluster.labels_or_annotations(
+        cluster, "annotations", _MANIFEST_KEY
+    )
     record_annotation = {kubernetes_cluster.RECORD: request["record"]}
     metadata = cluster.metadata(f"{APP}-{request['id']}", labels, record_annotation)
     pod = {
         "metadata": {"labels": labels, "annotations": pod_annotations},
         "spec": _pod(cluster, request, program),
     }
-    limits = {"backoffLimit": _ATTEMPTS - 1, "activeDeadlineSeconds": _LONGEST_SECONDS}
+    limits = {"backoffLimit": _ATTEMPTS - 1, "activeDeadlineSeconds": _DEADLINE_SECONDS}
     return {
         "apiVersion": version,
         "kind": kubernetes_cluster.CRON_JOB,
@@ -111,17 +113,19 @@ def report(live: Mapping[str, Any], jobs: Sequence[Mapping[str, Any]]) -> Object
     `live` is the CronJob as the API server has it. If the most recent finished Job has failed, the
     field `failed_job` has that Job's name.
     """
-    finished_jobs = [
-        (job["metadata"]["creationTimestamp"], condition["type"], job["metadata"]["name"])
-        for job in jobs
-        for owner in job["metadata"].get("ownerReferences") or ()
-        if owner["uid"] == live["metadata"]["uid"]
-        for condition in (job.get("status") or {}).get("conditions") or ()
-        if condition["type"] in ("Complete", "Failed") and condition["status"] == "True"
-    ]
-    __, outcome, newest_job = max(finished_jobs, default=("", "", ""))
+    finished_jobs = []
+    for job in jobs:
+        metadata = job["metadata"]
+        owners = metadata.get("ownerReferences") or ()
+        if not any(owner["uid"] == live["metadata"]["uid"] for owner in owners):
+            continue
+        for condition in (job.get("status") or {}).get("conditions") or ():
+            outcome = condition["type"]
+            if outcome in ("Complete", "Failed") and condition["status"] == "True":
+                finished_jobs.append((metadata["creationTimestamp"], outcome, metadata["name"]))
+    __, newest_outcome, newest_job = max(finished_jobs, default=("", "", ""))
     return {
         "name": live["metadata"]["name"],
         "record": kubernetes_cluster.record(live),
-        "failed_job": newest_job if outcome == "Failed" else "",
+        "failed_job": newest_job if newest_outcome == "Failed" else "",
     }

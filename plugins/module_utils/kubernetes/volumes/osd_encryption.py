@@ -35,13 +35,14 @@ SUFFIX = "-tmp"
 For example, `block-tmp` is the encrypted device, and `block` is the decrypted device.
 """
 
+# The resources of a container that runs the encryption script.
 FOR_PROGRAM = {
     "requests": {"cpu": "50m", "memory": "64Mi"},
     "limits": {"cpu": "1", "memory": "256Mi"},
 }
 
-_MAPPINGS = {"data": "block-dmcrypt", "metadata": "db-dmcrypt", "wal": "wal-dmcrypt"}
-_ACCOUNT = "key-store-access"
+_MAPPER_SUFFIXES = {"data": "block-dmcrypt", "metadata": "db-dmcrypt", "wal": "wal-dmcrypt"}
+_ACCOUNT_VOLUME = "key-store-access"
 _PRIVILEGED = {"privileged": True, "runAsUser": 0}
 _MINIMAL_RESOURCES = {"cpu": "50m", "memory": "64Mi"}
 _KEEP_OPEN_SCRIPT = """set -eu
@@ -92,7 +93,10 @@ def container(
     `osd` has the fields `volumes` and `key_store`. `folder` is the volume mount of the
     folder with the device nodes.
     """
-    account = {"name": _ACCOUNT, "mountPath": "/var/run/secrets/kubernetes.io/serviceaccount"}
+    account = {
+        "name": _ACCOUNT_VOLUME,
+        "mountPath": "/var/run/secrets/kubernetes.io/serviceaccount",
+    }
     return {
         **kubernetes_pod.container(cluster, f"encryption-{action}", [folder, account]),
         "command": ["python3", "-c", program, action],
@@ -114,7 +118,7 @@ def keep_open_container(cluster: Cluster, claims: Mapping[str, str], folder: Obj
     any reason, the kernel closes them. After that, no key remains on the node, and the volumes
     can be detached.
     """
-    names = (f"{claim}-{_MAPPINGS[role]}" for role, claim in sorted(claims.items()))
+    names = (f"{claim}-{_MAPPER_SUFFIXES[role]}" for role, claim in sorted(claims.items()))
     return {
         **kubernetes_pod.container(cluster, "encryption-hold", [folder]),
         "command": ["sh", "-c", _KEEP_OPEN_SCRIPT, "encryption-hold"],
@@ -130,4 +134,4 @@ def account_volume() -> Object:
     """Return the volume with the service account's token and the API server's CA."""
     authority = {"name": "kube-root-ca.crt", "items": [{"key": "ca.crt", "path": "ca.crt"}]}
     sources = [{"serviceAccountToken": {"path": "token"}}, {"configMap": authority}]
-    return {"name": _ACCOUNT, "projected": {"sources": sources}}
+    return {"name": _ACCOUNT_VOLUME, "projected": {"sources": sources}}

@@ -33,8 +33,8 @@ SETTINGS = f"{kubernetes_cluster.GROUP}/device-set"
 So the settings are still known after the device set is removed from the manifest.
 """
 
-_FILES = {"data": "block", "metadata": "block.db", "wal": "block.wal"}
-_COPY = """set -eu
+_DEVICE_FILES = {"data": "block", "metadata": "block.db", "wal": "block.wal"}
+_COPY_SCRIPT = """set -eu
 while [ $# != 0 ]; do cp --archive --remove-destination --verbose "$1" "$2"; shift 2; done
 """
 _LOCAL_DISK_VOLUMES = ("devices", "run-udev", "activate-osd")
@@ -95,12 +95,13 @@ def _labels(claim: Mapping[str, Any]) -> dict[str, str]:
 
 
 def _pod(cluster: Cluster, pod: Object, claim: Mapping[str, Any], osd: str) -> Object:
-    data_pvc, folder = claim["volumes"]["data"], f"/var/lib/ceph/osd/ceph-{osd}"
+    data_pvc = claim["volumes"]["data"]
+    folder = f"/var/lib/ceph/osd/ceph-{osd}"
     bridge = {"name": f"{data_pvc}-bridge", "mountPath": folder, "subPath": f"ceph-{osd}"}
     dropped_fields = (*_PLACEMENT_FIELDS, *(["nodeSelector"] if claim["portable"] else []))
     resources = claim["settings"].get("resources") or {}
     init_containers = [device_mapper(cluster, claim, bridge), *pod["initContainers"]]
-    daemon, *sidecars = (_with_bridge(container, bridge) for container in pod["containers"])
+    daemon, *sidecars = [_with_bridge(container, bridge) for container in pod["containers"]]
     return {
         **{name: value for name, value in pod.items() if name not in dropped_fields},
         **claim["scheduling"],
@@ -149,12 +150,15 @@ def device_mapper(cluster: Cluster, osd: Mapping[str, Any], bridge: Object) -> O
     `volumeDevices` for privileged containers.
     """
     built = kubernetes_pod.container(cluster, "blkdevmapper", [])
-    claims, folder = osd["volumes"], bridge["mountPath"]
+    claims = osd["volumes"]
+    folder = bridge["mountPath"]
     suffix = kubernetes_osd_encryption.SUFFIX if osd.get("key_store") else ""
-    pairs = ((f"/{name}", f"{folder}/{_FILES[role]}{suffix}") for role, name in claims.items())
+    pairs = (
+        (f"/{name}", f"{folder}/{_DEVICE_FILES[role]}{suffix}") for role, name in claims.items()
+    )
     return {
         **built,
-        "command": ["sh", "-c", _COPY, "blkdevmapper"],
+        "command": ["sh", "-c", _COPY_SCRIPT, "blkdevmapper"],
         "args": [path for pair in sorted(pairs) for path in pair],
         "volumeDevices": kubernetes_volume_claims.devices(claims),
         "securityContext": {**built["securityContext"], "capabilities": {"add": ["MKNOD"]}},

@@ -55,19 +55,25 @@ def role_of(claim: Mapping[str, Any]) -> str:
 
 def osd_claim(cluster: Cluster, device_set: str, index: int, template: Mapping[str, Any]) -> Object:
     """Return a new PVC for a device set. Kubernetes adds a random suffix to the PVC's name."""
-    given = template.get("metadata") or {}
-    name = claim_id(device_set, given.get("name") or DATA, index)
-    labels = {**(given.get("labels") or {}), SET: device_set, INDEX: str(index), ID: name}
+    template_metadata = template.get("metadata") or {}
+    name = claim_id(device_set, template_metadata.get("name") or DATA, index)
+    labels = {
+        **(template_metadata.get("labels") or {}),
+        SET: device_set,
+        INDEX: str(index),
+        ID: name,
+    }
     metadata = {"generateName": name, "labels": labels, "annotations": _annotations(template)}
     return _claim(cluster, metadata, template["spec"])
 
 
 def mon_claim(cluster: Cluster, mon: str, template: Mapping[str, Any]) -> Object:
-    given, spec = template.get("metadata") or {}, template.get("spec") or {}
+    template_metadata = template.get("metadata") or {}
+    spec = template.get("spec") or {}
     mon_labels = kubernetes_cluster.labels(cluster, "mon", mon)
     metadata = {
         "name": kubernetes_cluster.deployment_name("mon", mon),
-        "labels": {**(given.get("labels") or {}), **mon_labels},
+        "labels": {**(template_metadata.get("labels") or {}), **mon_labels},
         "annotations": _annotations(template),
     }
     resources = spec.get("resources") or {}
@@ -77,8 +83,8 @@ def mon_claim(cluster: Cluster, mon: str, template: Mapping[str, Any]) -> Object
 
 
 def _annotations(template: Mapping[str, Any]) -> Object:
-    given = (template.get("metadata") or {}).get("annotations") or {}
-    return {**given, TEMPLATE: json.dumps(template.get("spec") or {}, sort_keys=True)}
+    user_annotations = (template.get("metadata") or {}).get("annotations") or {}
+    return {**user_annotations, TEMPLATE: json.dumps(template.get("spec") or {}, sort_keys=True)}
 
 
 def is_unbound(live: Mapping[str, Any]) -> bool:
