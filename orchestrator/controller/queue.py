@@ -20,6 +20,7 @@ from dataclasses import dataclass, field
 from orchestrator.model.names import ClusterKey
 
 NUDGE_SECONDS = 1.0
+"""The default delay of a pass that `add_respecting_backoff` requests."""
 
 
 @dataclass(slots=True)
@@ -34,7 +35,7 @@ class WorkQueue:
     _heap: list[tuple[float, ClusterKey]] = field(default_factory=list)
     _running: set[ClusterKey] = field(default_factory=set)
     _rerun_at_once: set[ClusterKey] = field(default_factory=set)
-    _rerun_after_nudge: set[ClusterKey] = field(default_factory=set)
+    _rerun_after_delay: set[ClusterKey] = field(default_factory=set)
     _in_backoff: set[ClusterKey] = field(default_factory=set)
     _changed: threading.Condition = field(default_factory=threading.Condition)
     _closed: bool = False
@@ -51,7 +52,7 @@ class WorkQueue:
         """Request a reconcile pass after the given delay, but do not shorten a failure backoff."""
         with self._changed:
             if key in self._running:
-                self._rerun_after_nudge.add(key)
+                self._rerun_after_delay.add(key)
             elif key not in self._in_backoff:
                 self._schedule(key, self.clock() + seconds)
 
@@ -68,17 +69,19 @@ class WorkQueue:
 
         Returns None if the timeout expires or the queue is closed.
         """
-        end = None if seconds is None else self.clock() + seconds
+        deadline = None if seconds is None else self.clock() + seconds
         with self._changed:
             while not self._closed:
                 now = self.clock()
                 key = self._pop_due(now)
                 if key is not None:
                     return key
-                moments = [moment for moment in (end, self._next_due_time()) if moment is not None]
-                if end is not None and now >= end:
+                wake_times = [
+                    moment for moment in (deadline, self._next_due_time()) if moment is not None
+                ]
+                if deadline is not None and now >= deadline:
                     return None
-                self._changed.wait(min(moments) - now if moments else None)
+                self._changed.wait(min(wake_times) - now if wake_times else None)
             return None
 
     def done(
@@ -92,24 +95,25 @@ class WorkQueue:
           not shorten
         """
         with self._changed:
-            added, nudged = key in self._rerun_at_once, key in self._rerun_after_nudge
-            for keys in (self._running, self._rerun_at_once, self._rerun_after_nudge):
+            rerun_at_once = key in self._rerun_at_once
+            rerun_after_delay = key in self._rerun_after_delay
+            for keys in (self._running, self._rerun_at_once, self._rerun_after_delay):
                 keys.discard(key)
             now = self.clock()
             if requeue_after is not None:
                 self._schedule(key, now + requeue_after)
-            if added:
+            if rerun_at_once:
                 self._schedule(key, now)
             elif is_backoff:
                 self._in_backoff.add(key)
-            elif nudged:
+            elif rerun_after_delay:
                 self._schedule(key, now + NUDGE_SECONDS)
 
     def forget(self, key: ClusterKey) -> None:
         """Remove a deleted cluster from the queue."""
         with self._changed:
             self._due.pop(key, None)
-            for keys in (self._rerun_at_once, self._rerun_after_nudge, self._in_backoff):
+            for keys in (self._rerun_at_once, self._rerun_after_delay, self._in_backoff):
                 keys.discard(key)
 
     def close(self) -> None:

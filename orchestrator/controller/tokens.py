@@ -45,7 +45,7 @@ class Token:
 class Cancellation:
     """Creates a cancellation token for each reconcile pass of one cluster.
 
-    `token` belongs to the most recent pass.
+    `token` belongs to the most recent pass. `ended` is the reason that was passed to `end`.
     """
 
     token: Token = field(default_factory=Token)

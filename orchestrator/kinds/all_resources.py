@@ -70,31 +70,39 @@ def propose(inputs: Inputs) -> Proposal:
 
 
 def _steps(
-    parts: Sequence[ObjectPlan], wanted: Objects, view: View, layout: Layout, phase: Phase
+    partial_plans: Sequence[ObjectPlan], wanted: Objects, view: View, layout: Layout, phase: Phase
 ) -> tuple[ObjectStep, ...]:
-    """Return the step for these plans. What the admin's terms hold back gets a step of its own.
+    """Return a step for the changes that may run now, and one for those that must wait.
 
-    The gate delays that second step, so it needs no variables, and no other resource waits for it.
+    A change waits for an admin's approval or a maintenance window, for example. The second step is
+    only reported, so it needs no variables, and no other resource waits for it.
     """
-    free, held = list[ObjectPlan](), list[Change]()
-    for part in parts:
-        keys = {change.object for change in part.changes if waiting_edits.blocker(view, change)}
-        if not keys:
-            free.append(part)
+    runnable_plans: list[ObjectPlan] = []
+    waiting_changes: list[Change] = []
+    for partial_plan in partial_plans:
+        waiting_keys = {
+            change.object for change in partial_plan.changes if waiting_edits.blocker(view, change)
+        }
+        if not waiting_keys:
+            runnable_plans.append(partial_plan)
             continue
-        kinds = {key.kind if key else None for key in keys}
-        kind = next((kind for kind in CHILDREN if kinds == {kind.name}), None)
-        others = replace(wanted, children=tuple(c for c in wanted.children if c.key not in keys))
-        if kind and others.of(kind.name) and len(others.children) < len(wanted.children):
-            free.append(_plan_kind(kind, others, view))
-            held += (change for change in part.changes if change.object in keys)
+        waiting_kinds = {key.kind if key else None for key in waiting_keys}
+        kind = next((kind for kind in CHILDREN if waiting_kinds == {kind.name}), None)
+        other_children = tuple(child for child in wanted.children if child.key not in waiting_keys)
+        others = replace(wanted, children=other_children)
+        if kind and others.of(kind.name) and len(other_children) < len(wanted.children):
+            # Plan the kind again without the resources that wait.
+            runnable_plans.append(_plan_kind(kind, others, view))
+            waiting_changes += (
+                change for change in partial_plan.changes if change.object in waiting_keys
+            )
         else:
-            held += part.changes
+            waiting_changes += partial_plan.changes
     steps = (
-        merge_into_step(free, layout, phase),
-        merge_into_step([ObjectPlan(changes=tuple(held))], layout, phase),
+        merge_into_step(runnable_plans, layout, phase),
+        merge_into_step([ObjectPlan(changes=tuple(waiting_changes))], layout, phase),
     )
-    return tuple(filter(None, steps))
+    return tuple(step for step in steps if step)
 
 
 def _without_impossible_pools(
@@ -104,18 +112,11 @@ def _without_impossible_pools(
     crush_map = first_pools.crush_map(wanted, facts, first_pools.planned_osds(devices))
     pool_check = first_pools.check(first_pools.pools_in_manifests(wanted), crush_map)
     refused_resources = {reason.object for reason in pool_check.blocked}
-    return [
-        pool_check,
-        *(
-            replace(
-                kind_plan,
-                changes=tuple(
-                    change for change in kind_plan.changes if change.object not in refused_resources
-                ),
-            )
-            for kind_plan in kind_plans
-        ),
-    ]
+    plans = [pool_check]
+    for kind_plan in kind_plans:
+        changes = (change for change in kind_plan.changes if change.object not in refused_resources)
+        plans.append(replace(kind_plan, changes=tuple(changes)))
+    return plans
 
 
 def propose_resources_only(inputs: Inputs, deleted: Children = ()) -> Proposal:
@@ -124,15 +125,17 @@ def propose_resources_only(inputs: Inputs, deleted: Children = ()) -> Proposal:
     The proposal also has a separate plan for each resource, from which its status is written.
     """
     wanted, view = inputs.objects, inputs.views.all_in_service
-    kind_plans, kinds = plan_each_kind(wanted, view), {kind.name: kind for kind in CHILDREN}
-    removals = (
-        _with_owner(remove(child, view), child.key)
-        for child in deleted
-        if (remove := kinds[child.key.kind].remove)
+    kind_plans = plan_each_kind(wanted, view)
+    kinds = {kind.name: kind for kind in CHILDREN}
+    partial_plans = list(kind_plans)
+    for child in deleted:
+        plan_removal = kinds[child.key.kind].remove
+        if plan_removal:
+            partial_plans.append(_with_owner(plan_removal(child, view), child.key))
+    steps = _steps(partial_plans, wanted, view, inputs.layout, Phase.RESOURCES)
+    return replace(
+        _proposal(partial_plans, wanted, view, steps), resources=by_object(kind_plans, wanted)
     )
-    parts = [*kind_plans, *removals]
-    steps = _steps(parts, wanted, view, inputs.layout, Phase.RESOURCES)
-    return replace(_proposal(parts, wanted, view, steps), resources=by_object(kind_plans, wanted))
 
 
 def _with_owner(removal: ObjectPlan, key: ObjectKey) -> ObjectPlan:
@@ -140,17 +143,26 @@ def _with_owner(removal: ObjectPlan, key: ObjectKey) -> ObjectPlan:
 
 
 def _proposal(
-    parts: Sequence[ObjectPlan], wanted: Objects, facts: Facts, steps: tuple[ObjectStep, ...]
+    partial_plans: Sequence[ObjectPlan],
+    wanted: Objects,
+    facts: Facts,
+    steps: tuple[ObjectStep, ...],
 ) -> Proposal:
-    blocked = tuple(dict.fromkeys(why for part in parts for why in part.blocked))
+    blocked = tuple(
+        dict.fromkeys(why for partial_plan in partial_plans for why in partial_plan.blocked)
+    )
     return Proposal(
         steps=steps,
-        postponed=tuple(change for part in parts for change in part.postponed),
+        postponed=tuple(
+            change for partial_plan in partial_plans for change in partial_plan.postponed
+        ),
         blocked=blocked,
         notices=(
             *_loss_notices(next(iter(steps), None), wanted, facts),
-            *dict.fromkeys(notice for part in parts for notice in part.notices),
-            *placement_group_excess(parts, facts),
+            *dict.fromkeys(
+                notice for partial_plan in partial_plans for notice in partial_plan.notices
+            ),
+            *placement_group_excess(partial_plans, facts),
             *replicated.notices(wanted, facts),
             *rollout.other_outages(facts, blocked),  # daemons that don't serve, unless in `blocked`
         ),
@@ -197,10 +209,12 @@ def _plan_kind(kind: Kind, wanted: Objects, view: View) -> ObjectPlan:
 
     A change that names no resource counts for the first resource of the kind.
     """
-    kind_plan, children = kind.plan(wanted, view), wanted.of(kind.name)
+    kind_plan = kind.plan(wanted, view)
+    children = wanted.of(kind.name)
     if not losses.planned(kind_plan.changes):
         return kind_plan
-    first_key, owners = children[0].key, {child.key: kind.label(child) for child in children}
+    first_key = children[0].key
+    owners = {child.key: kind.label(child) for child in children}
     changes = (
         replace(change, loss=replace(change.loss, owner=owners[change.object or first_key]))
         if change.loss
@@ -222,15 +236,15 @@ def by_object(kind_plans: Sequence[ObjectPlan], wanted: Objects) -> dict[ObjectK
         names = {child.key: kind.name_in_ceph(child) for child in wanted.of(kind.name)}
         changes = grouped(
             kind_plan.changes,
-            lambda change: change.object and names[change.object],  # noqa: B023 - used at once
+            lambda change: names[change.object] if change.object else None,  # noqa: B023
         )
-        later = grouped(kind_plan.postponed, lambda change: change.object)
+        postponed = grouped(kind_plan.postponed, lambda change: change.object)
         blocked = grouped(kind_plan.blocked, lambda reason: reason.object)
         notices = grouped(kind_plan.notices, lambda reason: reason.object)
         for key, name in names.items():
             plans[key] = ObjectPlan(
                 changes=(*changes.get(None, ()), *changes.get(name, ())),
-                postponed=(*later.get(None, ()), *later.get(key, ())),
+                postponed=(*postponed.get(None, ()), *postponed.get(key, ())),
                 blocked=(*blocked.get(None, ()), *blocked.get(key, ())),
                 notices=(*notices.get(None, ()), *notices.get(key, ())),
             )

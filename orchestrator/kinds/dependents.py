@@ -28,14 +28,16 @@ from orchestrator.model.plan import Reason
 from orchestrator.shared import wording
 from orchestrator.shared.stored import TAKEN_PREFIX
 
-_MOST_NAMES = 20
+_MAX_LISTED_NAMES = 20
 
 
 def notices(kind: Kind, child: Child[Any], facts: Facts) -> tuple[Reason, ...]:
-    name, find = kind.name_in_ceph(child), _FINDERS.get(kind.name)
-    if not find or not (names := tuple(find(name, child, facts))):
+    name = kind.name_in_ceph(child)
+    find_dependents = _FINDERS.get(kind.name)
+    names = tuple(find_dependents(name, child, facts)) if find_dependents else ()
+    if not names:
         return ()
-    listed = wording.join_limited(names, _MOST_NAMES)
+    listed = wording.join_limited(names, _MAX_LISTED_NAMES)
     text = f"these depend on {kind.name}/{name}, and lose it: {listed}"
     return (Reason(code="DeletionAffects", message=text),)
 
@@ -52,7 +54,7 @@ def _of_filesystem(name: str, _child: Child[Any], facts: Facts) -> Iterator[str]
     elif name in filesystem_facts.tree_errors:
         yield f"any cluster that mirrors into it (unknown: {filesystem_facts.tree_errors[name]})"
     yield from _peers(Target(FILESYSTEM, name), facts)
-    yield from _exports(name, "", facts)
+    yield from _exports(name, directory="", facts=facts)
     yield from _users(facts, f"data={name}")
 
 
@@ -134,14 +136,14 @@ def _exports(filesystem: str, directory: str, facts: Facts) -> Iterator[str]:
 
 
 def _users(facts: Facts, *restrictions: str) -> Iterator[str]:
-    """Yield the users whose caps contain all these words, except the users of NFS exports."""
+    """Yield the users whose caps contain all the restrictions, except the users of NFS exports."""
     all_exports = (
         export for nfs in _filesystem_facts(facts).nfs.values() for export in nfs.exports.values()
     )
     export_users = {export.user for export in all_exports}
     for user in facts.cluster.auth if facts.cluster else ():
-        words = re.split(r"[\s,;]", re.sub("[\"']", "", " ".join(user.caps.values())))
-        if user.entity not in export_users and set(restrictions) <= set(words):
+        cap_tokens = re.split(r"[\s,;]", re.sub("[\"']", "", " ".join(user.caps.values())))
+        if user.entity not in export_users and set(restrictions) <= set(cap_tokens):
             yield f"user {user.entity}"
 
 

@@ -1,4 +1,8 @@
-"""Describes all that the admin's files say: the CephCluster, its resources, Secrets and hosts."""
+"""Describes all that the admin's files say: the CephCluster, its resources, Secrets and hosts.
+
+A description maps the fields of an object to their digests. The mons store the descriptions
+that were last applied, so that a run with outdated files does not undo another admin's edits.
+"""
 
 from collections.abc import Iterator, Mapping
 from typing import Any
@@ -19,23 +23,22 @@ _KINDS = {kind.name: kind for kind in CHILDREN}
 def of_files(objects: Objects, facts: Facts) -> dict[str, Fields]:
     """Return the description of each object, by its label."""
     cluster = objects.cluster
-    return {
+    fields_by_label: dict[str, Fields] = {
         CLUSTER: descriptions.of_spec(cluster.spec) | _of_annotations(cluster.annotations),
         INVENTORY: dict.fromkeys(_ceph_hosts(facts), "listed"),
-        **{
-            label(child.key): descriptions.of_spec(child.spec) | _of_annotations(child.annotations)
-            for child in objects.children
-        },
-        **{
-            descriptions.secret_label(name): {key: digest(value) for key, value in keys.items()}
-            for name, keys in known.secrets(facts).items()
-        },
     }
+    for child in objects.children:
+        fields = descriptions.of_spec(child.spec) | _of_annotations(child.annotations)
+        fields_by_label[label(child.key)] = fields
+    for name, values in known.secrets(facts).items():
+        digests = {key: digest(value) for key, value in values.items()}
+        fields_by_label[descriptions.secret_label(name)] = digests
+    return fields_by_label
 
 
 def _of_annotations(annotations: Mapping[str, str]) -> dict[str, str]:
-    ours = (name for name in annotations if name.startswith("ceph-orchestrator/"))
-    return {f"annotation {name}": digest(annotations[name]) for name in ours}
+    our_annotations = (name for name in annotations if name.startswith("ceph-orchestrator/"))
+    return {f"annotation {name}": digest(annotations[name]) for name in our_annotations}
 
 
 def _ceph_hosts(facts: Facts) -> Iterator[str]:
@@ -51,7 +54,8 @@ def versions(objects: Objects, facts: Facts, deleted: Children = ()) -> dict[str
 
     Annotations are left out, because some of them steer the work on an approved plan.
     """
-    secrets, cluster = known.secrets(facts), objects.cluster
+    secrets = known.secrets(facts)
+    cluster = objects.cluster
 
     def version(child: Child[Any]) -> str:
         names = sorted(_KINDS[child.key.kind].needed_secrets(child))
@@ -65,34 +69,50 @@ def versions(objects: Objects, facts: Facts, deleted: Children = ()) -> dict[str
     }
 
 
-def conflicts(objects: Objects, facts: Facts, seen: Mapping[str, Applied]) -> dict[str, Reason]:
+def conflicts(
+    objects: Objects, facts: Facts, last_seen: Mapping[str, Applied]
+) -> dict[str, Reason]:
     """Return, by label, why an object must be left as another writer has made it.
 
+    `last_seen` has the applied descriptions as this writer last saw them.
     An outdated Secret or inventory holds back what uses it: a resource, or else the CephCluster.
     """
-    by_label = {
-        name: _conflict(name, own, seen[name], facts.requests.applied[name], undone)
-        for name, own in of_files(objects, facts).items()
-        if (
-            undone := descriptions.undone_fields(
-                own, seen.get(name), facts.requests.applied.get(name)
+    direct_conflicts = {}
+    for name, local_fields in of_files(objects, facts).items():
+        applied = facts.requests.applied
+        if undone := descriptions.undone_fields(
+            local_fields, last_seen.get(name), applied.get(name)
+        ):
+            direct_conflicts[name] = _conflict(
+                name, local_fields, last_seen[name], applied[name], undone
             )
-        )
+    if not direct_conflicts:
+        return {}
+    used_by_no_resource = {
+        name for name in direct_conflicts if name == INVENTORY or name.startswith("Secret/")
     }
-    unused = {name for name in by_label if name == INVENTORY or name.startswith("Secret/")}
-    users = {}
-    for child in objects.children if by_label else ():
-        needed = map(descriptions.secret_label, _KINDS[child.key.kind].needed_secrets(child))
-        for name in by_label.keys() & {*needed}:
-            users[label(child.key)] = by_label[name]
-            unused.discard(name)
-    of_cluster = {CLUSTER: by_label[min(unused)]} if unused else {}
-    return {**of_cluster, **users, **by_label}
+    of_resources = {}
+    for child in objects.children:
+        secret_names = _KINDS[child.key.kind].needed_secrets(child)
+        secret_labels = {descriptions.secret_label(name) for name in secret_names}
+        for name in direct_conflicts.keys() & secret_labels:
+            of_resources[label(child.key)] = direct_conflicts[name]
+            used_by_no_resource.discard(name)
+    of_cluster = (
+        {CLUSTER: direct_conflicts[min(used_by_no_resource)]} if used_by_no_resource else {}
+    )
+    return {**of_cluster, **of_resources, **direct_conflicts}
 
 
-def _conflict(name: str, own: Fields, seen: Applied, current: Applied, undone: list[str]) -> Reason:
+def _conflict(
+    name: str, local_fields: Fields, last_seen: Applied, current: Applied, undone: list[str]
+) -> Reason:
     what = f"changed {join_limited(undone)} of" if current.fields else "deleted"
-    files = "are older" if own == seen.fields else "have edits of their own, but would undo that"
+    files = (
+        "are older"
+        if local_fields == last_seen.fields
+        else "have edits of their own, but would undo that"
+    )
     text = (
         f"{current.by} has {what} the {name} at {current.at}. These files {files}, so it is left "
         "as it is. Get the newer files, or make these count with `orchestrator run --overwrite`"

@@ -16,7 +16,7 @@ from orchestrator.model.disks.decisions import Decision
 from orchestrator.model.facts import NO_FSID, Cluster, Facts, Host, Osd
 from orchestrator.model.names import ObjectKey, OsdId
 from orchestrator.model.objects import Objects
-from orchestrator.model.plan import ObjectPlan, about
+from orchestrator.model.plan import ObjectPlan, Reason, about
 from orchestrator.planning.crush import topology
 
 
@@ -27,7 +27,9 @@ def pools_in_manifests(wanted: Objects) -> Iterator[tuple[ObjectKey, WantedPool]
     existing pool and the cluster: neither exists yet.
     """
     root = crush_roots.root_for_cluster(wanted)
-    for child in (child for child in wanted.children if not child.deleting):
+    for child in wanted.children:
+        if child.deleting:
+            continue
         kind, name = child.key.kind, child.key.name
         child_pools: Iterable[WantedPool] = ()
         if kind == pools.KIND:
@@ -46,12 +48,11 @@ def planned_osds(devices: Sequence[Decision]) -> list[Osd]:
 
     Ceph decides whether a disk without a class is `ssd` or `nvme`, so its OSD is listed as both.
     """
-    disks = [
-        (device.host, wanted.device_class, device.disk.rotational)
-        for device in devices
-        if (wanted := device.wanted)
-        for _ in range(wanted.osds_per_device)
-    ]
+    disks = []  # one entry for each OSD
+    for device in devices:
+        if settings := device.wanted:
+            disk = (device.host, settings.device_class, device.disk.rotational)
+            disks += [disk] * settings.osds_per_device
     osds = []
     for number, (host, manifest_class, rotational) in enumerate(disks):
         default_classes = ["hdd"] if rotational else ["ssd", "nvme"]
@@ -65,7 +66,8 @@ def planned_osds(devices: Sequence[Decision]) -> list[Osd]:
 
 def crush_map(wanted: Objects, facts: Facts, osds: Sequence[Osd]) -> Cluster:
     """Return a hypothetical cluster with only these OSDs. Host labels give the CRUSH locations."""
-    root, osd_hosts = crush_roots.root_for_cluster(wanted), {osd.host for osd in osds}
+    root = crush_roots.root_for_cluster(wanted)
+    osd_hosts = {osd.host for osd in osds}
     crush_locations = {
         str(name): {feasible.ROOT: root, **_location(host)}
         for name, host in facts.hosts.items()
@@ -87,14 +89,10 @@ def check(described_pools: Iterable[tuple[ObjectKey, WantedPool]], cluster: Clus
 
     `about(key, ...)` assigns each of them to the resource that describes the pool.
     """
-    results = [
-        (key, *feasible.check_pool(pool.name, pool.spec, cluster)) for key, pool in described_pools
-    ]
-    return ObjectPlan(
-        blocked=tuple(
-            reason for key, impossible, _ in results for reason in about(key, impossible)
-        ),
-        notices=tuple(
-            reason for key, _, undersized in results for reason in about(key, undersized)
-        ),
-    )
+    blocked: list[Reason] = []
+    notices: list[Reason] = []
+    for key, pool in described_pools:
+        impossible, undersized = feasible.check_pool(pool.name, pool.spec, cluster)
+        blocked += about(key, impossible)
+        notices += about(key, undersized)
+    return ObjectPlan(blocked=tuple(blocked), notices=tuple(notices))

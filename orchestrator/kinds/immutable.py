@@ -26,7 +26,8 @@ def values_to_store(kind: Kind, raw: Raw, *, valid: bool) -> dict[str, str]:
 
     A stored value never changes. New values are added only if the spec is valid.
     """
-    values = {**(_current_values(kind, raw) if valid else {}), **_stored_values(kind, raw)}
+    values = _current_values(kind, raw) if valid else {}
+    values.update(_stored_values(kind, raw))
     return {f"spec.{name}": value for name, value in values.items()}
 
 
@@ -61,5 +62,6 @@ def _stored_values(kind: Kind, raw: Raw) -> dict[str, str]:
 
 
 def _current_values(kind: Kind, raw: Raw) -> dict[str, str]:
-    spec, defaults = raw.get("spec") or {}, {"name": raw["metadata"]["name"]}
+    spec = raw.get("spec") or {}
+    defaults = {"name": raw["metadata"]["name"]}
     return {name: spec.get(name) or defaults.get(name, "") for name in kind.immutable}

@@ -50,9 +50,10 @@ def records(kind: str, cluster: Cluster | None) -> Mapping[str, str]:
 
     For example, the entry `CephNFS/home` is returned under the key `home`.
     """
-    prefix, made = f"{kind}/", (cluster.creation_markers if cluster else None) or {}
+    prefix = f"{kind}/"
+    markers = (cluster.creation_markers or {}) if cluster else {}
     keys = _with_prefix(prefix, _sorted_records(cluster))
-    return {key.removeprefix(prefix): made[key] for key in keys}
+    return {key.removeprefix(prefix): markers[key] for key in keys}
 
 
 @derived
@@ -66,8 +67,9 @@ def _sorted_records(cluster: Cluster | None) -> Sequence[str]:
 
 
 def _with_prefix(prefix: str, sorted_names: Sequence[str]) -> Sequence[str]:
+    start = bisect_left(sorted_names, prefix)
     end = bisect_right(sorted_names, prefix, key=lambda name: name[: len(prefix)])
-    return sorted_names[bisect_left(sorted_names, prefix) : end]
+    return sorted_names[start:end]
 
 
 def valid_text(record: str, pool: Pool | None) -> str | None:

@@ -45,9 +45,11 @@ def _kind(child: Child[Any]) -> Kind:
 
 def created_resources(facts: Facts) -> Children:
     """Return the pools and other resources that we created and that still exist in Ceph."""
-    return tuple(
-        child for kind in DELETABLE if kind.created_objects for child in kind.created_objects(facts)
-    )
+    resources: list[Child[Any]] = []
+    for kind in DELETABLE:
+        if kind.created_objects:
+            resources += kind.created_objects(facts)
+    return tuple(resources)
 
 
 def deletable_resources(wanted: Objects, facts: Facts) -> Children:
@@ -105,17 +107,15 @@ def propose_deletion(inputs: Inputs, to_delete: Sequence[Child[Any]]) -> Proposa
     to_remove = [child for child, removal in removal_plans if removal.changes]
     # `source` is the file from which a resource was read, so it is set for those in the manifest.
     still_in_manifest = [label(child) for child in to_remove if child.source]
+    notices: list[Reason] = []
+    for child in to_remove:
+        notices += dependents.notices(_kind(child), child, facts)
+    if still_in_manifest:
+        notices.append(_still_in_manifest_notice(still_in_manifest))
     return Proposal(
         steps=(step,) if step and not refused else (),
         blocked=(*refused, *blocked),
-        notices=(
-            *(
-                notice
-                for child in to_remove
-                for notice in dependents.notices(_kind(child), child, facts)
-            ),
-            *([_still_in_manifest_notice(still_in_manifest)] if still_in_manifest else []),
-        ),
+        notices=tuple(notices),
     )
 
 
@@ -130,9 +130,7 @@ def _deletion_rank(name: str) -> int:
     The result is 0 if nothing depends on the kind. Otherwise it is higher than the numbers of all
     dependent kinds. For example, a CephObjectStore is deleted before its CephObjectZone.
     """
-    dependent_kinds = (
-        dependent for kind in CHILDREN if kind.name == name for dependent in kind.needed_by
-    )
+    dependent_kinds = next((kind.needed_by for kind in CHILDREN if kind.name == name), ())
     return max((1 + _deletion_rank(dependent) for dependent in dependent_kinds), default=0)
 
 
@@ -145,9 +143,9 @@ def _refuse_foreign_resources(
     removal_plans: Sequence[tuple[Child[Any], ObjectPlan]], facts: Facts
 ) -> Iterator[Reason]:
     """Refuse to delete resources that we did not create, even if the manifest describes them."""
-    ours = {kind_and_ceph_name(child) for child in created_resources(facts)}
+    created_by_us = {kind_and_ceph_name(child) for child in created_resources(facts)}
     for child, plan in removal_plans:
-        if plan.changes and kind_and_ceph_name(child) not in ours:
+        if plan.changes and kind_and_ceph_name(child) not in created_by_us:
             what = ", ".join(change.subject for change in plan.changes)
             text = f"{label(child)} was not made here, so it is not deleted. If nobody needs it, "
             yield Reason(
@@ -169,21 +167,25 @@ def _refuse_if_depended_on(
         if kind_and_ceph_name(child) not in deleted
     ]
     for child, plan in removal_plans:
-        field_by_kind = _kind(child).needed_by
         labels = [
             label(other)
             for other in remaining
-            if other.key.kind in field_by_kind
-            and child.key.name
-            in referenced_names(_kind(other).refers_to(other, field_by_kind[other.key.kind]))
-            and _removal_plan(other, facts).changes
+            if _depends_on(other, child) and _removal_plan(other, facts).changes
         ]
         if plan.changes and labels:
             text = f"{label(child)} is needed by {', '.join(labels)}. Delete these first, or name "
             yield Reason(code="ObjectHasDependents", message=f"{text}them in the same command")
 
 
+def _depends_on(dependent: Child[Any], child: Child[Any]) -> bool:
+    field_by_kind = _kind(child).needed_by
+    if dependent.key.kind not in field_by_kind:
+        return False
+    reference = _kind(dependent).refers_to(dependent, field_by_kind[dependent.key.kind])
+    return child.key.name in referenced_names(reference)
+
+
 def _still_in_manifest_notice(labels: Sequence[str]) -> Reason:
-    verb, it = ("are", "them") if len(labels) > 1 else ("is", "it")
-    text = f"{', '.join(labels)} {verb} still in the manifest: the next run makes {it} again, "
-    return Reason(code="StillInManifest", message=f"{text}and empty. Remove {it} there too")
+    verb, pronoun = ("are", "them") if len(labels) > 1 else ("is", "it")
+    text = f"{', '.join(labels)} {verb} still in the manifest: the next run makes {pronoun} again, "
+    return Reason(code="StillInManifest", message=f"{text}and empty. Remove {pronoun} there too")

@@ -23,7 +23,7 @@ from orchestrator.planning.options.config_hashes import hash_with_settings
 from orchestrator.planning.upgrades import directives
 from orchestrator.planning.users import caps
 
-_OF_PODS = frozenset(
+_POD_SETTINGS = frozenset(
     {
         "annotations",
         "labels",
@@ -46,21 +46,23 @@ def ansible_host(facts: Facts) -> HostName:
     return next(name for name, host in facts.hosts.items() if host.reachable)
 
 
-def describe_owner(child: Child[Any], section: Section, staying: int) -> dict[str, Any]:
+def describe_owner(child: Child[Any], section: Section, min_available: int) -> dict[str, Any]:
     """Return a dict about a daemon's owner, such as the CephFilesystem of an MDS.
 
     The dict is input for the Ansible module `ceph_kubernetes_daemon` (key `object`).
 
     - `section`: the part of the owner's spec with the pod settings
-    - `staying`: how many daemons must keep running while nodes are drained
+    - `min_available`: how many daemons must keep running while nodes are drained
     """
-    given = section.model_dump(mode="json", by_alias=True, exclude_unset=True)
+    section_values = section.model_dump(mode="json", by_alias=True, exclude_unset=True)
     return {
         "kind": child.key.kind,
         "name": child.key.name,
         "uid": child.uid,
-        "settings": {name: value for name, value in given.items() if name in _OF_PODS and value},
-        "staying": staying,
+        "settings": {
+            name: value for name, value in section_values.items() if name in _POD_SETTINGS and value
+        },
+        "staying": min_available,
     }
 
 
@@ -89,9 +91,11 @@ def directive(view: View, host: Host, daemon: Daemon) -> Directive:
     While any mon, mgr or OSD runs another Ceph version than the image has, the daemon is pinned to
     its version, because it must not be upgraded before them.
     """
-    given = view.directive(host, daemon)
+    from_view = view.directive(host, daemon)
     return (
-        replace(given, is_pinned=True) if directives.core_daemons_differ_from_image(view) else given
+        replace(from_view, is_pinned=True)
+        if directives.core_daemons_differ_from_image(view)
+        else from_view
     )
 
 
@@ -103,11 +107,11 @@ def plan_change(
     `wanted` is a result of `describe_daemon`. `reason` is the text that the plan shows for a new
     daemon.
     """
-    placed = existing_daemons(kind, view).get(wanted["id"])
-    if placed is None:
+    host_and_daemon = existing_daemons(kind, view).get(wanted["id"])
+    if host_and_daemon is None:
         yield Change(action=Action.CREATE, subject=Subject(kind, wanted["id"]), reason=reason)
         return
-    host, daemon = placed
+    host, daemon = host_and_daemon
     repair = needed_repair(
         host,
         # If the daemon's Ceph user was removed, this marks the daemon as needing a repair.

@@ -17,12 +17,9 @@ def referenced_names(value: Any) -> Iterator[str]:  # noqa: ANN401 - JSON
     elif isinstance(value, dict) and set(value) == {"name"}:
         yield value["name"]
     elif isinstance(value, list | tuple):
-        yield from (
-            name
-            for element in value
-            if isinstance(element, dict)
-            for name in referenced_names(element)
-        )
+        for element in value:
+            if isinstance(element, dict):
+                yield from referenced_names(element)
     elif isinstance(value, dict):
         for key, nested in value.items():
             if key.endswith("PoolName") or isinstance(nested, list | tuple):

@@ -23,12 +23,11 @@ def collect(wanted: Objects, facts: Facts) -> tuple[Replication, ...] | None:
     """Return the replication state of all resources, or None if Ceph did not answer."""
     if facts.cluster is None or not facts.cluster.requests.are_known:
         return None
-    return tuple(
-        state
-        for kind in CHILDREN
-        for child in wanted.of(kind.name)
-        for state in kind.replication_states(child, facts)
-    )
+    states: list[Replication] = []
+    for kind in CHILDREN:
+        for child in wanted.of(kind.name):
+            states += kind.replication_states(child, facts)
+    return tuple(states)
 
 
 def notices(wanted: Objects, facts: Facts) -> Iterator[Reason]:
@@ -48,7 +47,7 @@ def into_status(
     """
     previous_entries = status.get(FIELD) or ()
     if states is None:
-        states = [_unknown(entry) for entry in previous_entries]
+        states = [_with_unknown_health(entry) for entry in previous_entries]
     previous_conditions = status.get("conditions") or ()
     other_conditions = [
         entry for entry in previous_conditions if entry.get("type") != replication.CONDITION
@@ -65,12 +64,11 @@ def into_status(
         condition_times.condition_entry(*summary), previous_conditions, now
     )
     last_copies = {entry["subject"]: entry.get("lastCopy", "") for entry in previous_entries}
+    is_unchanged = condition in previous_conditions
     return {
         **status,
         FIELD: [_entry(state, last_copies.get(state.subject, "")) for state in states],
-        "conditions": list(previous_conditions)
-        if condition in previous_conditions
-        else [condition, *other_conditions],
+        "conditions": list(previous_conditions) if is_unchanged else [condition, *other_conditions],
     }
 
 
@@ -90,7 +88,7 @@ def _entry(state: Replication, last_seen_copy: str) -> dict[str, str]:
     return {name: value for name, value in fields.items() if value}
 
 
-def _unknown(entry: Mapping[str, str]) -> Replication:
+def _with_unknown_health(entry: Mapping[str, str]) -> Replication:
     return Replication(
         object=ObjectKey(entry["kind"], "", entry["name"]),
         subject=entry["subject"],

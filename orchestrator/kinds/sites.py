@@ -73,11 +73,12 @@ def records(kind: str, cluster: Cluster | None) -> Mapping[str, MultisiteEntry]:
     If the pool `.rgw.root` was deleted, all realms and zones were deleted with it. So entries
     from before that deletion are ignored.
     """
-    root, entries = known.pools(cluster).get(RGW_ROOT_POOL), {}
+    root_pool = known.pools(cluster).get(RGW_ROOT_POOL)
+    entries = {}
     for name, stored in known.records(kind, cluster).items():
         # A stored value has the form `<text>-<pool id>`. `valid_text` returns the text, or None if
         # the pool is gone or has another id now.
-        if (text := known.valid_text(stored, root)) is not None:
+        if (text := known.valid_text(stored, root_pool)) is not None:
             # ZONE_STORE is the kind of an object store's entry. Such an entry begins with the
             # realm's name, which may look like the takeover prefix.
             content = text if kind == ZONE_STORE else text.removeprefix(TAKEN_PREFIX)
@@ -98,11 +99,14 @@ def records_in_stores(kind: str, cluster: Cluster | None) -> Iterator[tuple[str,
 
     The entries of a deleted object store are skipped.
     """
-    pools, pool_of = known.pools(cluster), cache(partial(meta_pool, cluster=cluster))
+    pools = known.pools(cluster)
+    meta_pool_of = cache(partial(meta_pool, cluster=cluster))
     for name, stored in known.records(kind, cluster).items():
         store = name.partition("/")[0]
         # An entry ends in the id of its store's pool. For an external store, that id is 0.
-        pool = Pool(id=0, name="") if is_external(store, cluster) else pools.get(pool_of(store))
+        pool = (
+            Pool(id=0, name="") if is_external(store, cluster) else pools.get(meta_pool_of(store))
+        )
         text = known.valid_text(stored, pool)
         if text is not None:
             yield name, text.removeprefix(TAKEN_PREFIX), text.startswith(TAKEN_PREFIX)

@@ -81,18 +81,15 @@ def compute_after_run(
     """Compute a resource's state from a run's failures and from its `remaining` plan."""
     ready = ready_state(kind, child, facts)
     if remaining.blocked:
-        waiting = all(reason.is_harmless for reason in remaining.blocked)
-        phase, text = (
-            Phase.PROGRESSING if waiting else Phase.FAILURE,
-            _join_messages(remaining.blocked),
-        )
+        is_waiting = all(reason.is_harmless for reason in remaining.blocked)
+        phase = Phase.PROGRESSING if is_waiting else Phase.FAILURE
+        text = _join_messages(remaining.blocked)
     elif remaining.changes:
-        phase, text = (
-            Phase.FAILURE,
-            _explain(_own_causes(remaining, failures), failures, remaining.changes),
-        )
+        phase = Phase.FAILURE
+        text = _explain(_own_causes(remaining, failures), failures, remaining.changes)
     elif remaining.postponed:
-        phase, text = Phase.PROGRESSING, _explain((), (), remaining.postponed)
+        phase = Phase.PROGRESSING
+        text = _explain(causes=(), failures=(), remaining=remaining.postponed)
     else:
         return replace(ready, message=_join_messages(remaining.notices))
     return replace(ready, phase=phase, message=text, risks=None)
@@ -103,7 +100,8 @@ def ready_state(kind: Kind, child: Child[Any], facts: Facts) -> State:
     cluster = facts.cluster
     pools = owners.managed_pools(kind.name, kind.name_in_ceph(child), cluster) if cluster else ()
     risks = redundancy.condition(pools, cluster) if cluster else None
-    fields, lost = status_fields(kind, child, facts), _losses(kind, child, facts)
+    fields = status_fields(kind, child, facts)
+    lost = _losses(kind, child, facts)
     return State(
         phase=Phase.READY,
         fields=fields,
@@ -153,10 +151,8 @@ def deletion_blocked_state(
     remaining: Sequence[Change] = (),
 ) -> State:
     """Return the state of a deleted resource that a run has not removed."""
-    text, has_data = (
-        _explain(causes, failures, remaining),
-        NOT_EMPTY in {cause.code for cause in causes},
-    )
+    text = _explain(causes, failures, remaining)
+    has_data = NOT_EMPTY in {cause.code for cause in causes}
     reason = (
         f"{kind.data_condition_prefix}NotEmpty"
         if kind.data_condition_prefix
@@ -220,16 +216,14 @@ def without_private_messages(
     That resource shows the message in its own status. Other resources must not show it, because
     they may belong to other tenants.
     """
-    owned = {
-        subject
-        for remaining in plans
-        if remaining.changes and not remaining.blocked
-        for subject in _subjects(remaining)
-    }
+    subjects_of_resources: set[str] = set()
+    for remaining in plans:
+        if remaining.changes and not remaining.blocked:
+            subjects_of_resources |= _subjects(remaining)
     text = "the run has failed at another resource, whose status says why; it is tried again"
     return [
         replace(failure, message=text)
-        if failure.causes and all(cause.object in owned for cause in failure.causes)
+        if failure.causes and all(cause.object in subjects_of_resources for cause in failure.causes)
         else failure
         for failure in failures
     ]
@@ -253,55 +247,66 @@ def _explain(
 ) -> str:
     """Return the resource's own errors, or else all errors of the run, or else its pending work."""
     errors = [*map(str, causes)] or [failure.message for failure in failures]
-    needs = (
+    pending_work = (
         f"{change.action} {change.subject} is still needed: {change.reason}" for change in remaining
     )
-    return "; ".join(dict.fromkeys(errors or needs))
+    return "; ".join(dict.fromkeys(errors or pending_work))
 
 
 def build_status(
     state: State, previous: Mapping[str, Any], generation: int, now: datetime
 ) -> dict[str, Any]:
     """Build the complete new status. Existing fields that we do not manage are preserved."""
-    before = [dict(condition) for condition in previous.get("conditions") or ()]
+    previous_conditions = [dict(condition) for condition in previous.get("conditions") or ()]
     entries = [
-        condition_times.condition_entry(*condition) for condition in _conditions(state, before)
+        condition_times.condition_entry(*condition)
+        for condition in _conditions(state, previous_conditions)
     ]
-    types = {entry["type"] for entry in entries} | {redundancy.CONDITION, replication.CONDITION}
+    managed_types = {entry["type"] for entry in entries} | {
+        redundancy.CONDITION,
+        replication.CONDITION,
+    }
     if state.recent_losses is not None:
-        types.add(losses.CODE)
+        managed_types.add(losses.CODE)
     status = {
         **previous,
         **state.fields,
         "phase": str(state.phase),
         "conditions": [
-            *(condition for condition in before if condition.get("type") not in types),
-            *(condition_times.add_or_keep_timestamps(entry, before, now) for entry in entries),
+            *(
+                condition
+                for condition in previous_conditions
+                if condition.get("type") not in managed_types
+            ),
+            *(
+                condition_times.add_or_keep_timestamps(entry, previous_conditions, now)
+                for entry in entries
+            ),
         ],
     }
     return {**status, "observedGeneration": generation} if state.phase is Phase.READY else status
 
 
 def _conditions(
-    state: State, before: Sequence[Mapping[str, Any]]
+    state: State, previous_conditions: Sequence[Mapping[str, Any]]
 ) -> Iterator[tuple[str, str, str, str]]:
     """Yield (type, status, reason, message) for each status condition of a resource.
 
-    `before` has the conditions of the previous status. They are needed to reset an outdated
-    condition: `DeletionIsBlocked` changes to `False` when nothing prevents the deletion any more.
+    The conditions of the previous status are needed to reset an outdated condition:
+    `DeletionIsBlocked` changes to `False` when nothing prevents the deletion any more.
     """
     yield READY, str(state.phase is Phase.READY), REASONS[state.phase], state.message
     if state.risks:
         name, safe, reason, text = state.risks
         yield name, str(safe), reason, text
-    if loss_condition := losses.condition((), state.recent_losses or ()):
+    if loss_condition := losses.condition(pending=(), earlier=state.recent_losses or ()):
         yield loss_condition
     if replicating := replication.condition(state.replications):
         yield replicating
     deletion_types = {condition[0] for condition in state.deletion_conditions}
     for condition_type, blocked, reason, text in state.deletion_conditions:
         yield condition_type, str(blocked), reason, text
-    for condition in before:
+    for condition in previous_conditions:
         condition_type = str(condition.get("type"))
         if (
             condition_type.endswith(DEPENDENTS)

@@ -43,7 +43,8 @@ def _lenient_zones(wanted: Objects) -> set[str]:
 
     A store does so if its manifest turns on `rgw_sigv4_insecure` (`multisite.OPTION`).
     """
-    lenient, strict = set[str](), set[str]()
+    lenient: set[str] = set()
+    strict: set[str] = set()
     for store in wanted.of("CephObjectStore"):
         value = options.given_options(store.spec).get(multisite.OPTION, "false")
         zone = store.spec.zone.name or store.key.name

@@ -52,8 +52,8 @@ class SecretChanges:
 
         Ceph may refuse the edits, and the Secret is then still needed.
         """
-        removes = any(change.action is Action.REMOVE for change in self.changes)
-        return SecretChanges() if edits and removes else self
+        has_removal = any(change.action is Action.REMOVE for change in self.changes)
+        return SecretChanges() if edits and has_removal else self
 
 
 def owned_secrets(child: Child[Any], facts: Facts) -> tuple[UserSecret, ...]:
@@ -107,7 +107,7 @@ def plan_secret(
 def plan_removal(child: Child[Any], facts: Facts, *, only: str = "") -> SecretChanges:
     """Plan to remove the resource's Secrets. If `only` is set, remove only that Secret."""
     names = (secret.name for secret in owned_secrets(child, facts))
-    return _plan_secret_removals(child, [name for name in names if only in {"", name}])
+    return _plan_secret_removals(child, [name for name in names if not only or name == only])
 
 
 def _plan_secret_removals(child: Child[Any], names: Iterable[str]) -> SecretChanges:
@@ -133,9 +133,11 @@ def _is_up_to_date(existing: UserSecret, wanted: WantedSecret) -> bool:
     """
     digests = {name: wanted.digests.get(key, "") for name, key in wanted.key_names.items()}
     values = {**wanted.public_values, **digests}
-    if set(existing.values) != set(values) or not (existing.intact or all(digests.values())):
+    can_check_keys = existing.intact or all(digests.values())
+    if set(existing.values) != set(values) or not can_check_keys:
         return False
-    known = {name: value for name, value in values.items() if value}
+    known_values = {name: value for name, value in values.items() if value}
     return all(
-        option_values.are_equivalent(existing.values[name], value) for name, value in known.items()
+        option_values.are_equivalent(existing.values[name], value)
+        for name, value in known_values.items()
     )

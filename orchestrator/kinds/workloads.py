@@ -22,31 +22,29 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.daemons import postponed_edits
 from orchestrator.planning.options import config_hashes
 
-_WANTED = "workloads_wanted"
+_ROLE_VARIABLE = "workloads_wanted"
 
 Entry = Mapping[str, Any]
 """One workload as input for the Ansible module `ceph_kubernetes_workload`."""
 
 
 def plan_each(
-    children: Children, facts: Facts, plan_one: Callable[[Child[Any]], ObjectPlan], instead: str
+    children: Children, facts: Facts, plan_one: Callable[[Child[Any]], ObjectPlan], alternative: str
 ) -> ObjectPlan:
     """Plan each resource with `plan_one`, and merge the plans.
 
     Outside Kubernetes, these resources are not supported, so each gets only a notice. The notice
-    suggests an alternative, which the caller passes in the argument `instead`.
+    suggests the `alternative`.
     """
     active = [child for child in children if not child.deleting]
     if not facts.platform.places_daemons:  # not in Kubernetes
-        return ObjectPlan(notices=tuple(_no_equivalent(child, instead) for child in active))
+        return ObjectPlan(notices=tuple(_no_equivalent(child, alternative) for child in active))
     # `about` marks the plan's changes and reasons as belonging to this resource.
     plans = [plan_one(child).about(child.key) for child in active]
-    entries = [
-        entry
-        for child_plan in plans
-        for role in child_plan.roles.values()
-        for entry in role[_WANTED]
-    ]
+    entries: list[Entry] = []
+    for child_plan in plans:
+        for variables in child_plan.roles.values():
+            entries += variables[_ROLE_VARIABLE]
     return ObjectPlan(
         changes=tuple(change for child_plan in plans for change in child_plan.changes),
         roles=_roles(entries),
@@ -56,11 +54,11 @@ def plan_each(
 
 
 def _roles(entries: Sequence[Entry]) -> dict[str, dict[str, Any]]:
-    return {"workloads": {_WANTED: list(entries)}} if entries else {}
+    return {"workloads": {_ROLE_VARIABLE: list(entries)}} if entries else {}
 
 
-def _no_equivalent(child: Child[Any], instead: str) -> Reason:
-    text = f"{label(child)} has no equivalent on hosts, so nothing is made of it: {instead}"
+def _no_equivalent(child: Child[Any], alternative: str) -> Reason:
+    text = f"{label(child)} has no equivalent on hosts, so nothing is made of it: {alternative}"
     return Reason(code="NoEquivalentOnHosts", message=text, object=child.key)
 
 
@@ -73,8 +71,7 @@ def describe(child: Child[Any], name: str, settings: Entry, depends_on: object =
 
     `depends_on` has the cluster's settings that affect the pod.
     """
-    # The 0 says that none of the pods must keep running while nodes are drained.
-    owner = pod_daemons.describe_owner(child, child.spec, 0)
+    owner = pod_daemons.describe_owner(child, child.spec, min_available=0)
     entry = {"name": name, "object": owner, "settings": dict(settings)}
     return {**entry, "record": config_hashes.hash_with_settings(**entry, cluster=depends_on)}
 
@@ -113,7 +110,9 @@ def plan(
         for name in sorted(surplus)
         if not present[name].has_do_not_reconcile_label and (all_ready or present[name].problem)
     ]
-    starting = [_waiting(workload) for workload in present.values() if _is_starting(workload)]
+    starting = [
+        _not_ready_reason(workload) for workload in present.values() if _is_starting(workload)
+    ]
     postponed = _postponed_changes(wanted, present, may_restart=may_restart)
     return ObjectPlan(
         changes=tuple(change for change, _ in pending),
@@ -154,9 +153,9 @@ def _creations_and_updates(
         workload = present.get(entry["name"])
         if workload is None:
             yield _change(Action.CREATE, entry["name"], f"{label(child)} asks for it"), entry
-        elif (
-            (why := _difference(workload, entry)) and may_restart and (may_stop or workload.problem)
-        ):
+            continue
+        why = _difference(workload, entry)
+        if why and may_restart and (may_stop or workload.problem):
             may_stop = False
             yield _change(Action.UPDATE, entry["name"], why), entry
 
@@ -168,11 +167,10 @@ def _postponed_changes(
     records = {entry["name"]: entry["record"] for entry in wanted}
     for name, workload in present.items():
         is_edited = workload.config_hash != records.get(name)
-        if workload.has_do_not_reconcile_label and is_edited and workload.config_hash:
-            yield postponed_edits.reason(f"Deployment {name}", Suspension.LABEL)
-        elif not (may_restart or workload.has_do_not_reconcile_label) and (
-            is_edited or workload.drifted
-        ):
+        if workload.has_do_not_reconcile_label:
+            if is_edited and workload.config_hash:
+                yield postponed_edits.reason(f"Deployment {name}", Suspension.LABEL)
+        elif not may_restart and (is_edited or workload.drifted):
             yield postponed_edits.reason(f"Deployment {name}", postponed_edits.UPGRADE_ORDER)
 
 
@@ -180,7 +178,8 @@ def _difference(workload: Workload, entry: Entry) -> str:
     """Return the plan's text for how a Deployment differs from `entry`, or "" if it does not."""
     if workload.has_do_not_reconcile_label:
         return ""
-    wanted_hash, differences = entry["record"], []
+    wanted_hash = entry["record"]
+    differences = []
     if workload.config_hash != wanted_hash:
         differences.append(config_hashes.compare(wanted_hash, workload.hashed_settings)[0])
     return ", ".join((*differences, *workload.drifted))
@@ -200,7 +199,7 @@ def _is_starting(workload: Workload) -> bool:
     return bool(workload.problem) and not workload.has_do_not_reconcile_label
 
 
-def _waiting(workload: Workload) -> Reason:
+def _not_ready_reason(workload: Workload) -> Reason:
     text = f"the pod of Deployment {workload.name} is not ready: {workload.problem}"
     return Reason(code="WorkloadWaits", message=text, transient=True)
 

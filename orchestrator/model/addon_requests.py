@@ -12,6 +12,7 @@ from contextlib import suppress
 
 from orchestrator.model.facts import Host
 
+_HIGHEST_PORT = 65535
 _PREFIX = "ceph-orchestrator/"
 ADDRESS = f"{_PREFIX}virtual-address"
 PORT, SECURE_PORT = f"{_PREFIX}virtual-port", f"{_PREFIX}virtual-secure-port"
@@ -70,12 +71,14 @@ def mistakes(annotations: Annotations) -> Iterator[tuple[str, str, str]]:
     for name, value in annotations.items():
         if name == ADDRESS and not address(annotations):
             yield name, "must be an IP address", f"write it as 192.0.2.10, and a port into {PORT}"
-        elif name in {PORT, SECURE_PORT} and not (
-            re.fullmatch(r"[1-9][0-9]{0,4}", value) and int(value) < 1 << 16
-        ):
+        elif name in {PORT, SECURE_PORT} and not _is_port(value):
             yield name, "must be a port", 'write it as "8080"'
         elif name in {HOST_METRICS, ORCH_BACKEND} and value not in {"true", "false"}:
             yield name, "must be true or false", 'write "true", with the quotes'
         elif name.startswith(_PREFIX) and name not in KINDS:
             for suggestion in difflib.get_close_matches(name, KINDS, n=1, cutoff=0.93):
                 yield name, "is not known", f"write {suggestion}"
+
+
+def _is_port(text: str) -> bool:
+    return bool(re.fullmatch(r"[1-9][0-9]{0,4}", text)) and int(text) <= _HIGHEST_PORT

@@ -19,7 +19,7 @@ DASHBOARD = "rook-ceph-dashboard-certificate"
 OF_GATEWAY = "given_files.certificate.name"
 """The key in a gateway's stored settings (`Daemon.hashed_settings`) that names its Secret."""
 _SELF_SIGNED_NAMES = ("ceph-dashboard",)
-_SHOWN_NAMES = 8
+_MAX_LISTED_NAMES = 8
 METRIC = "ceph_orchestrator_certificate_expiry_timestamp_seconds"
 
 
@@ -120,13 +120,12 @@ def names_of_dashboard(facts: Facts) -> tuple[str, ...]:
 
 def names_of_store(store: str, facts: Facts) -> set[str]:
     """Return the names that the gateways and proxies of an object store on hosts serve now."""
-    return {
-        name
-        for host in facts.hosts.values()
-        for server, pem in host.served_certificates.items()
-        if server == f"haproxy.rgw.{store}" or server.rpartition(".")[0] == f"rgw.{store}"
-        for name in read(pem).names
-    }
+    names: set[str] = set()
+    for host in facts.hosts.values():
+        for server, pem in host.served_certificates.items():
+            if server == f"haproxy.rgw.{store}" or server.rpartition(".")[0] == f"rgw.{store}":
+                names.update(read(pem).names)
+    return names
 
 
 def _covers(names: Collection[str], name: str) -> bool:
@@ -142,10 +141,10 @@ def lost_names(
 
     The admin can allow this by listing the names in an annotation (`confirmed`).
     """
-    new = by_secret(facts).get(secret)
-    if new is None or new.problem:
+    certificate = by_secret(facts).get(secret)
+    if certificate is None or certificate.problem:
         return
-    lost = sorted(name for name in served if not _covers(new.names, name))
+    lost = sorted(name for name in served if not _covers(certificate.names, name))
     if any(name.lower() not in confirmed for name in lost):
         text = (
             f"{user} stays as it is: clients of {', '.join(lost)} would refuse the Secret "
@@ -157,14 +156,16 @@ def lost_names(
 
 def describe(secret: str, facts: Facts) -> str:
     """Return the names, the subject and the issuer of a Secret's certificate, or ""."""
-    new = by_secret(facts).get(secret)
-    if not (new and (new.issuer or new.names)):
+    certificate = by_secret(facts).get(secret)
+    if not (certificate and (certificate.issuer or certificate.names)):
         return ""
-    more = len(new.names) - _SHOWN_NAMES
-    names = ", ".join(new.names[:_SHOWN_NAMES]) + (f" and {more} more" if more > 0 else "")
+    unlisted_count = len(certificate.names) - _MAX_LISTED_NAMES
+    names = ", ".join(certificate.names[:_MAX_LISTED_NAMES]) + (
+        f" and {unlisted_count} more" if unlisted_count > 0 else ""
+    )
     return (
-        f"certificate for {names or 'no name'} (subject {new.subject or 'empty'}, "
-        f"issuer {new.issuer}, until {new.expires[:10]})"
+        f"certificate for {names or 'no name'} (subject {certificate.subject or 'empty'}, "
+        f"issuer {certificate.issuer}, until {certificate.expires[:10]})"
     )
 
 

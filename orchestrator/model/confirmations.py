@@ -33,7 +33,7 @@ def mistakes(annotations: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
 
 
 def droppable_certificate_names(annotations: Mapping[str, str]) -> frozenset[str]:
-    return frozenset(word.lower() for word in _annotation_words(annotations, LOSE_NAMES))
+    return frozenset(value.lower() for value in _listed_values(annotations, LOSE_NAMES))
 
 
 def tolerated_fsids(annotations: Mapping[str, str]) -> frozenset[Fsid]:
@@ -42,21 +42,23 @@ def tolerated_fsids(annotations: Mapping[str, str]) -> frozenset[Fsid]:
     Data or daemons of these clusters on the hosts do not block the creation of a new cluster.
     """
     return frozenset(
-        Fsid(str(uuid.UUID(word))) for word in _annotation_words(annotations) if _is_fsid(word)
+        Fsid(str(uuid.UUID(value)))
+        for value in _listed_values(annotations, DESPITE)
+        if _is_fsid(value)
     )
 
 
 def invalid_fsids(annotations: Mapping[str, str]) -> Iterator[str]:
-    """Yield the words in the annotation `new-cluster-despite` that are not valid fsids."""
-    return (word for word in _annotation_words(annotations) if not _is_fsid(word))
+    """Yield the values in the annotation `new-cluster-despite` that are not valid fsids."""
+    return (value for value in _listed_values(annotations, DESPITE) if not _is_fsid(value))
 
 
-def _annotation_words(annotations: Mapping[str, str], name: str = DESPITE) -> list[str]:
-    return [word for word in re.split(r"[,\s]+", annotations.get(name, "")) if word]
+def _listed_values(annotations: Mapping[str, str], name: str) -> list[str]:
+    return [value for value in re.split(r"[,\s]+", annotations.get(name, "")) if value]
 
 
-def _is_fsid(word: str) -> bool:
+def _is_fsid(value: str) -> bool:
     try:
-        return str(uuid.UUID(word)) == word.lower()
+        return str(uuid.UUID(value)) == value.lower()
     except ValueError:
         return False

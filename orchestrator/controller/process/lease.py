@@ -35,11 +35,11 @@ They are twice as long as in client-go, so that a restart of the API server does
 that prepares disks.
 """
 
-LEAST_SECONDS = 5.0
+MIN_REQUEST_TIMEOUT_SECONDS = 5.0
 """The minimum timeout of a Lease request. A busy API server may need this long."""
 
-NO_ANSWER = (ApiException, HTTPError, OSError)
-NO_LEASE = (AttributeError, KeyError, TypeError, ValueError)
+REQUEST_ERRORS = (ApiException, HTTPError, OSError)
+MALFORMED_LEASE_ERRORS = (AttributeError, KeyError, TypeError, ValueError)
 """The exceptions that the kubernetes client raises if the server's answer isn't a Lease."""
 
 
@@ -73,7 +73,7 @@ class Lease:
     clock: Callable[[], float] = seconds_since_boot
     _election: LeaderElection = field(init=False)
     _lock: threading.Lock = field(default_factory=threading.Lock)
-    _renewed: float | None = None
+    _renewed_at: float | None = None
 
     def __post_init__(self) -> None:
         lock = LeaseLock(NAME, self.namespace, self.identity)
@@ -99,8 +99,8 @@ class Lease:
         This operator holds it for a limited time after each renewal. During that time, other
         operators cannot take the Lease.
         """
-        renewed = self._renewed
-        return renewed is not None and self.clock() - renewed < self.times.deadline
+        renewed_at = self._renewed_at
+        return renewed_at is not None and self.clock() - renewed_at < self.times.deadline
 
     def confirm(self) -> bool:
         """Take or renew the Lease now. Returns whether this operator holds it.
@@ -110,7 +110,7 @@ class Lease:
         with self._lock:
             requested_at = self.clock()
             if self._try_acquire_or_renew():
-                self._renewed = requested_at
+                self._renewed_at = requested_at
             return self.is_held
 
     def release(self) -> None:
@@ -118,13 +118,13 @@ class Lease:
         with self._lock:
             if not self.is_held:
                 return
-            self._renewed = None
+            self._renewed_at = None
             lock = self._election.election_config.lock
             try:
                 exists, record = lock.get(lock.name, lock.namespace)
                 if exists and record.holder_identity == self.identity:
                     lock.update(lock.name, lock.namespace, self._released_record(record))
-            except (*NO_ANSWER, *NO_LEASE):
+            except (*REQUEST_ERRORS, *MALFORMED_LEASE_ERRORS):
                 return
 
     def holder(self) -> str:
@@ -140,9 +140,9 @@ class Lease:
         """
         try:
             return bool(self._election.try_acquire_or_renew())
-        except NO_ANSWER:
+        except REQUEST_ERRORS:
             return False
-        except NO_LEASE as error:
+        except MALFORMED_LEASE_ERRORS as error:
             log.warning("the Lease is not understood", why=str(error).partition("\n")[0])
             return False
 
@@ -152,7 +152,11 @@ class Lease:
         As in client-go, the other operators then wait only one second before they take the
         Lease.
         """
-        return LeaderElectionRecord("", "1", record.acquire_time, record.renew_time)
+        no_holder = ""
+        duration_seconds = "1"
+        return LeaderElectionRecord(
+            no_holder, duration_seconds, record.acquire_time, record.renew_time
+        )
 
 
 def _api_with_short_timeout(api: client.CoordinationV1Api, times: LeaseTiming) -> SimpleNamespace:
@@ -160,7 +164,7 @@ def _api_with_short_timeout(api: client.CoordinationV1Api, times: LeaseTiming) -
 
     The timeout leaves time for two renewal attempts before `times.deadline` expires.
     """
-    seconds = max(LEAST_SECONDS, times.deadline / 2)
+    seconds = max(MIN_REQUEST_TIMEOUT_SECONDS, times.deadline / 2)
     methods = ("read_namespaced_lease", "create_namespaced_lease", "replace_namespaced_lease")
     return SimpleNamespace(
         **{name: partial(getattr(api, name), _request_timeout=seconds) for name in methods}

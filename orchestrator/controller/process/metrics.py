@@ -16,9 +16,8 @@ HEALTH = {"HEALTH_OK": 0, "HEALTH_WARN": 1, "HEALTH_ERR": 2}
 """Maps each health state to a number, as Ceph's own metric ceph_health_status does."""
 
 PASS_BUCKETS = (0.5, 1, 2, 5, 10, 30, 60, 120, 300, 600, 1200, 3600)
-# The label names of a metric about a cluster, and about a replicated pool, directory or zone.
-CLUSTER = ("namespace", "name")
-REPLICATED = (*CLUSTER, "kind", "object", "subject")
+CLUSTER_LABELS = ("namespace", "name")
+REPLICATION_LABELS = (*CLUSTER_LABELS, "kind", "object", "subject")
 
 
 class Metrics:
@@ -32,20 +31,22 @@ class Metrics:
         self.passes = counter(
             "ceph_orchestrator_passes",
             "Reconcile passes that ended, by result",
-            (*CLUSTER, "result"),
+            (*CLUSTER_LABELS, "result"),
         )
         self.pass_seconds = histogram(
-            "ceph_orchestrator_pass_duration_seconds", "How long reconcile passes took", CLUSTER
+            "ceph_orchestrator_pass_duration_seconds",
+            "How long reconcile passes took",
+            CLUSTER_LABELS,
         )
         self.phase_seconds = histogram(
             "ceph_orchestrator_phase_duration_seconds",
             "How long playbook runs took, by phase",
-            (*CLUSTER, "phase"),
+            (*CLUSTER_LABELS, "phase"),
         )
         self.failures = counter(
             "ceph_orchestrator_failures",
             "Playbook runs that failed, by phase",
-            (*CLUSTER, "phase"),
+            (*CLUSTER_LABELS, "phase"),
         )
         self.queue_depth = gauge(
             "ceph_orchestrator_queue_depth", "Clusters that are due and not yet at work"
@@ -55,36 +56,43 @@ class Metrics:
         self.health = gauge(
             "ceph_orchestrator_cluster_health_status",
             "Ceph's health: 0 HEALTH_OK, 1 HEALTH_WARN, 2 HEALTH_ERR",
-            CLUSTER,
+            CLUSTER_LABELS,
         )
         self.ready = gauge(
             "ceph_orchestrator_cluster_up_to_date",
             "Whether the last pass found nothing left to do",
-            CLUSTER,
+            CLUSTER_LABELS,
         )
         self.replication_health = gauge(
             "ceph_orchestrator_replication_health_status",
             "The health of a replicated pool, directory or zone: "
             "0 OK, 1 Syncing, 2 Unknown, 3 Stuck",
-            REPLICATED,
+            REPLICATION_LABELS,
         )
         self.expiry = gauge(
-            certificates.METRIC, "When the certificate of a Secret ends", (*CLUSTER, "secret")
+            certificates.METRIC,
+            "When the certificate of a Secret ends",
+            (*CLUSTER_LABELS, "secret"),
         )
-        self.findings = gauge(audit.METRIC, audit.METRIC_HELP, (*CLUSTER, "code"))
+        self.findings = gauge(audit.METRIC, audit.METRIC_HELP, (*CLUSTER_LABELS, "code"))
         self.last_copy = gauge(
             "ceph_orchestrator_replication_last_copy_timestamp_seconds",
             "The copy has all that was written before this time",
-            REPLICATED,
+            REPLICATION_LABELS,
         )
-        self.last_good_pass, self.pass_interval, self.backup_succeeded = (
-            gauge(name, alerts.HELP[name], CLUSTER)
-            for name in (alerts.LAST_GOOD_PASS, alerts.PASS_INTERVAL, alerts.BACKUP_SUCCEEDED)
+        self.last_good_pass = gauge(
+            alerts.LAST_GOOD_PASS, alerts.HELP[alerts.LAST_GOOD_PASS], CLUSTER_LABELS
+        )
+        self.pass_interval = gauge(
+            alerts.PASS_INTERVAL, alerts.HELP[alerts.PASS_INTERVAL], CLUSTER_LABELS
+        )
+        self.backup_succeeded = gauge(
+            alerts.BACKUP_SUCCEEDED, alerts.HELP[alerts.BACKUP_SUCCEEDED], CLUSTER_LABELS
         )
         self.operations = gauge(
             alerts.OPERATION_OPEN,
             alerts.HELP[alerts.OPERATION_OPEN],
-            (*CLUSTER, "kind", "subject", "progress"),
+            (*CLUSTER_LABELS, "kind", "subject", "progress"),
         )
 
     def text(self) -> bytes:
@@ -131,7 +139,8 @@ class Metrics:
             self.operations.labels(**labels).set(1)
         for family in self.operations.collect():
             for sample in family.samples:
-                if cluster.items() <= sample.labels.items() and sample.labels not in wanted:
+                is_of_cluster = cluster.items() <= sample.labels.items()
+                if is_of_cluster and sample.labels not in wanted:
                     self.operations.remove_by_labels(sample.labels)
 
     def forget(self, key: ClusterKey) -> None:

@@ -10,10 +10,10 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from prometheus_client import CONTENT_TYPE_LATEST
 
-PLAIN = "text/plain; charset=utf-8"
-READ_SECONDS = 10.0
+PLAIN_TEXT = "text/plain; charset=utf-8"
+READ_TIMEOUT_SECONDS = 10.0
 
-Trouble = Callable[[], str]
+HealthProbe = Callable[[], str]
 """A health probe function. It returns an error message, or "" if all is well."""
 
 
@@ -25,8 +25,8 @@ class Pages:
     """
 
     metrics: Callable[[], bytes]
-    alive: Trouble
-    ready: Trouble
+    alive: HealthProbe
+    ready: HealthProbe
 
     def page(self, path: str) -> tuple[HTTPStatus, str, bytes]:
         """Return the status, content type and body for a path. A query in the path is ignored."""
@@ -38,13 +38,13 @@ class Pages:
             case "/readyz":
                 return _probe_response(self.ready())
             case _:
-                return HTTPStatus.NOT_FOUND, PLAIN, b"not found\n"
+                return HTTPStatus.NOT_FOUND, PLAIN_TEXT, b"not found\n"
 
 
 def _probe_response(error: str) -> tuple[HTTPStatus, str, bytes]:
     if error:
-        return HTTPStatus.SERVICE_UNAVAILABLE, PLAIN, f"{error}\n".encode()
-    return HTTPStatus.OK, PLAIN, b"ok\n"
+        return HTTPStatus.SERVICE_UNAVAILABLE, PLAIN_TEXT, f"{error}\n".encode()
+    return HTTPStatus.OK, PLAIN_TEXT, b"ok\n"
 
 
 @contextmanager
@@ -53,7 +53,8 @@ def serve_in_background(address: tuple[str, int], pages: Pages) -> Iterator[int]
 
     If the port in `address` is 0, the system chooses a free port.
     """
-    server = _server_class(address[0])(address, _handler_class(pages))
+    server_class = _server_class(host=address[0])
+    server = server_class(address, _handler_class(pages))
     thread = threading.Thread(target=server.serve_forever, name="http", daemon=True)
     thread.start()
     try:
@@ -68,14 +69,14 @@ def _server_class(host: str) -> type[ThreadingHTTPServer]:
 
     If `host` is empty, the server listens on all IPv4 and IPv6 addresses.
     """
-    both = not host and socket.has_dualstack_ipv6()
+    is_dual_stack = not host and socket.has_dualstack_ipv6()
 
     class Server(ThreadingHTTPServer):
         daemon_threads = True
-        address_family = socket.AF_INET6 if both or ":" in host else socket.AF_INET
+        address_family = socket.AF_INET6 if is_dual_stack or ":" in host else socket.AF_INET
 
         def server_bind(self) -> None:
-            if both:
+            if is_dual_stack:
                 self.socket.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_V6ONLY, 0)
             super().server_bind()
 
@@ -84,14 +85,14 @@ def _server_class(host: str) -> type[ThreadingHTTPServer]:
 
 def _handler_class(pages: Pages) -> type[BaseHTTPRequestHandler]:
     class Handler(BaseHTTPRequestHandler):
-        timeout = READ_SECONDS
+        timeout = READ_TIMEOUT_SECONDS
         server_version = "ceph-orchestrator"
         sys_version = ""
 
         def do_GET(self) -> None:
-            status, kind, body = pages.page(self.path)
+            status, content_type, body = pages.page(self.path)
             self.send_response(status)
-            self.send_header("Content-Type", kind)
+            self.send_header("Content-Type", content_type)
             self.send_header("Content-Length", str(len(body)))
             self.end_headers()
             self.wfile.write(body)

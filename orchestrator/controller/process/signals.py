@@ -46,7 +46,7 @@ class Signals:
 
     def was_reload_requested(self) -> bool:
         """Return whether SIGHUP has arrived since the last call."""
-        asked, self.reloading = self.reloading, False
+        was_requested, self.reloading = self.reloading, False
         if not self.ending:
             self.woken.clear()
-        return asked
+        return was_requested

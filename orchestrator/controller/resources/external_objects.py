@@ -24,12 +24,12 @@ from orchestrator.stores.kubernetes.connection import SECRET
 from orchestrator.stores.kubernetes.events import WARNING
 from orchestrator.stores.kubernetes.objects import ChildResource
 
-NOT_EXTERNAL = State(
+UNSUPPORTED_STATE = State(
     phase=Phase.FAILURE,
     message="an external cluster serves only users and OBCs, and these need a store with "
     "externalRgwEndpoints and the Secret rgw-admin-ops-user",
 )
-UNREMOVED = (
+USER_LEFT_MESSAGE = (
     "its S3 user stays in the external cluster, and the keys stay valid: the store or the Secret "
     "rgw-admin-ops-user is gone. Remove the user there with `radosgw-admin user rm`"
 )
@@ -61,19 +61,17 @@ def _serve_without_ceph(writer: ObjectWriter, resource: ChildResource, profiles:
     is_supported = kind.csi_profile is not None or _is_external(resource)
     # Only kinds that may be in any namespace, such as an OBC, have `cluster_namespace`.
     is_of_tenant = bool(kind.cluster_namespace)
-    if not (is_supported or is_of_tenant) or cluster_view(resource.raw).do_not_reconcile:
+    is_handled = is_supported or is_of_tenant
+    if not is_handled or cluster_view(resource.raw).do_not_reconcile:
         return
     if resource.deleting:
         # Go on only if a user meant this resource, and did not just delete its CRD, for example.
         if Removals(writer=writer).indirect_deletions.deleted_on_purpose([resource]):
-            has_finalizer = resource.has_finalizer
-            if has_finalizer and kind.name in external.SERVED:
-                writer.write_event(
-                    resource.raw, WARNING, "LeftInCeph", UNREMOVED
-                )  # a Kubernetes Event
-            writer.remove_finalizer(resource)  # removes the finalizer
+            if resource.has_finalizer and kind.name in external.SERVED:
+                writer.write_event(resource.raw, WARNING, "LeftInCeph", USER_LEFT_MESSAGE)
+            writer.remove_finalizer(resource)
     elif not is_supported:
-        writer.write_status(resource, NOT_EXTERNAL)
+        writer.write_status(resource, UNSUPPORTED_STATE)
     elif writer.validate(resource) and writer.add_finalizer(resource):
         fields = states.status_fields(kind, resource.child, Facts(hosts={}))
         state = State(phase=Phase.READY, fields=fields)

@@ -54,12 +54,13 @@ class IndirectDeletions:
 
         Returns the resources that may be planned in this pass.
         """
-        orphans, already_in_retry = Orphans(self.objects.connection), set(self.to_retry)
+        orphans = Orphans(self.objects.connection)
+        already_in_retry = set(self.to_retry)
         for resource in resources:
-            has_our_finalizer = resource.has_finalizer
-            was_reported_invalid = resource.problems and resource.phase
-            is_new = not (has_our_finalizer or was_reported_invalid)
-            if resource.kind.has_finalizer and is_new:
+            kind_uses_finalizer = resource.kind.has_finalizer
+            was_reported_invalid = bool(resource.problems and resource.phase)
+            is_new = not resource.has_finalizer and not was_reported_invalid
+            if kind_uses_finalizer and is_new:
                 adopted = self.try_write(resource, lambda new: orphans.adopt(new.kind, new.raw))
                 if adopted and resource.kind.read_context:
                     # A kind with a `read_context` function reads other objects, such as a Secret,

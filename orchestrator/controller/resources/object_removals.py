@@ -58,9 +58,8 @@ class Removals:
         unique = []
         for resource in deleted:
             release_if_duplicate = partial(self._release_if_duplicate, resource, remaining)
-            if (
-                self.writer.call_or_report_error(resource, release_if_duplicate) is False
-            ):  # None is an error
+            has_duplicate = self.writer.call_or_report_error(resource, release_if_duplicate)
+            if has_duplicate is False:  # it is None after an error
                 unique.append(resource)
         return unique
 
@@ -83,8 +82,8 @@ class Removals:
 
         The checks run in a separate playbook, so that a failure can be attributed to this resource.
         """
-        remove = resource.kind.remove  # this function only plans the removal
-        plan = remove(resource.child, facts) if remove else ObjectPlan()
+        plan_removal = resource.kind.remove
+        plan = plan_removal(resource.child, facts) if plan_removal else ObjectPlan()
         if plan.checks and cluster_plan.admin_host:
             step = ObjectStep(
                 phase=phases.Phase.RESOURCES,
@@ -103,8 +102,10 @@ class Removals:
                 )
                 self.writer.write_status(resource, blocked)
                 return False
-        affected = dependents.notices(resource.kind, resource.child, facts) if plan.changes else ()
-        for notice in (*plan.notices, *affected):
+        dependent_notices = (
+            dependents.notices(resource.kind, resource.child, facts) if plan.changes else ()
+        )
+        for notice in (*plan.notices, *dependent_notices):
             self.writer.write_event(resource.raw, WARNING, notice.code, notice.message)
         return True
 
@@ -117,7 +118,10 @@ class Removals:
 
         def release(resource: ChildResource) -> None:
             # The state is None if the removal is complete.
-            if states.state_after_removal(resource.kind, resource.child, facts, ()) is None:
+            if (
+                states.state_after_removal(resource.kind, resource.child, facts, failures=())
+                is None
+            ):
                 self.writer.remove_finalizer(resource)
 
         for resource in resources:
@@ -183,12 +187,14 @@ def _may_be_the_same(deleted: ChildResource, other: ChildResource) -> bool:
 
     If one of them cannot be parsed, their raw names are compared.
     """
-    name = deleted.kind.name_in_ceph(deleted.child)  # its name in Ceph
+    name = deleted.kind.name_in_ceph(deleted.child)
     if not other.is_unparsable:
         with suppress(Exception):
             return other.kind.name_in_ceph(other.child) == name
-    deleted_name, other_name = (
-        (text_at(raw, "metadata", "namespace"), text_at(raw, "spec", "name") or key_of(raw).name)
-        for raw in (deleted.raw, other.raw)
-    )
-    return deleted_name == other_name
+    return _namespace_and_name(deleted) == _namespace_and_name(other)
+
+
+def _namespace_and_name(resource: ChildResource) -> tuple[str, str]:
+    """Read the namespace and the name from the unparsed object. `spec.name` takes precedence."""
+    raw = resource.raw
+    return text_at(raw, "metadata", "namespace"), text_at(raw, "spec", "name") or key_of(raw).name

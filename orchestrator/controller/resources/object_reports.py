@@ -48,17 +48,14 @@ class Reporter:
 
         `ran` is the step that has just run, with its outcome.
         """
-        wanted_counts, stamp = (
-            overview.wanted_by_resources(wanted),
-            timestamp(self.managed.world.now()),
-        )
+        wanted_counts = overview.wanted_by_resources(wanted)
+        stamp = timestamp(self.managed.world.now())
         dashboard_certificate = certificates.dashboard_secret_name(wanted.cluster.spec)
 
         def with_new_counts(old: dict[str, Any]) -> dict[str, Any]:
             new = overview.with_counts(old, facts, wanted_counts, stamp, dashboard_certificate)
-            return (
-                old if overview.comparable_counts(new) == overview.comparable_counts(old) else new
-            )
+            is_unchanged = overview.comparable_counts(new) == overview.comparable_counts(old)
+            return old if is_unchanged else new
 
         self.managed.statuses.change(self.managed.key, with_new_counts)
         if self.progress_view:
@@ -92,16 +89,17 @@ class Reporter:
             if notice.code == "TooManyPlacementGroups" and not notice.object
         )
         # An admin looks for the plans that await approval at the CephCluster.
-        requests = (approval.reason for approval in plan.approvals)
-        announce(self.writer.write_event, self.managed.source.latest, (*cluster_notices, *requests))
+        approval_requests = (approval.reason for approval in plan.approvals)
+        ceph_cluster = self.managed.source.latest
+        announce(self.writer.write_event, ceph_cluster, (*cluster_notices, *approval_requests))
 
     def warn_of_risks(self, step: Step) -> None:
         """Write a warning Event on the CephCluster if the step has changes that carry a risk."""
         key = self.managed.key
         text = "; ".join(change.warning for change in step.changes if change.risk)
-        if text and (
-            raw := self.writer.objects.connection.get(CEPH_CLUSTER, key.namespace, key.name)
-        ):
+        if not text:
+            return
+        if raw := self.writer.objects.connection.get(CEPH_CLUSTER, key.namespace, key.name):
             self.writer.write_event(raw, WARNING, "LessSafe", text)
 
     def warn_of_losses(
@@ -124,9 +122,9 @@ class Reporter:
         public_failures = states.without_private_messages(failures, plans.values())
 
         def report(resource: ChildResource) -> Phase:
-            remaining = plans[resource.child.key]
+            remaining_plan = plans[resource.child.key]
             state = states.compute_after_run(
-                resource.kind, resource.child, remaining, facts, public_failures
+                resource.kind, resource.child, remaining_plan, facts, public_failures
             )
             return self.writer.write_profile_and_status(resource, profiles, state)
 

@@ -72,9 +72,9 @@ class ObjectWriter:
         Each write can take the server seconds, so a pass does this last. The order is random, so
         that a write which always fails cannot starve the others.
         """
-        until = time.monotonic() + seconds
+        deadline = time.monotonic() + seconds
         for resource in random.sample(self.oversized, len(self.oversized)):
-            if time.monotonic() < until:
+            if time.monotonic() < deadline:
                 self.write_status(resource, State(phase=Phase.FAILURE, message=resource.problems))
             else:
                 self.to_retry.add(resource.child.key)
@@ -86,11 +86,12 @@ class ObjectWriter:
         another pass.
         """
         # `kind.remove` is set only for kinds whose deletion removes something from Ceph.
-        needed = resource.kind.remove and resource.kind.has_finalizer
-        has_finalizer = self.try_write(resource, self.objects.add_finalizer) if needed else True
-        if has_finalizer and resource.has_outdated_status:
+        needs_finalizer = resource.kind.remove is not None and resource.kind.has_finalizer
+        if needs_finalizer and not self.try_write(resource, self.objects.add_finalizer):
+            return False
+        if resource.has_outdated_status:
             self.write_status(resource, BEGUN)
-        return has_finalizer
+        return True
 
     def remove_finalizer(self, resource: ChildResource) -> None:
         """Remove the finalizer, so that Kubernetes finishes the deletion."""
@@ -148,7 +149,8 @@ class ObjectWriter:
         """
         if resource.kind.csi_profile is None or state.phase is not Phase.READY:
             return state
-        wanted, namespace = resource.kind.csi_profile(resource.child), resource.child.key.namespace
+        wanted = resource.kind.csi_profile(resource.child)
+        namespace = resource.child.key.namespace
         if profiles and client_profiles.is_up_to_date(profiles, namespace, wanted):
             return state
         try:

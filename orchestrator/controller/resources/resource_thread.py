@@ -14,6 +14,7 @@ from orchestrator.controller.tokens import CanceledError
 from orchestrator.stores import StoreError
 
 FIRST_PAUSE, LONGEST_PAUSE = 2.0, 60.0
+"""The shortest and the longest backoff after a failed pass, in seconds."""
 
 ObjectPass = Callable[[ManagedCluster, affected_claims.Claims], float | None]
 """A function that reconciles the child resources once.
@@ -35,7 +36,7 @@ class ResourceThread:
     run_pass: ObjectPass
     _woken: threading.Event = field(default_factory=threading.Event)
     _lock: threading.Lock = field(default_factory=threading.Lock)
-    _claims: affected_claims.Claims = None
+    _claims: affected_claims.Claims = None  # the OBCs for the next pass; None means all
     _failures: int = 0
     _thread: threading.Thread | None = None
 
@@ -50,7 +51,8 @@ class ResourceThread:
         `claims` names the OBCs that the pass must reconcile. None means all of them.
         """
         with self._lock:
-            self._failures, self._claims = 0, affected_claims.merged(self._claims, claims)
+            self._failures = 0
+            self._claims = affected_claims.merged(self._claims, claims)
             self._woken.set()
 
     def join(self, seconds: float) -> bool:
@@ -65,11 +67,11 @@ class ResourceThread:
 
     def _loop(self) -> None:
         with structlog.contextvars.bound_contextvars(cluster=str(self.managed.key)):
-            next_full_pass = 0.0  # the time of the next pass over all OBCs
+            next_full_pass = 0.0  # the time of the next pass over all OBCs; the first is due now
             while not self.managed.stopped.is_set():
                 with self._lock:
-                    is_early = self._woken.is_set() and time.monotonic() < next_full_pass
-                    claims = self._claims if is_early else None
+                    may_skip_claims = self._woken.is_set() and time.monotonic() < next_full_pass
+                    claims = self._claims if may_skip_claims else None
                     self._claims = frozenset()
                     self._woken.clear()
                 delay = self.run_once(claims)
@@ -80,17 +82,17 @@ class ResourceThread:
 
     def run_once(self, claims: affected_claims.Claims = None) -> float:
         """Run one reconcile pass. Returns the seconds until the next pass."""
-        again = None
+        delay = None
         try:
-            again = self.run_pass(self.managed, claims)
+            delay = self.run_pass(self.managed, claims)
         except CanceledError as error:
             log.info("the pass over objects was cancelled", why=str(error))
         except (StoreError, OSError) as error:
             log.warning("the pass over objects failed", why=str(error))
         except Exception:  # noqa: BLE001 - logged, whatever it is
             log.exception("the pass over objects broke")
-        if again is not None:
+        if delay is not None:
             self._failures = 0
-            return again
+            return delay
         self._failures += 1
         return float(min(LONGEST_PAUSE, FIRST_PAUSE * 2 ** min(self._failures - 1, 10)))

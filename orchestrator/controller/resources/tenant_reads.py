@@ -33,7 +33,8 @@ class BackgroundCall(Generic[Value]):
 
     def __init__(self, call: Callable[[], Value]) -> None:
         self._future: futures.Future[Value] = futures.Future()
-        self._began, self._ended = time.monotonic(), math.inf
+        self._began = time.monotonic()
+        self._ended = math.inf  # it has not ended yet
         context = contextvars.copy_context()
         threading.Thread(target=context.run, args=(self._run, call), daemon=True).start()
 
@@ -65,6 +66,7 @@ class TenantReads:
     """
 
     is_stale: bool = False
+    # A request that timed out in an earlier pass.
     _read: BackgroundCall[Listed] | None = field(default=None, repr=False)
 
     def fetch(self, call: Callable[[], Listed], seconds: float | None) -> Listed:
@@ -72,14 +74,16 @@ class TenantReads:
 
         Raises StoreError, such as ListTimeoutError if it takes longer than `seconds`.
         """
-        earlier = self._read if self._read and not self._read.is_stale else None
-        read = earlier or BackgroundCall(call)
+        earlier_call = self._read
+        if earlier_call and earlier_call.is_stale:
+            earlier_call = None
+        current_call = earlier_call or BackgroundCall(call)
         self._read = None
         self.is_stale = True  # this stays if the request fails
         try:
-            listed = read.result(seconds)
+            listed = current_call.result(seconds)
         except ListTimeoutError:
-            self._read = read
+            self._read = current_call
             raise
-        self.is_stale = earlier is not None
+        self.is_stale = earlier_call is not None
         return listed

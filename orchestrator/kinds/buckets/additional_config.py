@@ -31,14 +31,14 @@ ENABLED = "Enabled"
 
 _AMOUNT = re.compile(r"-1|[0-9]{1,19}(\.[0-9]{1,9})?([KMGTPE]i|[kMGTPE]|[eE][0-9]{1,2})?")
 _USER = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.@+=-]*")
-_LARGEST = 2**63 - 1
+_MAX_INT64 = 2**63 - 1
 _RETENTION = re.compile(r"(GOVERNANCE|COMPLIANCE) ([1-9][0-9]{0,4})([dy])")
-_PERIODS = {"d": ("Days", 36500), "y": ("Years", 100)}
+_RETENTION_UNITS = {"d": ("Days", 36500), "y": ("Years", 100)}
 """The name of each retention unit in S3, and its maximum value in S3."""
 
 
 def _amount(text: str) -> int:
-    if not _AMOUNT.fullmatch(text) or quantities.whole(text) > _LARGEST:
+    if not _AMOUNT.fullmatch(text) or quantities.whole(text) > _MAX_INT64:
         raise ValueError('it must be an amount such as "1000" or "2Gi"')
     return quantities.whole(text)
 
@@ -76,14 +76,15 @@ def _one_of(choices: tuple[str, ...], text: str) -> str:
 
 def _retention(text: str) -> str:
     """Convert a text such as "GOVERNANCE 30d" to the XML of S3's default retention."""
-    parts = _RETENTION.fullmatch(text)
-    if not parts or int(parts[2]) > _PERIODS[parts[3]][1]:
-        raise ValueError(
-            'it must be a mode and at most 100 years, such as "GOVERNANCE 30d" or "COMPLIANCE 1y"'
-        )
-    unit = _PERIODS[parts[3]][0]
-    return (
-        f"<DefaultRetention><Mode>{parts[1]}</Mode><{unit}>{parts[2]}</{unit}></DefaultRetention>"
+    if match := _RETENTION.fullmatch(text):
+        mode, count, unit_letter = match.groups()
+        unit, max_count = _RETENTION_UNITS[unit_letter]
+        if int(count) <= max_count:
+            return (
+                f"<DefaultRetention><Mode>{mode}</Mode><{unit}>{count}</{unit}></DefaultRetention>"
+            )
+    raise ValueError(
+        'it must be a mode and at most 100 years, such as "GOVERNANCE 30d" or "COMPLIANCE 1y"'
     )
 
 
@@ -123,7 +124,8 @@ def converted(config: Mapping[str, str]) -> dict[str, int | str]:
     because Rook's checks are less strict.
     """
     values = {}
-    for key in digests(config):
+    keys_without_owner = digests(config).keys()
+    for key in keys_without_owner:
         with suppress(ValueError):
             values[key] = convert(key, config[key])
     return values

@@ -18,7 +18,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
 from orchestrator.shared.stored import OBC_USER_PREFIXES
 
-RETAINED = "RetainedBucket"
+RETAINED_KEY_PREFIX = "RetainedBucket"
 """The prefix of the keys for retained buckets in the mons' config-key store.
 
 A retained bucket still exists, although its OBC was deleted.
@@ -93,7 +93,7 @@ def stored_binding(claim: Claim, facts: Facts) -> Binding | None:
     In Kubernetes, a claim can be deleted while its bucket remains, and then be re-created under the
     same name. The new claim gets the old binding only if it asks for that bucket.
     """
-    binding = _read(f"{names.KIND}/{names.qualified(claim)}", facts)
+    binding = _read_binding(f"{names.KIND}/{names.qualified(claim)}", facts)
     if binding is None or not facts.platform.has_api_server:  # only Kubernetes has uids
         return binding
     return binding if binding.uid == claim.uid or _asks_for(claim, binding) else None
@@ -104,15 +104,17 @@ def _asks_for(claim: Claim, binding: Binding) -> bool:
     spec = claim.spec
     if spec.bucket_name or claim.deleting:  # deleting an unbound claim must destroy nothing
         return spec.bucket_name == binding.bucket
-    generated = names.could_be_generated(binding.bucket, spec.generate_bucket_name)
-    return spec.storage_class_name == binding.storage_class and (binding.granted or generated)
+    has_generated_name = names.could_be_generated(binding.bucket, spec.generate_bucket_name)
+    return spec.storage_class_name == binding.storage_class and (
+        binding.granted or has_generated_name
+    )
 
 
 def all_stored_bindings(facts: Facts) -> Iterator[tuple[str, str, Binding]]:
     """Yield (namespace, name, binding) for each claim whose binding is stored in the mons."""
     # The config-key entries of claims are named `ObjectBucketClaim/<namespace>/<name>`.
     for key, text in known.records(names.KIND, facts.cluster).items():
-        if binding := _parse(text):
+        if binding := _parse_binding(text):
             namespace, _, name = key.partition("/")
             yield namespace, name, binding
 
@@ -123,13 +125,11 @@ def new_binding(claim: Claim, storage_class: BucketClass, facts: Facts) -> Bindi
     A StorageClass that names a bucket only grants access to that existing bucket.
     """
     owner = claim.spec.additional_config.get(additional_config.OWNER, "")
-    generated = names.generated_bucket_name(claim, claim.spec.generate_bucket_name)
-    bucket = storage_class.bucket or claim.spec.bucket_name or generated
-    retained_binding = (
-        None
-        if storage_class.bucket
-        else find_retained_binding(claim, storage_class.store, bucket, facts)
-    )
+    generated_name = names.generated_bucket_name(claim, claim.spec.generate_bucket_name)
+    bucket = storage_class.bucket or claim.spec.bucket_name or generated_name
+    retained_binding = None
+    if not storage_class.bucket:
+        retained_binding = find_retained_binding(claim, storage_class.store, bucket, facts)
     if owner:
         user = owner
     elif retained_binding and retained_binding.own_user:
@@ -155,15 +155,15 @@ def find_retained_binding(claim: Claim, store: str, bucket: str, facts: Facts) -
     A retained bucket still exists, although its old claim was deleted. Only old claims from the
     namespace of `claim` are considered.
     """
-    return _read(f"{RETAINED}/{claim.key.namespace}/{store}/{bucket}", facts)
+    return _read_binding(f"{RETAINED_KEY_PREFIX}/{claim.key.namespace}/{store}/{bucket}", facts)
 
 
-def _read(key: str, facts: Facts) -> Binding | None:
+def _read_binding(key: str, facts: Facts) -> Binding | None:
     """Return the binding that the mons' config-key store has under `key`, or None."""
-    return _parse(takeover.stored_record(key, facts.cluster))
+    return _parse_binding(takeover.stored_record(key, facts.cluster))
 
 
-def _parse(text: str) -> Binding | None:
+def _parse_binding(text: str) -> Binding | None:
     try:
         return _BINDING_ADAPTER.validate_json(text) if text else None
     except ValidationError:
@@ -183,18 +183,19 @@ def _of_object_bucket(object_bucket: ObjectBucket, storage_class: BucketClass | 
     """
     user = object_bucket.state["cephUser"]
     has_bucket_owner = bool(object_bucket.state.get(additional_config.OWNER))
-    own_user = user.startswith(OBC_USER_PREFIXES) and not has_bucket_owner
+    is_generated_user = user.startswith(OBC_USER_PREFIXES) and not has_bucket_owner
     guessed_granted = (
-        storage_class.bucket == object_bucket.bucket if storage_class else not own_user
+        storage_class.bucket == object_bucket.bucket if storage_class else not is_generated_user
     )
+    granted_text = object_bucket.state.get("granted", str(guessed_granted).lower())
     store_of_class = storage_class.store if storage_class else ""
     return Binding(
         store=object_bucket.state.get("objectStoreName") or store_of_class,
         bucket=object_bucket.bucket,
         user=user,
         storage_class=object_bucket.storage_class,
-        granted=object_bucket.state.get("granted", str(guessed_granted).lower()) == "true",
-        own_user=own_user,
+        granted=granted_text == "true",
+        own_user=is_generated_user,
         retain=object_bucket.reclaim_policy != "Delete",
         ready=True,
         config=additional_config.digests(object_bucket.config),

@@ -25,6 +25,7 @@ from orchestrator.shared.well_known import DIGEST_ANNOTATION
 KEYS = ("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")
 _VARIABLES = ("BUCKET_HOST", "BUCKET_NAME", "BUCKET_PORT", "BUCKET_REGION", "BUCKET_SUBREGION")
 _LONGEST_VARIABLE = 1024
+_NO_NAMESPACE = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -89,8 +90,8 @@ def cluster_namespace(claim: Raw, surroundings: Surroundings) -> str:
     """
     if not surroundings.settings.serves_claims:
         return ""
-    named = _named_object_bucket(claim, surroundings)
-    object_bucket = named if named and is_bound_to(named, claim) else None
+    candidate = _named_object_bucket(claim, surroundings)
+    object_bucket = candidate if candidate and is_bound_to(candidate, claim) else None
     if store_namespace := text_at(object_bucket, "spec", "additionalState", "objectStoreNamespace"):
         return store_namespace
     storage_class = _storage_class(claim, surroundings)
@@ -109,8 +110,8 @@ def is_new_and_unserved(claim: Raw, surroundings: Surroundings) -> bool:
     """
     if surroundings.settings.serves_claims or text_at(claim, "metadata", "deletionTimestamp"):
         return False
-    named = _named_object_bucket(claim, surroundings)
-    return not (named and is_bound_to(named, claim))
+    candidate = _named_object_bucket(claim, surroundings)
+    return not (candidate and is_bound_to(candidate, claim))
 
 
 def read(claim: Raw, surroundings: Surroundings) -> Context:
@@ -122,9 +123,10 @@ def read(claim: Raw, surroundings: Surroundings) -> Context:
         kind: surroundings.get(kind, *namespace_and_name) for kind in ("Secret", "ConfigMap")
     }
     owned = {kind: raw for kind, raw in existing.items() if raw and is_owned(raw, claim)}
-    existing["ObjectBucket"] = named = _named_object_bucket(claim, surroundings)
-    if named and is_bound_to(named, claim):
-        owned["ObjectBucket"] = named
+    candidate = _named_object_bucket(claim, surroundings)
+    existing["ObjectBucket"] = candidate
+    if candidate and is_bound_to(candidate, claim):
+        owned["ObjectBucket"] = candidate
     return Context(
         platform=surroundings.platform,
         settings=surroundings.settings,
@@ -134,7 +136,9 @@ def read(claim: Raw, surroundings: Surroundings) -> Context:
             kind for kind, raw in existing.items() if raw and kind not in owned
         ),
         has_keys=_has_keys(owned.get("Secret")),
-        key_digest=contents.digest_of_data(_data(owned.get("Secret")).get(KEYS[1], "")),
+        key_digest=contents.digest_of_data(
+            _data(owned.get("Secret")).get("AWS_SECRET_ACCESS_KEY", "")
+        ),
         config_map=_variables(_data(owned.get("ConfigMap"))),
     )
 
@@ -142,7 +146,8 @@ def read(claim: Raw, surroundings: Surroundings) -> Context:
 def is_owned(raw: Raw, claim: Raw) -> bool:
     owners = value_at(raw, "metadata", "ownerReferences")
     uids = [text_at(owner, "uid") for owner in owners] if isinstance(owners, list | tuple) else []
-    return text_at(claim, "metadata", "uid") in filter(None, uids)
+    claim_uid = text_at(claim, "metadata", "uid")
+    return bool(claim_uid) and claim_uid in uids
 
 
 def is_bound_to(object_bucket: Raw, claim: Raw) -> bool:
@@ -152,26 +157,24 @@ def is_bound_to(object_bucket: Raw, claim: Raw) -> bool:
     the bucket that it asks for. If it names no bucket, it must have the same StorageClass, and
     the bucket must either have existed before (`granted`) or fit its `generateBucketName`.
     """
-    reference, meta = texts_at(object_bucket, "spec", "claimRef"), texts_at(claim, "metadata")
-    matching_fields = {
-        name for name in ("namespace", "name", "uid") if reference.get(name) == meta.get(name)
-    }
+    reference = texts_at(object_bucket, "spec", "claimRef")
+    metadata = texts_at(claim, "metadata")
+    has_same_name = all(reference.get(key) == metadata.get(key) for key in ("namespace", "name"))
+    has_same_uid = reference.get("uid") == metadata.get("uid")
+    asks_for_bucket = _asks_for_bucket(claim, object_bucket)
+    has_user = bool(text_at(object_bucket, "spec", "additionalState", "cephUser"))
+    return has_user and has_same_name and (has_same_uid or asks_for_bucket)
+
+
+def _asks_for_bucket(claim: Raw, object_bucket: Raw) -> bool:
     bucket = text_at(object_bucket, "spec", "endpoint", "bucketName")
     spec = texts_at(claim, "spec")
-    asks_for_bucket = bool(bucket) and bucket == spec.get("bucketName")
-    if not (spec.get("bucketName") or meta.get("deletionTimestamp")):
-        bucket_preexisted = text_at(object_bucket, "spec", "additionalState", "granted") == "true"
-        generated = names.could_be_generated(bucket, spec.get("generateBucketName", ""))
-        storage_class = text_at(object_bucket, "spec", "storageClassName")
-        asks_for_bucket = storage_class == spec.get("storageClassName") and (
-            bucket_preexisted or generated
-        )
-    ceph_user = text_at(object_bucket, "spec", "additionalState", "cephUser")
-    return (
-        bool(ceph_user)
-        and {"namespace", "name"} <= matching_fields
-        and ("uid" in matching_fields or asks_for_bucket)
-    )
+    if spec.get("bucketName") or texts_at(claim, "metadata").get("deletionTimestamp"):
+        return bool(bucket) and bucket == spec.get("bucketName")
+    bucket_preexisted = text_at(object_bucket, "spec", "additionalState", "granted") == "true"
+    generated = names.could_be_generated(bucket, spec.get("generateBucketName", ""))
+    storage_class = text_at(object_bucket, "spec", "storageClassName")
+    return storage_class == spec.get("storageClassName") and (bucket_preexisted or generated)
 
 
 def _named_object_bucket(claim: Raw, surroundings: Surroundings) -> Raw | None:
@@ -179,12 +182,14 @@ def _named_object_bucket(claim: Raw, surroundings: Surroundings) -> Raw | None:
     if not surroundings.platform.has_api_server:
         return None
     namespace_and_name = text_at(claim, "metadata", "namespace"), text_at(claim, "metadata", "name")
-    return surroundings.get("ObjectBucket", "", names.object_bucket_name(*namespace_and_name))
+    return surroundings.get(
+        "ObjectBucket", _NO_NAMESPACE, names.object_bucket_name(*namespace_and_name)
+    )
 
 
 def _storage_class(claim: Raw, surroundings: Surroundings) -> BucketClass | None:
     name = text_at(claim, "spec", "storageClassName")
-    raw = surroundings.get("StorageClass", "", name) if name else None
+    raw = surroundings.get("StorageClass", _NO_NAMESPACE, name) if name else None
     if raw is None:
         return None
     return BucketClass(
@@ -236,7 +241,9 @@ def _has_keys(secret: Raw | None) -> bool:
     """Return whether the Secret has both S3 keys, and they match its digest annotation, if any."""
     values = [_data(secret).get(name, "") for name in KEYS]
     stored_digest = text_at(secret, "metadata", "annotations", DIGEST_ANNOTATION)
-    return all(values) and stored_digest in {
-        "",
-        hashlib.sha256(json.dumps(values).encode()).hexdigest(),
-    }
+    if not all(values):
+        return False
+    return (
+        not stored_digest
+        or stored_digest == hashlib.sha256(json.dumps(values).encode()).hexdigest()
+    )

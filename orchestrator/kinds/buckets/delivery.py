@@ -62,13 +62,14 @@ def plan(
 
     `is_changing` is true if this run changes the bucket, the user or the endpoint.
     """
-    if facts.platform.has_secrets:
+    in_kubernetes = facts.platform.has_secrets
+    if in_kubernetes:
         return _plan_objects(claim, binding, facts, is_changing=is_changing, new_keys=new_keys)
     return _plan_files(claim, binding, facts, is_changing=is_changing)
 
 
 def plan_removal(claim: Claim, facts: Facts) -> Delivery:
-    return _file_removals(claim, facts, ())
+    return _file_removals(claim, facts, wanted_hosts=())
 
 
 def _plan_objects(
@@ -83,9 +84,10 @@ def _plan_objects(
         )
         for kind in outdated
     )
-    needed = is_changing or outdated
+    must_write = is_changing or bool(outdated)
     return Delivery(
-        changes=changes, objects=_object_input(claim, binding, facts, outdated) if needed else None
+        changes=changes,
+        objects=_object_input(claim, binding, facts, outdated) if must_write else None,
     )
 
 
@@ -95,7 +97,7 @@ def _outdated_kinds(claim: Claim, binding: Binding, *, new_keys: bool) -> Iterat
     if new_keys or not context.has_keys:
         yield "Secret"
     wanted = variables(binding)
-    if any(context.config_map.get(name) != wanted[name] for name in _COMPARED):
+    if any(context.config_map.get(name) != wanted[name] for name in _COMPARED_VARIABLES):
         yield "ConfigMap"
     object_bucket = context.object_bucket
     if (
@@ -109,7 +111,7 @@ def _outdated_kinds(claim: Claim, binding: Binding, *, new_keys: bool) -> Iterat
         yield "spec"
 
 
-_COMPARED = ("BUCKET_HOST", "BUCKET_NAME", "BUCKET_PORT")
+_COMPARED_VARIABLES = ("BUCKET_HOST", "BUCKET_NAME", "BUCKET_PORT")
 """The `BUCKET_*` variables that are compared to detect a change.
 
 The region is left out, because different releases of Rook write different regions.
@@ -144,7 +146,8 @@ def _object_input(
 
 
 def _plan_files(claim: Claim, binding: Binding, facts: Facts, *, is_changing: bool) -> Delivery:
-    wanted_hosts, key = _file_hosts(claim, facts), names.qualified(claim)
+    wanted_hosts = _file_hosts(claim, facts)
+    key = names.qualified(claim)
     reachable_hosts = [
         name for name in wanted_hosts if name in facts.hosts and facts.hosts[name].reachable
     ]
@@ -157,7 +160,7 @@ def _plan_files(claim: Claim, binding: Binding, facts: Facts, *, is_changing: bo
     writes = (
         Change(
             action=Action.CREATE if file_digests[name] is None else Action.UPDATE,
-            subject=_path(claim),
+            subject=_file_subject(claim),
             host=name,
             reason=reason,
         )
@@ -166,7 +169,9 @@ def _plan_files(claim: Claim, binding: Binding, facts: Facts, *, is_changing: bo
     return Delivery(
         changes=(*writes, *removals.changes),
         blocked=tuple(
-            _not_written(claim, name, facts) for name in wanted_hosts if name not in reachable_hosts
+            _not_written_reason(claim, name, facts)
+            for name in wanted_hosts
+            if name not in reachable_hosts
         ),
         files={
             **dict.fromkeys(reachable_hosts if is_changing else outdated, True),
@@ -181,8 +186,8 @@ def _file_hosts(claim: Claim, facts: Facts) -> tuple[HostName, ...]:
     The default is the mon hosts, which already have the admin key.
     """
     if HOSTS in claim.annotations:
-        words = re.split(r"[,\s]+", claim.annotations[HOSTS])
-        return tuple(HostName(word) for word in dict.fromkeys(words) if word)
+        host_names = re.split(r"[,\s]+", claim.annotations[HOSTS])
+        return tuple(HostName(host_name) for host_name in dict.fromkeys(host_names) if host_name)
     mons = (host.name for host, _ in facts.daemons(DaemonType.MON) if host.reachable)
     return tuple(dict.fromkeys(mons))
 
@@ -196,18 +201,18 @@ def _file_removals(claim: Claim, facts: Facts, wanted_hosts: tuple[HostName, ...
     reason = "the OBC does not ask for it there"
     return Delivery(
         changes=tuple(
-            Change(action=Action.REMOVE, subject=_path(claim), host=name, reason=reason)
+            Change(action=Action.REMOVE, subject=_file_subject(claim), host=name, reason=reason)
             for name in hosts
         ),
         files=dict.fromkeys(hosts, False),
     )
 
 
-def _not_written(claim: Claim, host: HostName, facts: Facts) -> Reason:
+def _not_written_reason(claim: Claim, host: HostName, facts: Facts) -> Reason:
     why = "it is unreachable" if host in facts.hosts else "the inventory has no such host"
-    text = f"{_path(claim)} is not written: {why}"
+    text = f"{_file_subject(claim)} is not written: {why}"
     return Reason(code="BucketFileNotWritten", host=host, message=text)
 
 
-def _path(claim: Claim) -> Subject:
+def _file_subject(claim: Claim) -> Subject:
     return Subject(Noun.FILE, f"{FOLDER}/{names.qualified(claim)}.env")

@@ -53,14 +53,16 @@ def find(claim: Claim, binding: Binding, facts: Facts) -> Drift:
     if not binding.ready:
         return Drift()
     store = contents.store_contents(binding.store, facts)
-    user, bucket = store.users.get(binding.user), store.buckets.get(binding.bucket)
+    user = store.users.get(binding.user)
+    bucket = store.buckets.get(binding.bucket)
     bucket_is_gone = contents.is_gone(binding.bucket, store.buckets)
     delivered_key_digest = bindings.context_of(claim).key_digest
     if delivered_key_digest:  # the claim has a Secret
         key_is_revoked = user is not None and delivered_key_digest not in user.keys
     else:  # `revoked` lists the claims whose applications have keys that Ceph no longer knows
         key_is_revoked = names.qualified(claim) in store.revoked
-    lost_grant, foreign_owner = False, ""
+    lost_grant = False
+    foreign_owner = ""
     if binding.granted:
         lost_grant = bucket_is_gone or bool(bucket and _lacks_access(bucket, binding.user))
     elif bucket and bucket.owner != binding.user:
@@ -94,8 +96,8 @@ def _changed_keys(
     # Both `lifecycle` fields are digests: the bucket has that of its present rules, and the binding
     # that of the rules as Ceph stored them when we applied `bucketLifecycle`. A binding that was
     # stored by an earlier release has no digest, so any rules count as intact.
-    intact = bucket.lifecycle and binding.lifecycle in {"", bucket.lifecycle}
-    if "bucketLifecycle" in wanted and not intact:
+    is_lifecycle_intact = bool(bucket.lifecycle) and binding.lifecycle in {"", bucket.lifecycle}
+    if "bucketLifecycle" in wanted and not is_lifecycle_intact:
         yield "bucketLifecycle"
     versioning_and_lock = {
         BUCKET_VERSIONING: bucket.versioning,
@@ -128,10 +130,13 @@ def _is_same_policy(present: str, wanted: str, grantees: Sequence[str]) -> bool:
     def is_grant(name: str) -> bool:
         return name.startswith(OBC_USER_PREFIXES) or name in grantees
 
-    wanted_rules, present_rules = _statements(wanted), _statements(present)
-    return wanted_rules == [
-        rule for rule in present_rules if rule in wanted_rules or not is_grant(str(rule.get("Sid")))
-    ]
+    wanted_rules = _statements(wanted)
+    rules_to_compare = []
+    for rule in _statements(present):
+        is_added_grant = rule not in wanted_rules and is_grant(str(rule.get("Sid")))
+        if not is_added_grant:
+            rules_to_compare.append(rule)
+    return wanted_rules == rules_to_compare
 
 
 def _lacks_access(bucket: Bucket, user: str) -> bool:
@@ -144,12 +149,12 @@ def _statements(policy: str) -> list[Mapping[str, Any]]:
         rules = json.loads(policy)["Statement"]
     except (KeyError, RecursionError, TypeError, ValueError):  # any application may write it
         return []
-    return [
-        rule for rule in (rules if isinstance(rules, list) else [rules]) if isinstance(rule, dict)
-    ]
+    if not isinstance(rules, list):
+        rules = [rules]
+    return [rule for rule in rules if isinstance(rule, dict)]
 
 
 @derived
 def _grantees_by_bucket(facts: Facts) -> Mapping[tuple[str, str], Sequence[Binding]]:
-    granted = (binding for _, _, binding in bindings.all_stored_bindings(facts) if binding.granted)
-    return grouped(granted, lambda binding: (binding.store, binding.bucket))
+    grantees = (binding for _, _, binding in bindings.all_stored_bindings(facts) if binding.granted)
+    return grouped(grantees, lambda binding: (binding.store, binding.bucket))

@@ -29,17 +29,18 @@ def choose(store: Child[ObjectStoreSpec], present: Endpoint, facts: Facts) -> En
     # Use the ports and the advertised name that are in effect. The manifest may be ahead of them.
     store = served.store_for_clients(store, facts)
     known_endpoints = list(_endpoints(store, facts))
-    without_cluster_domain = present[0].removesuffix(".cluster.local"), present[1]
+    present_host, present_port = present
+    without_cluster_domain = (present_host.removesuffix(".cluster.local"), present_port)
     if not known_endpoints or without_cluster_domain in known_endpoints:
         return present
-    advertised = store.spec.hosting and store.spec.hosting.advertise_endpoint
+    advertised = store.spec.hosting.advertise_endpoint if store.spec.hosting else None
     knows_all_endpoints = (
-        advertised
+        bool(advertised)
         # In Kubernetes, a Service leads to all gateways.
         or facts.platform.has_services
         or all(host.reachable for host in facts.hosts.values())
     )
-    if all(present) and not knows_all_endpoints:
+    if present_host and present_port and not knows_all_endpoints:
         return present  # it may be a gateway on an unreachable host
     return known_endpoints[0]
 
@@ -51,10 +52,10 @@ def _endpoints(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint
         yield advertised.dns_name, str(advertised.port)
     elif spec.gateway.external_rgw_endpoints or facts.platform.has_services:
         names = [other.hostname or other.ip for other in spec.gateway.external_rgw_endpoints]
-        for port in filter(None, (spec.gateway.secure_port, spec.gateway.port)):
-            yield from (
-                (name, str(port)) for name in names or [options.service_dns_name(store.key)]
-            )
+        for port in (spec.gateway.secure_port, spec.gateway.port):
+            if port:
+                for name in names or [options.service_dns_name(store.key)]:
+                    yield name, str(port)
     else:
         yield from _on_hosts(store, facts)
 

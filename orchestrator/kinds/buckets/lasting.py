@@ -27,17 +27,21 @@ def validation_errors(claim: Claim, name: str, bucket: Bucket) -> Iterator[str]:
         )
     elif BUCKET_LOCK in config and not bucket.object_lock and versioning != ENABLED:
         # List the first Ceph versions that can turn on object lock for an existing bucket.
-        since = ", ".join(map(releases.format_version, known_versions.LATE_OBJECT_LOCK.firsts))
+        first_versions = ", ".join(
+            map(releases.format_version, known_versions.LATE_OBJECT_LOCK.firsts)
+        )
         yield (
             f"bucket {name} exists, so {BUCKET_LOCK} needs {BUCKET_VERSIONING}: Enabled, "
-            f"and Ceph {since} or newer: add that key, or make another OBC"
+            f"and Ceph {first_versions} or newer: add that key, or make another OBC"
         )
 
 
 def permanent_effects(claim: Claim, changed: Collection[str]) -> Iterator[str]:
     """Yield the permanent effects of adding, editing or removing the `changed` keys."""
     config = claim.spec.additional_config
-    for key in (key for key in (*OF_PLACE, BUCKET_VERSIONING, BUCKET_LOCK) if key in changed):
+    for key in (*OF_PLACE, BUCKET_VERSIONING, BUCKET_LOCK):
+        if key not in changed:
+            continue
         if key not in config:
             yield f"without {key} the bucket stays as it is"
         elif key == BUCKET_VERSIONING:

@@ -12,7 +12,7 @@ FINALIZER = f"{GROUP}/finalizer"
 PROVISIONER = "ceph.rook.io/bucket"
 LONGEST_BUCKET = 63
 
-_SEED = uuid.uuid5(uuid.NAMESPACE_DNS, GROUP)
+_UUID_NAMESPACE = uuid.uuid5(uuid.NAMESPACE_DNS, GROUP)
 
 
 def object_bucket_name(namespace: str, name: str) -> str:
@@ -37,16 +37,17 @@ def generated_bucket_name(claim: Child[Any], prefix: str) -> str:
 
     The UUID is computed from the claim, so a second attempt never creates a second bucket.
     """
-    suffix = f"-{uuid.uuid5(_SEED, _uid(claim))}"
+    suffix = f"-{uuid.uuid5(_UUID_NAMESPACE, _uid(claim))}"
     return prefix[: LONGEST_BUCKET - len(suffix)].rstrip(".") + suffix
 
 
 def could_be_generated(bucket: str, prefix: str) -> bool:
     """Return whether this bucket name could have been generated from `generateBucketName`."""
-    suffix = len(f"-{_SEED}")
-    return bool(prefix) and bucket[:-suffix] == prefix[: LONGEST_BUCKET - suffix].rstrip(".")
+    suffix_length = len(f"-{_UUID_NAMESPACE}")  # all UUIDs have the same length
+    shortened_prefix = prefix[: LONGEST_BUCKET - suffix_length].rstrip(".")
+    return bool(prefix) and bucket[:-suffix_length] == shortened_prefix
 
 
 def _uid(claim: Child[Any]) -> str:
     """Return the claim's uid. If the claim comes from a file, compute a uid from its name."""
-    return claim.uid or str(uuid.uuid5(_SEED, qualified(claim)))
+    return claim.uid or str(uuid.uuid5(_UUID_NAMESPACE, qualified(claim)))

@@ -62,7 +62,8 @@ class _ClaimPlan:
 
 def plan(wanted: Objects, view: View) -> ObjectPlan:
     claims = [claim for claim in wanted.of(names.KIND) if not claim.deleting]
-    if view.cluster is not None and view.cluster.creation_markers is None and claims:
+    are_bindings_unknown = view.cluster is not None and view.cluster.creation_markers is None
+    if claims and are_bindings_unknown:
         return ObjectPlan(blocked=(UNKNOWN,))
     claim_plans = _plan_claims(wanted, view)
     changes = tuple(
@@ -139,35 +140,42 @@ def _plan_claim(
     usability: Mapping[str, Usability],
     facts: Facts,
 ) -> _ClaimPlan:
-    old_binding, storage_class = (
-        bindings.existing_binding(claim, facts),
-        claim.context.storage_class,
-    )
+    old_binding = bindings.existing_binding(claim, facts)
+    storage_class = claim.context.storage_class
     if old_binding is None and storage_class is None:
         text = f"there is no StorageClass {claim.spec.storage_class_name}"
-        return _ClaimPlan(claim=claim, blocked=(replace(_impossible(claim, text), dangling=True),))
+        return _ClaimPlan(
+            claim=claim, blocked=(replace(_impossible_reason(claim, text), dangling=True),)
+        )
     binding = old_binding or bindings.new_binding(claim, storage_class, facts)
     errors = (
         *_validation_errors(claim, binding, old_binding),
         *_bucket_errors(claim, binding, facts),
     )
     if errors:
-        return _ClaimPlan(claim=claim, blocked=tuple(_impossible(claim, text) for text in errors))
+        return _ClaimPlan(
+            claim=claim, blocked=tuple(_impossible_reason(claim, text) for text in errors)
+        )
     store = stores_by_name.get(binding.store)
-    claim_plan = _compare(claim, _updated(claim, binding, store, facts), old_binding, facts)
+    claim_plan = _compare(
+        claim, _with_current_settings(claim, binding, store, facts), old_binding, facts
+    )
     if not claim_plan.entry:  # nothing is to be done in the store, so its state does not matter
         return claim_plan
     blockers = tuple(_store_blockers(claim, binding.store, store, usability, facts))
     return _ClaimPlan(claim=claim, blocked=blockers) if blockers else claim_plan
 
 
-def _updated(claim: Claim, binding: Binding, store: Store | None, facts: Facts) -> Binding:
+def _with_current_settings(
+    claim: Claim, binding: Binding, store: Store | None, facts: Facts
+) -> Binding:
     """Return a copy of `binding` with the current endpoint and reclaim policy.
 
     In Kubernetes, the policy comes from the claim's ObjectBucket. Outside Kubernetes there is
     no ObjectBucket, so the policy comes from the StorageClass.
     """
-    current_endpoint, storage_class = (binding.host, binding.port), claim.context.storage_class
+    current_endpoint = (binding.host, binding.port)
+    storage_class = claim.context.storage_class
     host, port = endpoints.choose(store, current_endpoint, facts) if store else current_endpoint
     retain = (
         binding.retain
@@ -187,17 +195,18 @@ def _compare(
     """
     digests = additional_config.digests(claim.spec.additional_config)
     keys = sorted({*digests, *binding.config})
-    changed = [key for key in keys if digests.get(key) != binding.config.get(key)]
+    changed_keys = [key for key in keys if digests.get(key) != binding.config.get(key)]
     drifted = drift.find(claim, binding, facts)
     if drifted.foreign_owner:
         text = (
             f"bucket {binding.bucket} now belongs to the user {drifted.foreign_owner}, and stays "
+            "there. Delete the OBC, or give the bucket back: `radosgw-admin bucket link "
+            f"--bucket {binding.bucket} --uid {binding.user}`"
         )
-        text += "there. Delete the OBC, or give the bucket back: `radosgw-admin bucket link "
-        text += f"--bucket {binding.bucket} --uid {binding.user}`"
-        return _ClaimPlan(claim=claim, blocked=(_impossible(claim, text),))
-    changes = tuple(_changes(claim, binding, old_binding, changed, drifted))
-    changes = changes or tuple(_save_binding_changes(claim, binding, facts))
+        return _ClaimPlan(claim=claim, blocked=(_impossible_reason(claim, text),))
+    changes = tuple(_changes(claim, binding, old_binding, changed_keys, drifted))
+    if not changes:
+        changes = tuple(_save_binding_changes(claim, binding, facts))
     # The module applies a setting again if its stored digest is cleared.
     binding = replace(binding, config={**binding.config, **dict.fromkeys(drifted.config, "")})
     delivery_plan = delivery.plan(
@@ -238,7 +247,8 @@ def _changes(
     `changed_keys` are keys of `additionalConfig`. `lasting.permanent_effects` describes their
     permanent effects, such as "object lock can never be turned off".
     """
-    subject, bucket = names.subject(claim), f"bucket {binding.bucket} in {binding.store}"
+    subject = names.subject(claim)
+    bucket = f"bucket {binding.bucket} in {binding.store}"
     if old_binding is None or not old_binding.ready:
         reason = (
             f"it gets access to the existing {bucket}" if binding.granted else f"it gets {bucket}"
@@ -292,7 +302,7 @@ def _validation_errors(
     needs is used by an object that does not belong to the claim.
     """
     context = context_of(claim)
-    yield from (_name_is_taken(claim, kind) for kind in context.conflicting_kinds)
+    yield from (_name_conflict_message(claim, kind) for kind in context.conflicting_kinds)
     if old_binding:
         for name, value in _edited_fields(claim, old_binding):
             undo = f"set it back to {value}" if value else "remove it"
@@ -311,11 +321,14 @@ def _bucket_errors(claim: Claim, binding: Binding, facts: Facts) -> Iterator[str
     Yield nothing for a bucket that the claim has no right to, so as not to reveal its settings.
     """
     bucket = contents.store_contents(binding.store, facts).buckets.get(binding.bucket)
-    if bucket and (binding.granted or (bucket.owner == binding.user and binding.ready)):
+    if not bucket:
+        return
+    owns_bucket = bucket.owner == binding.user and binding.ready
+    if binding.granted or owns_bucket:
         yield from lasting.validation_errors(claim, binding.bucket, bucket)
 
 
-def _name_is_taken(claim: Claim, kind: str) -> str:
+def _name_conflict_message(claim: Claim, kind: str) -> str:
     if kind == "ObjectBucket":
         name = names.object_bucket_name(claim.key.namespace, claim.key.name)
         return f"ObjectBucket {name} belongs to another OBC: give this OBC another name"
@@ -353,10 +366,10 @@ def _store_blockers(
     """Yield why the claim's store cannot be used now. `Usability.COMING` means that it will be."""
     if store is None:
         text = f"no valid CephObjectStore describes its object store {store_name}"
-        yield replace(_impossible(claim, text), dangling=True)
+        yield replace(_impossible_reason(claim, text), dangling=True)
     elif foreign_gateways.is_realm_unknown(store, facts):
         text = f"no adopted RGW of the zone {store_name} is found: bring the RGW's host back"
-        yield _impossible(claim, text)
+        yield _impossible_reason(claim, text)
     elif usability[store_name] is not Usability.USABLE:
         text = stores.waiting_text(names.subject(claim), store, facts)
         yield Reason(
@@ -365,9 +378,8 @@ def _store_blockers(
             transient=usability[store_name] is Usability.COMING,
         )
     else:
-        placement, storage_class = (
-            claim.spec.additional_config.get(key, "") for key in additional_config.OF_PLACE
-        )
+        placement = claim.spec.additional_config.get("bucketPlacement", "")
+        storage_class = claim.spec.additional_config.get("bucketStorageClass", "")
         for text, is_coming in placements.blockers(placement, storage_class, store, facts):
             code = "BucketClaimWaits" if is_coming else "BucketClaimImpossible"
             yield Reason(
@@ -378,7 +390,7 @@ def _store_blockers(
             )
 
 
-def _impossible(claim: Claim, text: str) -> Reason:
+def _impossible_reason(claim: Claim, text: str) -> Reason:
     return Reason(code="BucketClaimImpossible", message=f"{names.subject(claim)}: {text}")
 
 

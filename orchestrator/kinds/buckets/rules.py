@@ -16,9 +16,9 @@ from orchestrator.model.manifest.mistakes.problems import Finding
 from orchestrator.model.objects import Child
 from orchestrator.shared.well_known import BUCKET_LOCK, BUCKET_RETENTION, BUCKET_VERSIONING
 
-_CLASS = ("spec", "storageClassName")
-_BUCKET = re.compile(r"(?!.*(\.\.|\.-|-\.))(?![0-9.]+$)[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]")
-_EXISTING_BUCKET = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.-]*")
+_STORAGE_CLASS_PATH = ("spec", "storageClassName")
+_NEW_BUCKET_NAME = re.compile(r"(?!.*(\.\.|\.-|-\.))(?![0-9.]+$)[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]")
+_EXISTING_BUCKET_NAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.-]*")
 _LONGEST_NAME = 253
 
 
@@ -56,13 +56,15 @@ def _check_object_lock(config: Mapping[str, str]) -> Iterator[Finding]:
 def _check_new(claim: Child[ClaimSpec], context: Context) -> Iterator[Finding]:
     name = claim.spec.storage_class_name
     if not name:
-        yield Finding(_CLASS, "is required", "name a StorageClass for buckets")
+        yield Finding(_STORAGE_CLASS_PATH, "is required", "name a StorageClass for buckets")
     elif context.storage_class:
         for message, remedy in _storage_class_errors(context.storage_class, context):
-            yield Finding(_CLASS, message, remedy, name)
+            yield Finding(_STORAGE_CLASS_PATH, message, remedy, name)
         yield from _check_bucket_name(claim, context.storage_class)
     elif not context.platform.missing_objects_may_appear:  # in Kubernetes, it may be created later
-        yield Finding(_CLASS, "is not a StorageClass in this file", "add the StorageClass", name)
+        yield Finding(
+            _STORAGE_CLASS_PATH, "is not a StorageClass in this file", "add the StorageClass", name
+        )
     if len(names.object_bucket_name(claim.key.namespace, claim.key.name)) > _LONGEST_NAME:
         yield Finding(("metadata", "name"), "is too long for its ObjectBucket", "shorten it")
 
@@ -82,7 +84,7 @@ def _storage_class_errors(
         yield message, f"give it the provisioner {accepted[0]}"
     if storage_class.reclaim_policy not in {"Delete", "Retain"}:
         yield f"has the reclaimPolicy {storage_class.reclaim_policy}", "write Delete or Retain"
-    if storage_class.bucket and not _EXISTING_BUCKET.fullmatch(storage_class.bucket):
+    if storage_class.bucket and not _EXISTING_BUCKET_NAME.fullmatch(storage_class.bucket):
         yield (
             f"names the bucket {storage_class.bucket!r}",
             "name an existing bucket, without a tenant",
@@ -100,28 +102,32 @@ def _provisioners(namespace: str, settings: operator_settings.OperatorSettings) 
 
 
 def _check_bucket_name(claim: Child[ClaimSpec], storage_class: BucketClass) -> Iterator[Finding]:
-    spec, path = claim.spec, ("spec", "bucketName")
+    spec = claim.spec
+    path = ("spec", "bucketName")
     remedy = "use 3 to 63 lower-case letters, digits, dashes and dots; at least one letter"
     if storage_class.bucket:
         return  # as in Rook, the bucket in the StorageClass takes precedence
     if spec.bucket_name:
-        if not _BUCKET.fullmatch(spec.bucket_name):
+        if not _NEW_BUCKET_NAME.fullmatch(spec.bucket_name):
             yield Finding(path, "is not a valid name for a bucket", remedy, spec.bucket_name)
     elif not spec.generate_bucket_name:
         yield Finding(path, "is required", "add bucketName or generateBucketName")
-    elif not _BUCKET.fullmatch(names.generated_bucket_name(claim, spec.generate_bucket_name)):
+    elif not _NEW_BUCKET_NAME.fullmatch(
+        names.generated_bucket_name(claim, spec.generate_bucket_name)
+    ):
         path = ("spec", "generateBucketName")
         yield Finding(path, "cannot begin the name of a bucket", remedy, spec.generate_bucket_name)
 
 
 def _check_config(key: str, text: str, claim: Child[ClaimSpec]) -> Iterator[Finding]:
-    """Check one entry of `additionalConfig`. `claim_config` has the allowed keys; None is all."""
+    """Check one entry of `additionalConfig`."""
     context: Context = claim.context
-    path, allowed = ("spec", "additionalConfig", key), context.settings.claim_config
+    path = ("spec", "additionalConfig", key)
+    allowed_keys = context.settings.claim_config  # None allows all keys
     if key not in additional_config.KEYS:
         suggestion = suggest_name(key, additional_config.KEYS, claim.spec.additional_config)
         yield Finding(path, "is not known", suggestion or "remove it")
-    elif allowed is not None and key not in allowed:
+    elif allowed_keys is not None and key not in allowed_keys:
         remedy = f"remove it, or ask an admin to add it to {operator_settings.CLAIM_CONFIG}"
         yield Finding(path, "is not allowed", remedy)
     else:

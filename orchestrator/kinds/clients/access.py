@@ -30,23 +30,18 @@ def pool_access(child: Child[Any], wanted: Objects, facts: Facts) -> Access:
     """
     del facts
     pool = child.spec.name or child.key.name
-    user = next(
-        (
-            ceph_user_name(client)
-            for client in wanted.of(KIND)
-            if _caps_name_pool(client.spec, pool)
-        ),
-        "",
-    )
-    if not user:
+    clients = (client for client in wanted.of(KIND) if _has_caps_for_pool(client.spec, pool))
+    first_client = next(clients, None)
+    if first_client is None:
         text = (
             f"no CephClient of the manifest may use the pool {pool}; add one with the caps "
             f"mon: profile rbd and osd: profile rbd pool={pool}"
         )
         return Access(problem=text)
+    user = ceph_user_name(first_client)
     example = f"rbd --id {user.removeprefix('client.')} ls {pool}"
     return Access(user=user, values={"pool": pool}, example=example)
 
 
-def _caps_name_pool(spec: ClientSpec, pool: str) -> bool:
+def _has_caps_for_pool(spec: ClientSpec, pool: str) -> bool:
     return bool(re.search(rf"\bpool[= ]{re.escape(pool)}(?![\w.-])", spec.caps.get("osd", "")))

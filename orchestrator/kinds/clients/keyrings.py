@@ -42,26 +42,26 @@ def plan_files(
     `entity` is the user's name. `existing_user` is None if the user is not in Ceph yet.
     """
     path = client.annotations.get(PATH) or f"/etc/ceph/ceph.{entity}.keyring"
-    words = re.split(r"[,\s]+", client.annotations.get(HOSTS, ""))
-    names = [HostName(word) for word in dict.fromkeys(words) if word]
-    if names and not _is_file(path):
+    listed_hosts = re.split(r"[,\s]+", client.annotations.get(HOSTS, ""))
+    names = [HostName(name) for name in dict.fromkeys(listed_hosts) if name]
+    if names and not _is_absolute_file_path(path):
         text = f"CephClient {client.key.name}: {PATH} must be the absolute path of a file: {path}"
         return Files(blocked=(Reason(code="KeyringNotWritten", message=text),))
-    usable = {name: facts.hosts[name] for name in names if _is_reachable(name, facts)}
+    reachable_hosts = {name: facts.hosts[name] for name in names if _is_reachable(name, facts)}
     return Files(
         path=path,
         changes=tuple(
             change
-            for host in usable.values()
+            for host in reachable_hosts.values()
             for change in _changes(host, path, entity, existing_user, facts)
         ),
         blocked=tuple(
-            _not_written_reason(name, path, facts) for name in names if name not in usable
+            _not_written_reason(name, path, facts) for name in names if name not in reachable_hosts
         ),
     )
 
 
-def _is_file(path: str) -> bool:
+def _is_absolute_file_path(path: str) -> bool:
     parts = PurePosixPath(path).parts
     return path.startswith("/") and not path.endswith("/") and ".." not in parts
 

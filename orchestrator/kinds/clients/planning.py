@@ -33,7 +33,7 @@ UNKNOWN = Reason(
 
 
 NO_FILES = Files()
-NEW_KEY = "its old key no longer works, and applications need the new one"
+NEW_KEY_WARNING = "its old key no longer works, and applications need the new one"
 """The warning for a re-created user.
 
 It never gets its old key back, because admins revoke a key by removing the user.
@@ -41,7 +41,7 @@ It never gets its old key back, because admins revoke a key by removing the user
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class _Client:
+class _UserPlan:
     """The planned changes to one Ceph user.
 
     - `entry`: the input for the module `ceph_auth`
@@ -71,26 +71,30 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     }
     users = known.users_by_name(facts.cluster)
     valid_clients = (client for client in clients if not errors[client.key])
-    planned = {client.key: _plan_client(client, users, facts) for client in valid_clients}.items()
-    changed = [user for _, user in planned if user.changes]
+    user_plans = {client.key: _plan_client(client, users, facts) for client in valid_clients}
+    changed = [user_plan for user_plan in user_plans.values() if user_plan.changes]
     keyrings_by_host = _keyrings_by_host(changed)
     roles = {}
     if changed:
-        roles["clients"] = _variables(changed) | _ciphers(changed, ciphers, facts.cluster)
-    # `about(key, ...)` assigns changes and reasons to the CephClient with this key.
+        roles["clients"] = _variables(changed) | _cipher_variables(changed, ciphers, facts.cluster)
+    blocked = [
+        replace(_refused_reason(client, errors[client.key]), object=client.key)
+        for client in clients
+        if errors[client.key]
+    ]
+    changes: list[Change] = []
+    notices: list[Reason] = []
+    for key, user_plan in user_plans.items():
+        # `about(key, ...)` assigns changes and reasons to the CephClient with this key.
+        changes += about(key, user_plan.changes)
+        blocked += about(key, user_plan.blocked, user_plan.files.blocked)
+        notices += about(key, user_plan.notices)
     return ObjectPlan(
-        changes=tuple(change for key, user in planned for change in about(key, user.changes)),
+        changes=tuple(changes),
         roles=roles,
         hosts={host: {"clients_keyrings": entries} for host, entries in keyrings_by_host.items()},
-        blocked=(
-            *(
-                replace(_refused_reason(client, errors[client.key]), object=client.key)
-                for client in clients
-                if errors[client.key]
-            ),
-            *(why for key, user in planned for why in about(key, user.blocked, user.files.blocked)),
-        ),
-        notices=tuple(notice for key, user in planned for notice in about(key, user.notices)),
+        blocked=tuple(blocked),
+        notices=tuple(notices),
     )
 
 
@@ -122,15 +126,15 @@ def _created_users(cluster: Cluster) -> frozenset[str]:
     return frozenset(cluster.owned.clients)
 
 
-def _variables(changed_clients: list[_Client]) -> dict[str, Any]:
+def _variables(changed_clients: list[_UserPlan]) -> dict[str, Any]:
     """Return the variables of the Ansible role `clients`."""
     secret_entries = [entry for client in changed_clients for entry in client.secrets]
     users = {"clients_wanted": [client.entry for client in changed_clients]}
     return {**users, "clients_secrets": secret_entries} if secret_entries else users
 
 
-def _ciphers(
-    changed_clients: list[_Client], manifest_ciphers: Collection[str], cluster: Cluster | None
+def _cipher_variables(
+    changed_clients: list[_UserPlan], manifest_ciphers: Collection[str], cluster: Cluster | None
 ) -> dict[str, list[str]]:
     """Return the key types that the mons must accept, if a new key needs an additional type.
 
@@ -153,16 +157,18 @@ def _validation_error(
     cluster: Cluster | None,
 ) -> str:
     """Return the reason to refuse and skip the CephClient, or "" if the CephClient is valid."""
-    entity, cipher = access.ceph_user_name(client), client.spec.security.cephx.key_type
+    entity = access.ceph_user_name(client)
+    cipher = client.spec.security.cephx.key_type
     if message := rules.name_error(entity.removeprefix("client.")):
         return f"its name {message}"
     if name_counts[entity] > 1:
         return f"another CephClient has the same user {entity}; give them different names"
-    if cipher and cluster and cluster.ciphers and cipher not in {*cluster.ciphers, *listed_ciphers}:
+    accepted_ciphers = cluster.ciphers if cluster else ()
+    if cipher and accepted_ciphers and cipher not in {*accepted_ciphers, *listed_ciphers}:
         return (
             f"the mons accept no keys of the type {cipher}; remove spec.security.cephx.keyType, or "
             "give the CephCluster spec.security.cephx.allowedCiphers: "
-            f"[{', '.join(sorted((*cluster.ciphers, cipher)))}]"
+            f"[{', '.join(sorted((*accepted_ciphers, cipher)))}]"
         )
     return ""
 
@@ -173,18 +179,19 @@ def _refused_reason(client: Child[ClientSpec], why: str) -> Reason:
 
 def _plan_client(
     client: Child[ClientSpec], users: Mapping[str, AuthEntity], facts: Facts
-) -> _Client:
-    entity, spec = access.ceph_user_name(client), client.spec
+) -> _UserPlan:
+    entity = access.ceph_user_name(client)
+    spec = client.spec
     existing_user = users.get(entity)
     user_changes = tuple(_changes(spec, entity, existing_user))
     # A user that we managed has vanished from Ceph. Warn that it comes back with a new key.
     if existing_user is None and _was_managed_before(entity, facts.cluster):
-        user_changes = tuple(losses.mark(change, NEW_KEY) for change in user_changes)
+        user_changes = tuple(losses.mark(change, NEW_KEY_WARNING) for change in user_changes)
     entry: dict[str, Any] = {"entity": entity, "caps": dict(spec.caps)}
     if existing_user and facts.cluster and not is_managed(existing_user, facts.cluster):
         if user_changes and not takeover.is_allowed(client):
             subject = Subject(Noun.USER, entity)
-            return _Client(
+            return _UserPlan(
                 entry=entry, changes=(), blocked=takeover.refuse_if_different(subject, user_changes)
             )
         user_changes = (takeover.announcement(Subject(Noun.USER, entity)), *user_changes)
@@ -195,34 +202,37 @@ def _plan_client(
     key_rotation = rotation.plan(client, facts, managed=is_already_managed)
     if key_rotation.changes and takeover.was_taken_over(f"{access.KIND}/{entity}", facts.cluster):
         entry["taken_over"] = True  # store the new key's digest in the takeover marker
-    user = _Client(
+    user_plan = _UserPlan(
         entry={**entry, **key_rotation.options},
         changes=(*user_changes, *key_rotation.changes),
         blocked=key_rotation.blocked,
     )
-    return _with_key_copies(user, client, None if key_rotation.changes else existing_user, facts)
+    return _with_key_copies(
+        user_plan, client, None if key_rotation.changes else existing_user, facts
+    )
 
 
 def _with_key_copies(
-    user: _Client, client: Child[ClientSpec], existing_user: AuthEntity | None, facts: Facts
-) -> _Client:
+    user_plan: _UserPlan, client: Child[ClientSpec], existing_user: AuthEntity | None, facts: Facts
+) -> _UserPlan:
     """Add the changes that deliver a Ceph user's key to applications, and return the new plan.
 
     Applications read the key from a Secret in Kubernetes, or from keyring files on hosts.
 
-    - `user`: the plan so far for this Ceph user
+    - `user_plan`: the plan so far for this Ceph user
     - `existing_user`: the user in Ceph, or None if this run creates or rotates the key
     """
-    if facts.platform.has_secrets:
+    in_kubernetes = facts.platform.has_secrets
+    if in_kubernetes:
         # A Secret is not removed while the user has changes that Ceph may refuse.
         secret_plan = secrets.plan_secret(client, existing_user, facts).postpone_removals_during(
-            user.changes
+            user_plan.changes
         )
         notices = tuple(secrets.ignored_annotation_notices(client))
-        changes = (*user.changes, *secret_plan.changes)
-        return replace(user, changes=changes, secrets=secret_plan.entries, notices=notices)
+        changes = (*user_plan.changes, *secret_plan.changes)
+        return replace(user_plan, changes=changes, secrets=secret_plan.entries, notices=notices)
     files = keyrings.plan_files(client, access.ceph_user_name(client), existing_user, facts)
-    return replace(user, changes=(*user.changes, *files.changes), files=files)
+    return replace(user_plan, changes=(*user_plan.changes, *files.changes), files=files)
 
 
 def _changes(spec: ClientSpec, entity: str, existing_user: AuthEntity | None) -> Iterator[Change]:
@@ -243,7 +253,7 @@ def _changes(spec: ClientSpec, entity: str, existing_user: AuthEntity | None) ->
         yield Change(action=Action.SET, subject=subject, reason=reason)
 
 
-def _keyrings_by_host(clients: list[_Client]) -> dict[HostName, list[dict[str, str]]]:
+def _keyrings_by_host(clients: list[_UserPlan]) -> dict[HostName, list[dict[str, str]]]:
     keyrings_by_host: dict[HostName, list[dict[str, str]]] = {}
     for client in clients:
         for host in client.files.hosts:

@@ -40,8 +40,9 @@ def plan(child: Child[ClientSpec], facts: Facts) -> ObjectPlan:
         return takeover.leave_in_ceph(Subject(Noun.USER, entity), revoke=f"ceph auth rm {entity}")
     if not existing_user and not keyrings:
         return ObjectPlan()
+    user_removals = [_user_removal(entity)] if existing_user else []
     return ObjectPlan(
-        changes=(*([_user_removal(entity)] if existing_user else []), *_keyring_removals(keyrings)),
+        changes=(*user_removals, *_keyring_removals(keyrings)),
         roles={"clients": {"clients_removed": [entity]}},
         hosts={
             host: {"clients_keyrings_removed": [{"entity": entity, "path": path} for path in paths]}
@@ -55,14 +56,15 @@ def created_clients(facts: Facts) -> Iterator[Child[ClientSpec]]:
 
     The user must still exist in Ceph, or still have a keyring file on a host.
     """
-    users = {user.entity for user in (facts.cluster.auth or ())} if facts.cluster else set()
-    if facts.cluster is None or not users:
+    if facts.cluster is None or not facts.cluster.auth:
         return
-    files = (keyring for host in facts.hosts.values() for keyring in host.keyrings)
-    remaining = users.union(*(keyring.keys for keyring in files))
+    remaining_users = {user.entity for user in facts.cluster.auth}
+    for host in facts.hosts.values():
+        for keyring in host.keyrings:
+            remaining_users.update(keyring.keys)
     for entity in facts.cluster.owned.clients:
         name = entity.removeprefix("client.")
-        if entity in remaining and not rules.name_error(name):
+        if entity in remaining_users and not rules.name_error(name):
             key = ObjectKey(access.KIND, facts.namespace, name)
             yield Child(key=key, spec=ClientSpec(caps={}))
 

@@ -36,7 +36,8 @@ def plan(client: Child[ClientSpec], facts: Facts, *, managed: bool) -> Rotation:
     entity = access.ceph_user_name(client)
     wanted = key_generations.wanted_generation(client.spec.security.cephx)
     # If the mons store no generation for this key, the CephClient's status may have one.
-    present = (stored_key_state(client, facts) or KeyRecord.parse(client.cephx_status)).generation
+    key_state = stored_key_state(client, facts) or KeyRecord.parse(client.cephx_status)
+    present = key_state.generation
     if not managed:
         return Rotation(options={} if wanted == present else {"key_generation": wanted})
     if wanted <= present:
@@ -58,9 +59,9 @@ def _blocker(client: Child[ClientSpec], facts: Facts) -> str:
     """Return why the key cannot be rotated now, or "" if it can."""
     if facts.cluster is None or not facts.cluster.requests.are_known:
         return "Ceph did not tell which generation the key has"
-    if (
-        not facts.platform.has_secrets
-        and keyrings.plan_files(client, access.ceph_user_name(client), None, facts).blocked
-    ):
-        return "one of its keyrings cannot be written now"
+    in_kubernetes = facts.platform.has_secrets
+    if not in_kubernetes:
+        entity = access.ceph_user_name(client)
+        if keyrings.plan_files(client, entity, existing_user=None, facts=facts).blocked:
+            return "one of its keyrings cannot be written now"
     return releases.why_too_old(facts.cluster)

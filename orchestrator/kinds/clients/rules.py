@@ -16,22 +16,22 @@ from orchestrator.shared import kube_names
 SERVICES = ("mds", "mgr", "mon", "osd")
 """The services of Ceph for which a user can have caps."""
 
-_RESERVED = re.compile(
+_RESERVED_USER_NAMES = re.compile(
     r"admin|rgw.*|rbd-mirror(-peer)?|osd\.\d+|bootstrap-(mds|mgr|mon|osd|rgw|rbd-mirror)"
     r"|ceph-orchestrator-.*"
 )
 _COLLECTOR_USERS = frozenset(
     user.removeprefix("client.") for users in caps.COLLECTORS.values() for user in users
 )
-_LONGEST = 253
-_NAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.@+:-]*")
+_MAX_SECRET_NAME_LENGTH = 253
+_VALID_USER_NAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.@+:-]*")
 
 
 def name_error(name: str) -> str:
     """Return why this Ceph user name is not allowed for a CephClient, or "" if it is allowed."""
-    if not _NAME.fullmatch(name):
+    if not _VALID_USER_NAME.fullmatch(name):
         return "must begin with a letter, a digit or _, and may only have these and . @ + : -"
-    if _RESERVED.fullmatch(name) or name in _COLLECTOR_USERS:
+    if _RESERVED_USER_NAMES.fullmatch(name) or name in _COLLECTOR_USERS:
         return f"is taken: the cluster itself needs the user client.{name}"
     return ""
 
@@ -55,7 +55,7 @@ def _check_caps(spec: ClientSpec) -> Iterator[Finding]:
 
 def _check_secret_name(spec: ClientSpec) -> Iterator[Finding]:
     name = spec.secret_name
-    if name and not (len(name) <= _LONGEST and kube_names.VALID.fullmatch(name)):
+    if name and not (len(name) <= _MAX_SECRET_NAME_LENGTH and kube_names.VALID.fullmatch(name)):
         message = "is no name for a Secret: it may only have small letters, digits, - and ."
         yield Finding(("secretName",), message, "use another name", name)
 

@@ -34,8 +34,8 @@ def _plan_driver(child: Child[CosiDriverSpec], wanted: Objects, facts: Facts) ->
     if problem := _problem(child, wanted, facts):
         text = f"{workloads.label(child)}: {problem}"
         return ObjectPlan(blocked=(Reason(code="WorkloadImpossible", message=text),))
-    unused = not wanted.of("CephObjectStore") and not workloads.existing(child, facts)
-    if spec.deployment_strategy == "Auto" and unused:
+    is_unneeded = not wanted.of("CephObjectStore") and not workloads.existing(child, facts)
+    if spec.deployment_strategy == "Auto" and is_unneeded:
         return _without_driver(child, facts, "it starts with the first CephObjectStore")
     images = {
         "image": spec.image or IMAGE,

@@ -1,8 +1,7 @@
 """Plans a set of daemons on hosts: where to create new ones, and which to change or remove.
 
 A set is the daemons that one resource wants, such as the gateways of an object store. It has either
-fixed ids, or only a count. `view` is the facts, together
-with what is under way, such as an upgrade.
+fixed ids, or only a count. `view` is the facts together with what is under way, such as an upgrade.
 
 A daemon is `stuck` if its startup has failed but its process has not exited. Its `directive` says
 whether it is pinned to its version or suspended. The safety gate decides whether a daemon may stop
@@ -106,23 +105,19 @@ class HostSet:
         rollout_plan = self._with_removals_gated(
             rollout.plan(wanted, members, creations, removals, missing_ids)
         )
-        count_without_host = max(
-            0,
-            wanted.count
-            - len(self._well_placed)
-            - len(self._unreachable_ids)
-            - len(self._new_hosts),
-        )
+        placed_count = len(self._well_placed) + len(self._unreachable_ids) + len(self._new_hosts)
+        count_without_host = max(0, wanted.count - placed_count)
         no_daemon_left = tuple(self._no_daemon_left_warnings(members, missing_ids))
-        is_any_serving = any(member.serves for member in members)
+        blocked = (*self._port_conflicts.values(), *rollout_plan.blocked)
+        notices = tuple(self._port_notices())
+        if any(member.serves for member in members):
+            notices += no_daemon_left
+        else:
+            blocked += no_daemon_left
         return replace(
             rollout_plan,
-            blocked=(
-                *self._port_conflicts.values(),
-                *rollout_plan.blocked,
-                *(() if is_any_serving else no_daemon_left),
-            ),
-            notices=(*self._port_notices(), *(no_daemon_left if is_any_serving else ())),
+            blocked=blocked,
+            notices=notices,
             new_daemon_hosts=self._new_hosts,
             unplaced_count=count_without_host,
             rejected_host_reasons=tuple(self._placement_problems()) if count_without_host else (),
@@ -136,8 +131,8 @@ class HostSet:
 
         If a port is in conflict, the existing daemons keep their old ports and reserve no new ones.
         """
-        kept = () if self._port_conflicts else self._not_adopted
-        daemons = [(host.name, str(daemon.name)) for host, daemon in kept]
+        reserving_daemons = () if self._port_conflicts else self._not_adopted
+        daemons = [(host.name, str(daemon.name)) for host, daemon in reserving_daemons]
         daemons += [
             (host.name, f"{self.wanted.type}.{name}") for name, host in self._new_hosts.items()
         ]
@@ -172,13 +167,12 @@ class HostSet:
 
     @cached_property
     def _unreachable_ids(self) -> tuple[str, ...]:
-        kind, ids = self.wanted.type, self.wanted.ids
+        kind = self.wanted.type
         with_keys = self.ids_with_cephx_keys or (
-            name for name in ids if name in ids_with_keys(kind, name, self.view)
+            name for name in self.wanted.ids if name in ids_with_keys(kind, name, self.view)
         )
-        return unreachable_ids(
-            with_keys, {daemon.id for _, daemon in self.wanted.existing}, self.view
-        )
+        present_ids = {daemon.id for _, daemon in self.wanted.existing}
+        return unreachable_ids(with_keys, present_ids, self.view)
 
     @cached_property
     def _surplus(self) -> Sequence[HostAndDaemon]:
@@ -197,14 +191,16 @@ class HostSet:
                 or (self.follows_placement and self._well_placed.get(daemon.id, host) is not host)
             ]
 
-        def rank(placed: HostAndDaemon) -> tuple[bool, bool, int, str]:
-            daemon = placed[1]
-            return daemon.id not in self._well_placed, _is_down(daemon), len(daemon.id), daemon.id
+        def removal_priority(host_and_daemon: HostAndDaemon) -> tuple[bool, bool, int, str]:
+            _, daemon = host_and_daemon
+            is_evicted = daemon.id not in self._well_placed
+            return is_evicted, _is_down(daemon), len(daemon.id), daemon.id
 
-        not_adopted = (placed for placed in wanted.existing if placed[1].id not in self.adopted_ids)
-        return sorted(not_adopted, key=rank, reverse=True)[
-            : max(0, len(wanted.existing) - wanted.count)
+        not_adopted = [
+            (host, daemon) for host, daemon in wanted.existing if daemon.id not in self.adopted_ids
         ]
+        surplus_count = max(0, len(wanted.existing) - wanted.count)
+        return sorted(not_adopted, key=removal_priority, reverse=True)[:surplus_count]
 
     @cached_property
     def _not_surplus(self) -> Sequence[HostAndDaemon]:
@@ -225,19 +221,20 @@ class HostSet:
     @cached_property
     def _new_hosts(self) -> Mapping[str, Host]:
         """The host for each daemon to create, by id. A daemon that fits no host is left out."""
-        wanted, placed = self.wanted, {*self._well_placed, *self._unreachable_ids}
+        wanted = self.wanted
+        placed_ids = {*self._well_placed, *self._unreachable_ids}
         missing = [
-            name for name in wanted.ids if name not in placed and name not in self.adopted_ids
+            name for name in wanted.ids if name not in placed_ids and name not in self.adopted_ids
         ]
-        used = [host.name for host, _ in wanted.existing]
+        used_host_names = [host.name for host, _ in wanted.existing]
         hosts = host_choice.choose(
-            len(missing) if wanted.ids else wanted.count - len(placed),
+            len(missing) if wanted.ids else wanted.count - len(placed_ids),
             [host for host in self._candidates if not self._why_unsuitable(host)],
-            load=lambda host: used.count(host.name),
+            load=lambda host: used_host_names.count(host.name),
             per_host=None if self.may_share_hosts else 1,
             rules=self._rules,
         )
-        ids = missing or self.new_ids({*placed, *(daemon.id for _, daemon in wanted.existing)})
+        ids = missing or self.new_ids({*placed_ids, *(daemon.id for _, daemon in wanted.existing)})
         return dict(zip(ids, hosts, strict=False))
 
     @cached_property
@@ -251,11 +248,11 @@ class HostSet:
         return [host for host in eligible if host.reachable and host.name not in excluded]
 
     def _why_unsuitable(self, host: Host) -> Reason | None:
-        about = self.wanted.type.about
-        subject = f"{about.singular} of {self.wanted.owner}"
-        if not supervisor.can_run(host, about.program):
-            packages = self.packages or f"the package {about.program}"
-            text = supervisor.missing_program_text(host, about.program, packages)
+        type_info = self.wanted.type.about
+        subject = f"{type_info.singular} of {self.wanted.owner}"
+        if not supervisor.can_run(host, type_info.program):
+            packages = self.packages or f"the package {type_info.program}"
+            text = supervisor.missing_program_text(host, type_info.program, packages)
             text += f" to place {subject} here"
             return Reason(code="MissingPackage", host=host.name, message=text)
         conflict = ports.blocking_port(host, subject, self.ports)
@@ -269,12 +266,12 @@ class HostSet:
         """Yield why hosts were not chosen: a missing package, a used port or a placement rule."""
         yield from filter(None, map(self._why_unsuitable, self._candidates))
         chosen = tuple(self._new_hosts.values())
-        fit = [
+        suitable_hosts = [
             host
             for host in self._candidates
             if not self._why_unsuitable(host) and host not in chosen
         ]
-        yield from host_rules.excluded_host_reasons(self._rules, fit, chosen)
+        yield from host_rules.excluded_host_reasons(self._rules, suitable_hosts, chosen)
 
     # Changes to the remaining daemons
 
@@ -303,36 +300,31 @@ class HostSet:
         That change is a repair, or else opening the daemon's ports in the firewall.
         """
         # A daemon without a config hash is not taken over yet, and a takeover must restart nothing.
-        why_not_serving = (
-            (daemon.not_serving or self.wanted.why_not_working(daemon))
-            if daemon.running and daemon.config_hash
-            else ""
-        )
-        outage = (
-            rollout.outage(host, daemon, why_not_serving, self.view.namespace)
-            if why_not_serving
-            else None
-        )
+        outage = None
+        if daemon.running and daemon.config_hash:
+            why_not_serving = daemon.not_serving or self.wanted.why_not_working(daemon)
+            if why_not_serving:
+                outage = rollout.outage(host, daemon, why_not_serving, self.view.namespace)
         directive = self.view.directive(host, daemon)
         member = rollout.Member(
             daemon=daemon, is_down=_is_down(daemon), outage=outage, suspension=directive.suspension
         )
         if directive.is_pinned or directive.suspension:
-            record = self.wanted.role_input(daemon.id)["record"]
-            postponed = postponed_edits.reasons(daemon, directive, record)
+            wanted_hash = self.wanted.role_input(daemon.id)["record"]
+            postponed = postponed_edits.reasons(daemon, directive, wanted_hash)
             return replace(member, postponed=tuple(postponed))
         if not host.reachable or daemon.id in self._port_conflicts:
             return member
         if repair := self._repair(host, daemon):
             if self._port_conflicts and repair.restarts and not member.is_down:
                 return member  # wait, or clients would see a mix of old and new ports
-            work = self._daemon_change(repair.change, daemon.id, host)
+            needed_change = self._daemon_change(repair.change, daemon.id, host)
             blocker = None
             if repair.restarts:
-                by_terms = waiting_edits.blocker(self.view, repair.change)
-                blocker = by_terms or self._gate.blocker(daemon.name)
+                approval_or_window_blocker = waiting_edits.blocker(self.view, repair.change)
+                blocker = approval_or_window_blocker or self._gate.blocker(daemon.name)
             return replace(
-                member, needed_change=work, restarts=repair.restarts, stop_blocker=blocker
+                member, needed_change=needed_change, restarts=repair.restarts, stop_blocker=blocker
             )
         closed = () if daemon.id in self.adopted_ids else self._closed_ports(host)
         opening = firewall.open_ports_change(host, daemon.name, closed)
@@ -370,17 +362,17 @@ class HostSet:
         reason. A stuck daemon is restarted even if it needs no other repair.
         """
         fsid = self.view.cluster.fsid if self.view.cluster else None
-        record, mons = self.wanted.role_input(daemon.id)["record"], mon_members.members(self.view)
+        wanted_hash = self.wanted.role_input(daemon.id)["record"]
+        mons = mon_members.members(self.view)
         # If Ceph has lost the daemon's cephx user, this marks the daemon for repair.
         daemon = caps.with_lost_user(daemon, self.view.cluster)
         directive = self.view.directive(host, daemon)
-        repair = needed_repair(host, daemon, directive, record=record, fsid=fsid, mons=mons)
+        repair = needed_repair(host, daemon, directive, record=wanted_hash, fsid=fsid, mons=mons)
         restart_reason = ""
         if repair and repair.restarts and repair.change.action is Action.UPDATE:
             restart_reason = self._changed_setting(host, daemon)
-            if (
-                restart_reason and daemon.hashed_settings
-            ):  # the repair's text also has the old values
+            if restart_reason and daemon.hashed_settings:
+                # Keep the text of the repair, which also has the old values.
                 return replace(repair, change=replace(repair.change, action=Action.RESTART))
         elif not repair and daemon.stuck:
             restart_reason = daemon.not_serving
@@ -396,11 +388,9 @@ class HostSet:
         """
         if daemon.id in self.adopted_ids:
             return ""
-        old, new = (
-            ports.current_ports(host, daemon.name),
-            sorted({wanted_port.port for wanted_port in self.ports}),
-        )
-        if old and not set(new) <= set(old):
+        old = ports.current_ports(host, daemon.name)
+        new = sorted({wanted_port.port for wanted_port in self.ports})
+        if old and any(port not in old for port in new):
             return str(Delta("port", ", ".join(map(str, new)), ", ".join(map(str, old))))
         names = self.changed_options(host, daemon)
         return f"{', '.join(names)} changed" if names else ""
@@ -418,16 +408,21 @@ class HostSet:
 
     @property
     def _not_adopted(self) -> Sequence[HostAndDaemon]:
-        return [placed for placed in self._not_surplus if placed[1].id not in self.adopted_ids]
+        return [
+            (host, daemon)
+            for host, daemon in self._not_surplus
+            if daemon.id not in self.adopted_ids
+        ]
 
     @cached_property
     def _port_conflicts(self) -> Mapping[str, Reason]:
         """For each daemon whose wanted port another program holds, the message about it, by id."""
-        return {
-            daemon.id: self._port_in_use(host, f"{daemon.name} stays as it is", conflict)
-            for host, daemon in self._not_adopted
-            if (conflict := ports.blocking_port(host, daemon.name, self.ports))
-        }
+        reasons = {}
+        for host, daemon in self._not_adopted:
+            if conflict := ports.blocking_port(host, daemon.name, self.ports):
+                subject = f"{daemon.name} stays as it is"
+                reasons[daemon.id] = self._port_in_use(host, subject, conflict)
+        return reasons
 
     def _port_in_use(self, host: Host, subject: str, conflict: HeldPort) -> Reason:
         return ports.port_in_use_reason(host, subject, conflict, self.port_field(conflict.port))
@@ -443,11 +438,13 @@ class HostSet:
         These are ports that another daemon has in its configuration without listening on them, and
         ports that are closed in a firewall which we do not manage.
         """
-        for host, daemon in () if self._port_conflicts else self._not_adopted:
+        daemons_to_check = () if self._port_conflicts else self._not_adopted
+        for host, daemon in daemons_to_check:
             conflicts = ports.conflicting_ports(host, daemon.name, self.ports)
             if conflict := next((other for other in conflicts if not other.listens), None):
                 yield ports.duplicate_port_notice(host, daemon.name, conflict)
-        for host in (*(host for host, _ in self._not_adopted), *self._new_hosts.values()):
+        current_hosts = [host for host, _ in self._not_adopted]
+        for host in (*current_hosts, *self._new_hosts.values()):
             if not host.firewall_managed and (closed := self._closed_ports(host)):
                 yield firewall.closed_ports_notice(host, closed, f"{self.wanted.owner} is served")
 

@@ -1,7 +1,7 @@
 """Detects port conflicts between a daemon and the other programs on its host.
 
 `host.held_ports` has the ports that are in use (`listens`) or reserved for a daemon.
-`daemon.described` has the settings of a daemon's last successful start.
+`daemon.hashed_settings` has the settings of a daemon's last successful start.
 """
 
 import re
@@ -14,16 +14,18 @@ from orchestrator.model.names import HostName
 from orchestrator.model.plan import Reason
 from orchestrator.model.view import View
 
+_UNKNOWN_PORT = 0
+
 
 def current_ports(host: Host, name: str) -> list[int]:
     """Return the ports that a daemon has now."""
     return sorted({port.port for port in host.held_ports if port.daemon == name})
 
 
-def stored_port(described: Mapping[str, object], setting: str = "port") -> int:
+def stored_port(hashed_settings: Mapping[str, object], setting: str = "port") -> int:
     """Return a port from the settings of a process's last successful start, or 0 if unknown."""
-    text = str(described.get(setting, ""))
-    return int(text) if re.fullmatch(r"[0-9]{1,5}", text) else 0
+    text = str(hashed_settings.get(setting, ""))
+    return int(text) if re.fullmatch(r"[0-9]{1,5}", text) else _UNKNOWN_PORT
 
 
 def served_port(host: Host, daemon: Daemon, wanted: int, ignored: Collection[int] = ()) -> int:
@@ -37,7 +39,7 @@ def served_port(host: Host, daemon: Daemon, wanted: int, ignored: Collection[int
     last_started = [stored_port(daemon.hashed_settings)]
     configured = [port.port for port in own_ports]
     for candidates in (listening, last_started, configured):
-        if usable := sorted(set(candidates) - {0, *ignored}):
+        if usable := sorted(set(candidates) - {_UNKNOWN_PORT, *ignored}):
             return wanted if wanted in usable else usable[0]
     return wanted
 
@@ -57,9 +59,13 @@ def blocking_port(host: Host, name: str, wanted: Sequence[HeldPort]) -> HeldPort
     """
     for port in wanted:
         own_ports = [
-            taken for taken in host.held_ports if taken.daemon == name and taken.port == port.port
+            port_in_use
+            for port_in_use in host.held_ports
+            if port_in_use.daemon == name and port_in_use.port == port.port
         ]
-        if any(taken.listens and taken.address == port.address for taken in own_ports):
+        if any(
+            port_in_use.listens and port_in_use.address == port.address for port_in_use in own_ports
+        ):
             continue
         for rival in conflicting_ports(host, name, [port]):
             # A listener whose program is unknown may be the daemon itself.
@@ -70,7 +76,8 @@ def blocking_port(host: Host, name: str, wanted: Sequence[HeldPort]) -> HeldPort
 
 def _overlap(first: HeldPort, second: HeldPort) -> bool:
     """Return whether two ports conflict. An empty address stands for all addresses."""
-    return first.port == second.port and len({first.address, second.address} - {""}) <= 1
+    addresses_overlap = "" in (first.address, second.address) or first.address == second.address
+    return first.port == second.port and addresses_overlap
 
 
 def port_in_use_reason(host: Host, subject: str, rival: HeldPort, field: str) -> Reason:
@@ -97,10 +104,10 @@ def with_reserved_ports(
 
     The daemons of the next resource are planned with this view, so they cannot get the same ports.
     """
-    changed = {}
+    changed_hosts = {}
     for host_name, name in daemons:
         host = view.hosts[host_name]
-        new = (port for port in wanted if port.port not in current_ports(host, name))
-        if more := [replace(port, daemon=name, listens=False) for port in new]:
-            changed[host_name] = replace(host, held_ports=(*host.held_ports, *more))
-    return view.with_predicted_hosts(changed)
+        new_ports = (port for port in wanted if port.port not in current_ports(host, name))
+        if reservations := [replace(port, daemon=name, listens=False) for port in new_ports]:
+            changed_hosts[host_name] = replace(host, held_ports=(*host.held_ports, *reservations))
+    return view.with_predicted_hosts(changed_hosts)

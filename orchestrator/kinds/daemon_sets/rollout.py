@@ -56,18 +56,7 @@ def plan(
     ids in `wanted.restart_last` restart last. `unreachable_ids` has the ids of daemons on
     unreachable hosts.
     """
-    restart_queue = sorted(
-        (
-            member
-            for member in members
-            if member.needed_change and member.restarts and not member.is_down
-        ),
-        key=lambda member: (
-            member.serves,
-            bool(member.stop_blocker and member.stop_blocker.code in WANTED_WAITS),
-            member.daemon.id in wanted.restart_last,
-        ),
-    )
+    restart_queue = _restart_queue(wanted, members)
     restart_changes = [member.needed_change for member in restart_queue if member.needed_change]
     next_to_restart = restart_queue[0] if restart_queue else None
     harmless_changes = (
@@ -78,7 +67,7 @@ def plan(
             if member.needed_change and member not in restart_queue
         ),
     )
-    awaited = _must_serve_first(
+    awaited_daemons = _must_serve_first(
         members, restart_queue, [f"{wanted.type}.{daemon_id}" for daemon_id in unreachable_ids]
     )
     # Apply the safety gate's decision here. Otherwise the gate would later delay the whole step,
@@ -89,30 +78,48 @@ def plan(
         delays.append(gate.delay_reason([name], next_to_restart.stop_blocker))
     changes_now: tuple[DaemonChange, ...] = harmless_changes
     removals_now: tuple[DaemonChange, ...] = ()
-    may_stop_a_daemon = not (harmless_changes or awaited or delays)
+    may_stop_a_daemon = not (harmless_changes or awaited_daemons or delays)
     if may_stop_a_daemon and restart_changes:
         changes_now = (restart_changes[0],)
     elif may_stop_a_daemon:
         removals_now = tuple(removals)
-    later = tuple(
+    later_changes = tuple(
         pending.change
         for pending in (*restart_changes, *removals)
         if pending not in (*changes_now, *removals_now)
     )
     blocked = [member.outage for member in members if member.outage and not member.suspension]
     blocked += [reason for member in members for reason in member.postponed]
-    if later and awaited:
-        names = ", ".join(change.subject for change in later)
-        text = f"{wanted.owner}: the change of {names} waits for {', '.join(awaited)} to serve"
-        transient = bool(blocked) and all(reason.transient for reason in blocked)
-        blocked.append(Reason(code="RestartWaits", message=text, transient=transient))
+    if later_changes and awaited_daemons:
+        names = ", ".join(change.subject for change in later_changes)
+        text = (
+            f"{wanted.owner}: the change of {names} waits for {', '.join(awaited_daemons)} to serve"
+        )
+        is_transient = bool(blocked) and all(reason.transient for reason in blocked)
+        blocked.append(Reason(code="RestartWaits", message=text, transient=is_transient))
     return SetPlan(
         to_set_up=changes_now,
         to_remove=removals_now,
         restarts=bool(changes_now) and not harmless_changes,
-        later_changes=later,
+        later_changes=later_changes,
         blocked=tuple(dict.fromkeys((*blocked, *delays))),
     )
+
+
+def _restart_queue(wanted: DaemonSet, members: Sequence[Member]) -> list[Member]:
+    """Return the running daemons that need a restart, in the order of their restarts."""
+
+    def position(member: Member) -> tuple[bool, bool, bool]:
+        # `WANTED_WAITS` has the codes of delays that the admin has asked for.
+        waits_on_purpose = bool(member.stop_blocker and member.stop_blocker.code in WANTED_WAITS)
+        return member.serves, waits_on_purpose, member.daemon.id in wanted.restart_last
+
+    to_restart = (
+        member
+        for member in members
+        if member.needed_change and member.restarts and not member.is_down
+    )
+    return sorted(to_restart, key=position)
 
 
 def _must_serve_first(
@@ -155,11 +162,11 @@ def other_outages(facts: Facts, reported: Sequence[Reason]) -> Iterator[Reason]:
     In Kubernetes there are no such outages, because daemons are deleted with
     their resource. Only daemons that we have set up count: they have a config hash.
     """
-    for host in (host for host in facts.hosts.values() if not host.platform.has_api_server):
-        for daemon in (
-            daemon for daemon in host.daemons if daemon.not_serving and daemon.config_hash
-        ):
-            if (
-                reason := outage(host, daemon, daemon.not_serving, facts.namespace)
-            ) not in reported:
-                yield reason
+    for host in facts.hosts.values():
+        if host.platform.has_api_server:  # in Kubernetes
+            continue
+        for daemon in host.daemons:
+            if daemon.not_serving and daemon.config_hash:
+                reason = outage(host, daemon, daemon.not_serving, facts.namespace)
+                if reason not in reported:
+                    yield reason

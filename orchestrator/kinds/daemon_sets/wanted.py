@@ -95,4 +95,9 @@ def by_resource(
 
     `@derived` caches the result for as long as `facts` exists.
     """
-    return grouped(facts.daemons(kind), lambda placed: placed[1].id.rpartition(separator)[0])
+
+    def resource_name(host_and_daemon: HostAndDaemon) -> str:
+        _, daemon = host_and_daemon
+        return daemon.id.rpartition(separator)[0]
+
+    return grouped(facts.daemons(kind), resource_name)

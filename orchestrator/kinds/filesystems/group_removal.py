@@ -29,7 +29,8 @@ def plan(child: Child[GroupSpec], facts: Facts) -> ObjectPlan:
         return ObjectPlan(blocked=(groups.UNKNOWN,))
     if blockers := groups.mgr_module_blockers(child, facts):
         return ObjectPlan(blocked=blockers)
-    name, filesystem = groups.group_name(child), child.spec.filesystem_name
+    name = groups.group_name(child)
+    filesystem = child.spec.filesystem_name
     # `FORCED` is the annotation that forces the deletion of other kinds of resources.
     hint = f" ({FORCED} has no effect on groups)" if child.annotations.get(FORCED) == "true" else ""
     change = Change(
@@ -37,7 +38,9 @@ def plan(child: Child[GroupSpec], facts: Facts) -> ObjectPlan:
         subject=Subject(Noun.GROUP, name, Subject(Noun.FILESYSTEM, filesystem)),
         reason=f"it goes with its quota; a group with subvolumes stays{hint}",
     )
-    entry = {"name": name, "filesystem": filesystem, **({"hint": hint} if hint else {})}
+    entry = {"name": name, "filesystem": filesystem}
+    if hint:
+        entry["hint"] = hint
     roles = {"subvolume_groups": {"subvolume_groups_removed": [entry]}}
     if groups.record_key(child) in groups.stored_records(cluster):
         return ObjectPlan(changes=(change,), roles=roles)

@@ -51,7 +51,7 @@ class GroupStatus(Section):
 
 
 def _check_single_pinning(spec: GroupSpec) -> Iterator[Finding]:
-    chosen = [way for way, _ in spec.pinning.chosen]
+    chosen = [pin_type for pin_type, _ in spec.pinning.chosen]
     if len(chosen) > 1:
         message = f"has {' and '.join(chosen)}, and only one is possible"
         yield Finding(("pinning",), message, "keep one of them")

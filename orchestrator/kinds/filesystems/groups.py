@@ -31,7 +31,7 @@ from orchestrator.shared.stored import NEW_MARK, TAKEN_PREFIX
 KIND = "CephFilesystemSubVolumeGroup"
 CSI = "csi"
 """The group that is created together with each filesystem."""
-SPREAD = (("distributed", 1),)
+DEFAULT_PINNING = (("distributed", 1),)
 """The default for `pinning`. As in Rook, it spreads directories evenly over the active MDS."""
 UNKNOWN = Reason(
     code="SubVolumeGroupsUnknown",
@@ -57,19 +57,15 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
             if not blockers:
                 changes.append(replace(change, object=child.key))
                 entries.append(_entry_with_takeover(child, view))
-    children_outside_kubernetes = () if view.platform.has_api_server else children
+    notices: list[Reason] = []
+    if not view.platform.has_api_server:  # outside Kubernetes
+        for child in children:
+            notices += about(child.key, _ignored_field_notices(child))
     return ObjectPlan(
         changes=tuple(changes),
         roles={"subvolume_groups": {"subvolume_groups_wanted": entries}} if entries else {},
         blocked=tuple(blocked),
-        notices=(
-            *(
-                reason
-                for child in children_outside_kubernetes
-                for reason in about(child.key, _ignored_field_notices(child))
-            ),
-            *_unread_notices(children, view),
-        ),
+        notices=(*notices, *_unread_notices(children, view)),
     )
 
 
@@ -123,7 +119,7 @@ def status_fields(child: Child[GroupSpec], facts: Facts) -> Mapping[str, Any]:
     """Return the status fields that are specific to a CephFilesystemSubVolumeGroup."""
     if _stored_hash(child, facts) != module_input(child)["record"]:
         return {"info": {}}  # the pinning of the manifest is not applied yet
-    pin_type, value = (child.spec.pinning.chosen or SPREAD)[0]
+    pin_type, value = (child.spec.pinning.chosen or DEFAULT_PINNING)[0]
     return {"info": {"pinning": f"{pin_type}={value:g}"}}
 
 
@@ -138,10 +134,12 @@ def _is_edited(child: Child[GroupSpec], facts: Facts) -> bool:
 
 def _change(child: Child[GroupSpec], facts: Facts) -> Change | None:
     """Return the creation or update that the group needs, or None if it matches the manifest."""
-    name, filesystem = group_name(child), child.spec.filesystem_name
-    stored_hash, limit = _stored_hash(child, facts), _quota_text(_quota_bytes(child.spec))
+    name = group_name(child)
+    filesystem = child.spec.filesystem_name
+    stored_hash = _stored_hash(child, facts)
+    quota_text = _quota_text(_quota_bytes(child.spec))
     subject = Subject(Noun.GROUP, name, Subject(Noun.FILESYSTEM, filesystem))
-    creation = Change(action=Action.CREATE, subject=subject, reason=f"for subvolumes; {limit}")
+    creation = Change(action=Action.CREATE, subject=subject, reason=f"for subvolumes; {quota_text}")
     if not stored_hash and name != CSI:
         return replace(creation, reason=f"{creation.reason}; {takeover.if_exists_message(child)}")
     if not stored_hash:
@@ -155,15 +153,17 @@ def _change(child: Child[GroupSpec], facts: Facts) -> Change | None:
     reason = ", ".join(_differences(child.spec, group)) if group else ""
     if not reason and _is_edited(child, facts):
         entry = module_input(child)
-        reason = f"{limit}, the pinning {entry['pinning']}={entry['pinned']}"
+        reason = f"{quota_text}, the pinning {entry['pinning']}={entry['pinned']}"
     return Change(action=Action.UPDATE, subject=subject, reason=reason) if reason else None
 
 
 def _differences(spec: GroupSpec, group: SubvolumeGroup) -> Iterator[str]:
     """Describe each setting of the manifest that somebody has changed in Ceph."""
-    if _quota_bytes(spec) not in (0, group.quota):
-        yield f"{_quota_text(_quota_bytes(spec))} instead of {_quota_text(group.quota)}"
-    if _pool_name(spec) not in ("", group.pool):
+    quota = _quota_bytes(spec)
+    if quota and quota != group.quota:
+        yield f"{_quota_text(quota)} instead of {_quota_text(group.quota)}"
+    pool = _pool_name(spec)
+    if pool and pool != group.pool:
         yield f"the pool {spec.data_pool_name} instead of {group.pool or 'none'}"
     for pin_type, value in spec.pinning.chosen:
         if f"{group.pins.get(pin_type, value):g}" != f"{value:g}":
@@ -184,7 +184,8 @@ def _pool_blockers(child: Child[GroupSpec], wanted: Objects, facts: Facts) -> It
 
     Ceph would refuse the pool too, but only after it has changed the group's other settings.
     """
-    name, pool = child.spec.filesystem_name, _pool_name(child.spec)
+    name = child.spec.filesystem_name
+    pool = _pool_name(child.spec)
     if not pool:
         return
     existing = known.filesystems(facts.cluster).get(name)
@@ -237,10 +238,10 @@ def _ignored_field_notices(child: Child[GroupSpec]) -> Iterator[Reason]:
         "clusterID": child.spec.cluster_id,
         "csiMetadataRadosNamespace": child.spec.csi_metadata_rados_namespace,
     }
-    named = [f"spec.{field}" for field, value in fields.items() if value]
-    if named:
+    paths = [f"spec.{field}" for field, value in fields.items() if value]
+    if paths:
         text = (
-            f"group {group_name(child)} is made without {' and '.join(named)}: no effect on hosts"
+            f"group {group_name(child)} is made without {' and '.join(paths)}: no effect on hosts"
         )
         yield Reason(code="FilesystemIncomplete", message=text)
 
@@ -271,7 +272,7 @@ def module_input(child: Child[GroupSpec]) -> dict[str, Any]:
     `pinning` is the pin type and `pinned` its value. `record` is the hash of the settings.
     """
     spec = child.spec
-    pin_type, value = (spec.pinning.chosen or SPREAD)[0]
+    pin_type, value = (spec.pinning.chosen or DEFAULT_PINNING)[0]
     settings = {
         "filesystem": spec.filesystem_name,
         "name": group_name(child),

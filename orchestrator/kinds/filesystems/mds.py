@@ -66,8 +66,9 @@ class Daemons:
     def wanted_ids(self) -> tuple[str, ...]:
         """The ids of the wanted MDS: all adopted ones, then as many of our own as are needed."""
         count = self.spec.metadata_server.daemons
-        own_ids = (f"{self.name}-{names.daemon_letter(index)}" for index in range(count))
-        return tuple(dict.fromkeys((*self.adopted, *own_ids)))[: max(count, len(self.adopted))]
+        generated_ids = (f"{self.name}-{names.daemon_letter(index)}" for index in range(count))
+        unique_ids = tuple(dict.fromkeys((*self.adopted, *generated_ids)))
+        return unique_ids[: max(count, len(self.adopted))]
 
     @cached_property
     def existing(self) -> Mapping[str, tuple[Host, Daemon]]:
@@ -133,8 +134,8 @@ class Daemons:
 
     @property
     def limits(self) -> DaemonResources:
-        given = self.spec.metadata_server.resources
-        return resources.read(given.limits, given.requests)
+        wanted_resources = self.spec.metadata_server.resources
+        return resources.read(wanted_resources.limits, wanted_resources.requests)
 
     def _entry(self, daemon_id: str) -> dict[str, Any]:
         """Return the input of the Ansible role for one MDS: its id, config hash and limits."""
@@ -164,13 +165,17 @@ class Daemons:
         upgrade = self.view.upgrade
         if upgrade is None:
             return False
-        placed = self.existing.values()
-        versions = {mds.version for _, mds in placed if mds.version}
-        has_unseen_old_mds = any(
+        existing_daemons = self.existing.values()
+        versions = {mds.version for _, mds in existing_daemons if mds.version}
+        has_unreachable_old_mds = any(
             part.unseen for part in upgrade.parts if part.type is DaemonType.MDS
         )
-        mixed = len(versions) > 1 or (has_unseen_old_mds and upgrade.target in versions)
-        return mixed or any(self.view.directive(host, mds).upgrade_to for host, mds in placed)
+        has_mixed_versions = len(versions) > 1 or (
+            has_unreachable_old_mds and upgrade.target in versions
+        )
+        return has_mixed_versions or any(
+            self.view.directive(host, mds).upgrade_to for host, mds in existing_daemons
+        )
 
     def settings(self) -> Iterator[tuple[str, str, str]]:
         """Yield (section, name, value) for each Ceph option that the filesystem's MDS need."""
@@ -198,26 +203,26 @@ class Daemons:
         `entities` has the names of these daemons, such as `mds.files-a`.
         """
         for option in self.view.cluster.config if self.view.cluster else ():
-            if option.section in entities and belongs_to_filesystem(
-                self.name, option.section.partition(".")[2]
-            ):
+            daemon_id = option.section.partition(".")[2]
+            if option.section in entities and belongs_to_filesystem(self.name, daemon_id):
                 yield {"section": option.section, "name": option.name}
 
     def _cache_limit_bytes(self) -> int:
-        server, given = self.spec.metadata_server, self.limits
-        if given.memory_limit:
+        server = self.spec.metadata_server
+        limits = self.limits
+        if limits.memory_limit:
             share = server.cache_memory_limit_factor
-            return int(given.memory_limit * (LIMIT_SHARE if share is None else share))
+            return int(limits.memory_limit * (LIMIT_SHARE if share is None else share))
         share = server.cache_memory_request_factor
-        return int(given.memory_request * (REQUEST_SHARE if share is None else share))
+        return int(limits.memory_request * (REQUEST_SHARE if share is None else share))
 
     def notices(self) -> Iterator[Reason]:
         """Warn about MDS daemons that have no host, share a host, or have no standby."""
         if unplaced_count := self.plan.unplaced_count:
             text = (
                 f"filesystem {self.name} wants {len(self.wanted_ids)} MDS, and {unplaced_count} of "
+                "them cannot be placed; add hosts, or lower metadataServer.activeCount"
             )
-            text += "them cannot be placed; add hosts, or lower metadataServer.activeCount"
             yield Reason(code="MdsPlacement", message=text)
             yield from self.plan.rejected_host_reasons
         hosts = [host.name for host, _ in self.existing.values()]

@@ -45,7 +45,8 @@ def plan(child: Filesystem, wanted: Objects, facts: Facts) -> ObjectPlan:
 
     The filesystem must exist already, or this run must create it.
     """
-    section, target = child.spec.mirroring, target_of(child)
+    section = child.spec.mirroring
+    target = target_of(child)
     if section and section.enabled:
         return _turn_on(child, section, wanted, facts)
     explicitly_disabled = section is not None and "enabled" in section.model_fields_set
@@ -63,7 +64,8 @@ def plan(child: Filesystem, wanted: Objects, facts: Facts) -> ObjectPlan:
 def _turn_on(
     child: Filesystem, section: FilesystemMirroring, wanted: Objects, facts: Facts
 ) -> ObjectPlan:
-    target, schedules = target_of(child), snapshots.schedules(section)
+    target = target_of(child)
+    schedules = snapshots.schedules(section)
     modules = ("mirroring", "snap_schedule") if schedules else ("mirroring",)
     if problems := (*_directory_problems(child), *_module_problems(modules, wanted, facts)):
         texts = (f"the {target.subject} is not changed: {problem}" for problem in problems)
@@ -105,14 +107,12 @@ def _idle_notices(child: Filesystem, facts: Facts) -> Iterator[Reason]:
     """
     target = target_of(child)
     daemons = target.state(facts).daemons
-    mirrored = (
-        filesystem
-        for daemon in daemons
-        for filesystem in daemon.get("filesystems", ())
-        if filesystem["name"] == target.name
+    filesystems = (filesystem for daemon in daemons for filesystem in daemon.get("filesystems", ()))
+    has_mirrored_directories = any(
+        filesystem["name"] == target.name and filesystem.get("directory_count")
+        for filesystem in filesystems
     )
-    by_hand = any(filesystem.get("directory_count") for filesystem in mirrored)
-    if peers.secret_names(child) and not _directories(child) and not by_hand:
+    if peers.secret_names(child) and not _directories(child) and not has_mirrored_directories:
         text = f"the {target.subject} has no directory to copy. Name them in {DIRECTORIES}"
         yield Reason(code="FilesystemIncomplete", message=text)
 
@@ -159,17 +159,17 @@ def peer_access(child: Filesystem, wanted: Objects, facts: Facts) -> Access:
 
 def poll_seconds(child: Filesystem) -> float | None:
     """Return how often to refresh the mirroring status, or None if it is not polled."""
-    on = child.spec.mirroring and child.spec.mirroring.enabled
-    return reported.poll_seconds(child.spec.status_check.mirror) if on else None
+    is_enabled = child.spec.mirroring is not None and child.spec.mirroring.enabled
+    return reported.poll_seconds(child.spec.status_check.mirror) if is_enabled else None
 
 
 def status_fields(child: Filesystem, facts: Facts) -> dict[str, Any]:
-    disabled = child.spec.status_check.mirror.disabled
-    name = {"fsMirrorBootstrapPeerSecretName": tokens.secret_name(child)}
-    return {
-        **({} if disabled else reported.filesystem_status_fields(target_of(child), facts)),
-        **({"info": name} if tokens.has_secret(child, facts) else {}),
-    }
+    fields: dict[str, Any] = {}
+    if not child.spec.status_check.mirror.disabled:
+        fields |= reported.filesystem_status_fields(target_of(child), facts)
+    if tokens.has_secret(child, facts):
+        fields["info"] = {"fsMirrorBootstrapPeerSecretName": tokens.secret_name(child)}
+    return fields
 
 
 def replication(child: Filesystem, facts: Facts) -> Iterator[Replication]:

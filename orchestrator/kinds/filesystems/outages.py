@@ -14,6 +14,7 @@ def offline_blockers(filesystem: Filesystem) -> Iterator[Reason]:
     Ceph's repair tools need an offline filesystem. An MDS that joins during a repair would damage
     it.
     """
+    # `reopened_by` has the arguments of `ceph fs set` that would bring it online again.
     for setting in filesystem.reopened_by:
         text = (
             f"filesystem {filesystem.name} was closed by hand, so it does not serve, or will not "

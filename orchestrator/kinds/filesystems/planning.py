@@ -57,53 +57,47 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     plannable = [
         filesystem for filesystem in filesystems if filesystem.is_ours or not filesystem.is_blocked
     ]
-    combined = ObjectPlan(
-        changes=(
-            *(
-                change
-                for filesystem in plannable
-                for change in about(filesystem.key, filesystem.pool_plan.changes)
-            ),
-            *(
-                change
-                for filesystem in plannable
-                for change in about(filesystem.key, filesystem.changes)
-            ),
-        ),
+    combined = _combine(filesystems, plannable)
+    mirroring_plans = [
+        mirroring.plan(child, wanted, view).about(child.key)
+        for child, filesystem in zip(children, filesystems, strict=True)
+        if not filesystem.is_blocked
+    ]
+    return join((combined, *mirroring_plans))
+
+
+def _combine(
+    filesystems: list["_ComparedFilesystem"], plannable: list["_ComparedFilesystem"]
+) -> ObjectPlan:
+    """Build one plan with the work of the `plannable` filesystems, and the messages of all."""
+    pool_changes: list[Change] = []
+    other_changes: list[Change] = []
+    postponed: list[Change] = []
+    for filesystem in plannable:
+        pool_changes += about(filesystem.key, filesystem.pool_plan.changes)
+        other_changes += about(filesystem.key, filesystem.changes)
+        postponed += about(filesystem.key, filesystem.mds.plan.later_changes)
+    blocked: list[Reason] = []
+    notices: list[Reason] = []
+    for filesystem in filesystems:
+        blocked += about(
+            filesystem.key,
+            filesystem.pool_plan.blocked,
+            filesystem.blocked,
+            filesystem.mds.plan.blocked,
+        )
+        notices += about(filesystem.key, filesystem.notices)
+    return ObjectPlan(
+        changes=(*pool_changes, *other_changes),
         roles=_roles(plannable),
         hosts=host_variables(
             mds_daemons=(mds for filesystem in plannable for mds in filesystem.mds_to_set_up),
             mds_removed=(mds for filesystem in plannable for mds in filesystem.mds_to_remove),
         ),
-        postponed=tuple(
-            change
-            for filesystem in plannable
-            for change in about(filesystem.key, filesystem.mds.plan.later_changes)
-        ),
+        postponed=tuple(postponed),
         placement_groups=sum(filesystem.pool_plan.placement_groups for filesystem in plannable),
-        blocked=tuple(
-            reason
-            for filesystem in filesystems
-            for reason in about(
-                filesystem.key,
-                filesystem.pool_plan.blocked,
-                filesystem.blocked,
-                filesystem.mds.plan.blocked,
-            )
-        ),
-        notices=tuple(
-            reason
-            for filesystem in filesystems
-            for reason in about(filesystem.key, filesystem.notices)
-        ),
-    )
-    usable = (
-        child
-        for child, filesystem in zip(children, filesystems, strict=True)
-        if not filesystem.is_blocked
-    )
-    return join(
-        (combined, *(mirroring.plan(child, wanted, view).about(child.key) for child in usable))
+        blocked=tuple(blocked),
+        notices=tuple(notices),
     )
 
 
@@ -173,8 +167,10 @@ class _ComparedFilesystem:
     """
 
     def __init__(self, child: Child[FilesystemSpec], wanted: Objects, view: View) -> None:
-        self.name, self.spec = child.key.name, child.spec
-        self.key, self.subject = child.key, Subject(Noun.FILESYSTEM, self.name)
+        self.name = child.key.name
+        self.spec = child.spec
+        self.key = child.key
+        self.subject = Subject(Noun.FILESYSTEM, self.name)
         self.pools = wanted_pools(self.name, self.spec, take_over=takeover.is_allowed(child))
         self.existing = known.filesystems(view.cluster).get(self.name)
         self.is_ours = bool(
@@ -249,9 +245,8 @@ class _ComparedFilesystem:
 
         This is needed if the run starts MDS pods, or restarts an MDS on a host.
         """
-        return bool(self.mds_to_set_up) and (
-            self.in_pods or (self.mds.plan.restarts and not self.is_blocked)
-        )
+        restarts_on_host = self.mds.plan.restarts and not self.is_blocked
+        return bool(self.mds_to_set_up) and (self.in_pods or restarts_on_host)
 
     @property
     def blocked(self) -> tuple[Reason, ...]:
@@ -297,7 +292,8 @@ class _ComparedFilesystem:
         yield from (removal.change for removal in self.mds_to_remove)
 
     def _differences(self) -> Iterator[Change]:
-        subject, existing = self.subject, self.existing
+        subject = self.subject
+        existing = self.existing
         if existing is None:
             reason = f"on the pools {', '.join(pool.name for pool in self.pools)}"
             yield Change(action=Action.CREATE, subject=subject, reason=reason)
@@ -310,7 +306,8 @@ class _ComparedFilesystem:
             yield Change(action=Action.START, subject=subject, reason=reason)
 
     def _setting_changes(self, existing: Filesystem, *settings: str) -> Iterator[Change]:
-        subject, module_input = self.subject, self.module_input
+        subject = self.subject
+        module_input = self.module_input
         for pool in module_input["data_pools"]:
             if pool not in existing.data_pools:
                 reason = "it is one of its dataPools"
@@ -376,10 +373,9 @@ def _metadata_pool_notices(
 ) -> Iterator[Reason]:
     if existing and wanted and existing.metadata_pool != wanted[0].name:
         text = (
-            f"filesystem {name} keeps its metadata in the "
-            f"pool {existing.metadata_pool}, and not in "
+            f"filesystem {name} keeps its metadata in the pool {existing.metadata_pool}, and not "
+            f"in {wanted[0].name}: Ceph cannot move it to another pool"
         )
-        text += f"{wanted[0].name}: Ceph cannot move it to another pool"
         yield Reason(code="FilesystemDiffers", message=text)
 
 

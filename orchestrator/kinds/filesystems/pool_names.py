@@ -52,11 +52,9 @@ class PoolNameComparison:
             self.only_in_manifest = [pool for pool in wanted_names[1:] if pool not in attached]
         self._first_data_pool = attached[0] if attached else ""
         # Without a new name there was no rename: the user has dropped these from the manifest.
-        self._dropped = (
-            []
-            if self.only_in_manifest
-            else [pool for pool in self.only_in_ceph if pool in managed_names]
-        )
+        self._dropped: list[str] = []
+        if not self.only_in_manifest:
+            self._dropped = [pool for pool in self.only_in_ceph if pool in managed_names]
         self._skipped = set(self.only_in_manifest)
         if filesystem and wanted_names and filesystem.metadata_pool != wanted_names[0]:
             self._skipped.add(wanted_names[0])  # Ceph cannot move the metadata to another pool
@@ -121,26 +119,25 @@ def refuse_if_reordered(
         if name in by_name
     ]
     # For each entry, the existing numbered pools whose settings equal those of the entry.
-    matching_pools = {
-        entry.name: {
+    matching_pools: dict[str, set[str]] = {}
+    for entry in wanted:
+        matching_pools[entry.name] = {
             pool.name
             for pool in numbered_pools
             if not any(differences(resolve(entry, pool, cluster, root), pool, cluster))
         }
-        for entry in wanted
-    }
     named = {
         entry.name for entry in wanted if isinstance(entry.spec, NamedPool) and entry.spec.name
     }
     # The pools that clearly belong to an entry: by name, or by both position and settings.
-    certain = named | {name for name, pools in matching_pools.items() if name in pools}
+    identified = named | {name for name, pools in matching_pools.items() if name in pools}
     for name, pools in matching_pools.items():
-        if name not in certain and pools - certain:
+        if name not in identified and pools - identified:
             text = (
                 f"filesystem {filesystem.name}: "
                 f"the entry of dataPools for {name} describes the pool "
-                f"{min(pools - certain)}. A pool without a name is known by its position. Restore "
-                "the order, or give each entry the name of the pool that it means"
+                f"{min(pools - identified)}. A pool without a name is known by its position. "
+                "Restore the order, or give each entry the name of the pool that it means"
             )
             return (Reason(code="FilesystemPoolsReordered", message=text),)
     return ()

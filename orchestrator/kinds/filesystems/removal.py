@@ -59,14 +59,10 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
         "name": name if storage or existing else "",
         "preserve": is_preserved,
         "pools": [subject.name for subject in storage if subject.noun is Noun.POOL],
-        # If we have set up mirroring, the role turns it off first.
-        **(
-            {"mirrored": True}
-            if storage and mirroring.target_of(child).stored_settings(facts)
-            else {}
-        ),
-        **_mds_leftovers(name, facts, cluster),
     }
+    if storage and mirroring.target_of(child).stored_settings(facts):
+        role_input["mirrored"] = True  # we have set up mirroring, so the role turns it off first
+    role_input |= _mds_leftovers(name, facts, cluster)
     entities = (*role_input["users"], *(option["section"] for option in role_input["settings"]))
     # The plan shows each MDS user and config section as a generic `Noun.PART`.
     daemons = (Subject(DaemonType.MDS, daemon["id"]) for daemon in role_input["mds"])
@@ -75,18 +71,24 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
         Change(action=Action.REMOVE, subject=subject, reason=_reason(subject, child, cluster))
         for subject in dict.fromkeys(subjects)
     )
-    mds_hosts: dict[HostName, dict[str, Any]] = {}  # the role runs there, without extra variables
-    if changes and not facts.platform.places_daemons:  # outside Kubernetes
-        for host, daemon in facts.daemons(DaemonType.MDS):
-            if mds.belongs_to_filesystem(name, daemon.id):
-                mds_hosts[host.name] = {}
     return ObjectPlan(
         changes=changes,
         # The role checks the filesystem first. If that check fails, it explains skipped changes.
         checked=mirroring.target_of(child).subject.lineage,
         roles={ROLE: {VARIABLE: [role_input]}} if changes else {},
-        hosts=mds_hosts,
+        hosts=_mds_hosts(name, facts) if changes else {},
     )
+
+
+def _mds_hosts(filesystem: str, facts: Facts) -> dict[HostName, dict[str, Any]]:
+    """Return the hosts on which the role must remove an MDS. They need no extra variables."""
+    if facts.platform.places_daemons:  # in Kubernetes
+        return {}
+    return {
+        host.name: {}
+        for host, daemon in facts.daemons(DaemonType.MDS)
+        if mds.belongs_to_filesystem(filesystem, daemon.id)
+    }
 
 
 def _leave_in_ceph(filesystem: Filesystem, facts: Facts, cluster: Cluster) -> ObjectPlan:
@@ -96,9 +98,7 @@ def _leave_in_ceph(filesystem: Filesystem, facts: Facts, cluster: Cluster) -> Ob
     the resource.
     """
     name = filesystem.name
-    if (
-        cluster.creation_markers is None
-    ):  # our markers of the resources that we created could not be read
+    if cluster.creation_markers is None:  # the markers of what we created could not be read
         return ObjectPlan(blocked=(planning.UNKNOWN,))
     if filesystem.ranks and not filesystem.active and _mds_leftovers(name, facts, cluster)["mds"]:
         text = f"filesystem {name} has no active MDS, which could tell whether it has subvolumes"
@@ -167,12 +167,9 @@ def _storage_to_delete(
     for pool in list_our_pools(planning.KIND, name, cluster):
         hides_no_data = pool.name in _pools(existing) or owners.is_disposable(pool, cluster)
         other_filesystems = _filesystems_by_pool(cluster).get(pool.name, set()) - {name}
-        if (
-            hides_no_data
-            and pool.name in candidate_names
-            and not other_filesystems
-            and set(pool.applications) <= {planning.APPLICATION}
-        ):
+        is_only_for_cephfs = set(pool.applications) <= {planning.APPLICATION}
+        has_no_other_use = is_only_for_cephfs and not other_filesystems
+        if hides_no_data and pool.name in candidate_names and has_no_other_use:
             yield Subject(Noun.POOL, pool.name)
 
 

@@ -71,7 +71,9 @@ def _warn_unnamed_pools(spec: FilesystemSpec) -> Iterator[Finding]:
     An unnamed pool is named after its list index, such as `data1`. Its name therefore changes if
     the user removes an earlier entry.
     """
-    for index, pool in enumerate(spec.data_pools if len(spec.data_pools) > 1 else ()):
+    if len(spec.data_pools) <= 1:
+        return
+    for index, pool in enumerate(spec.data_pools):
         if not pool.name:
             message = "is missing: the pool is named by its place in the list"
             remedy = "add a name before you remove or move a pool"
@@ -90,7 +92,7 @@ def _check_schedules(spec: FilesystemSpec) -> Iterator[Finding]:
 
 def _warn_mirroring(spec: FilesystemSpec) -> Iterator[Finding]:
     section = spec.mirroring or FilesystemMirroring()
-    peer_secret_names = section.peers and section.peers.secret_names
+    peer_secret_names = section.peers.secret_names if section.peers else ()
     if not section.enabled and (peer_secret_names or section.snapshot_schedules):
         yield Finding(("mirroring",), "has no effect, as it is not enabled", "add enabled: true")
     if not section.enabled and spec.status_check != StatusCheck():
@@ -103,18 +105,18 @@ def _warn_mirroring(spec: FilesystemSpec) -> Iterator[Finding]:
             yield Finding(path, message, "add one to snapshotSchedules", retention.path or "/")
 
 
-_POOLS = ("metadataPool.**", "dataPools.**")
+_POOL_FIELDS = ("metadataPool.**", "dataPools.**")
 # The second argument of a Rule names the fields that its check reads; `**` covers all nested ones.
 # The check is skipped if one of these fields is invalid.
 REFUSALS: tuple[Rule[FilesystemSpec], ...] = (
-    Rule(_check_pools, _POOLS),
-    Rule(_check_replicated_pools, _POOLS),
+    Rule(_check_pools, _POOL_FIELDS),
+    Rule(_check_replicated_pools, _POOL_FIELDS),
     Rule(_check_resources, ("metadataServer.resources.**",)),
-    Rule(_check_pool_names, (*_POOLS, "preservePoolNames")),
+    Rule(_check_pool_names, (*_POOL_FIELDS, "preservePoolNames")),
     Rule(_check_schedules, ("mirroring.**",)),
 )
 WARNINGS: tuple[Rule[FilesystemSpec], ...] = (
     Rule(_warn_unnamed_pools),
     Rule(_warn_mirroring),
-    Rule(_pool_warnings, _POOLS),
+    Rule(_pool_warnings, _POOL_FIELDS),
 )

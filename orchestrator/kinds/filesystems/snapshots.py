@@ -21,7 +21,9 @@ def schedules(section: FilesystemMirroring) -> list[dict[str, str]]:
         for schedule in section.snapshot_schedules
         if schedule.interval
     )
-    return [{"path": path, "interval": every, "start": start} for path, every, start in distinct]
+    return [
+        {"path": path, "interval": interval, "start": start} for path, interval, start in distinct
+    ]
 
 
 def retention(section: FilesystemMirroring) -> list[dict[str, Any]]:

@@ -3,8 +3,7 @@
 To move a daemon, we first start a second daemon with the same id on the new host. This
 works because two mirror daemons may use the same key at the same time.
 
-It is empty for a foreign daemon, which somebody else has set up. `hash_with_settings(...)` computes
-such a hash.
+A daemon's `config_hash` is empty for a foreign daemon, which somebody else has set up.
 
 `kind.about` has the fixed properties of a daemon type, such as the names of its program and of its
 entry in Ceph's service map.
@@ -86,15 +85,17 @@ def _host_entry(kind: DaemonType, spec: MirrorSpec, daemon_id: str) -> dict[str,
 
 def plan_pods(kind: DaemonType, child: Child[MirrorSpec], view: View) -> SetPlan:
     """Plan one Deployment whose replicas share a key, as in Rook."""
-    ids = daemon_ids(kind, 1)
-    # The 0 is the number of daemons that must keep running while nodes are drained.
-    owner = {**pod_daemons.describe_owner(child, child.spec, 0), "replicas": child.spec.daemons}
+    ids = daemon_ids(kind, count=1)
+    owner = {
+        **pod_daemons.describe_owner(child, child.spec, min_available=0),
+        "replicas": child.spec.daemons,
+    }
     wanted = DaemonSet(
         type=kind,
         owner=f"{child.key.kind} {child.key.name}",
         count=1,
         ids=ids,
-        existing=[placed for placed in view.daemons(kind) if placed[1].id in ids],
+        existing=[(host, daemon) for host, daemon in view.daemons(kind) if daemon.id in ids],
         role_input=partial(pod_daemons.describe_daemon, kind, object=owner),
         creation_reason=f"{child.spec.daemons} wanted",
         why_not_working=partial(_why_not_working, view),

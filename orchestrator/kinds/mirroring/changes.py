@@ -31,14 +31,15 @@ UNKNOWN = Reason(
 
 Entry = Mapping[str, Any]
 
-_ITEMS: Mapping[str, tuple[Callable[[Any], str], str]] = {
+
+def _schedule_label(schedule: Mapping[str, str]) -> str:
+    parts = ("schedule", schedule["interval"], schedule["start"], schedule["path"])
+    return " ".join(part for part in parts if part)
+
+
+_ITEM_TEXTS: Mapping[str, tuple[Callable[[Any], str], str]] = {
     "directories": (lambda path: f"directory {path}", "its files and snapshots stay"),
-    "schedules": (
-        lambda schedule: " ".join(
-            filter(None, ("schedule", schedule["interval"], schedule["start"], schedule["path"]))
-        ),
-        "its snapshots stay",
-    ),
+    "schedules": (_schedule_label, "its snapshots stay"),
     "retention": (
         lambda rule: f"retention {rule['count']}{rule['period']} {rule['path']}",
         "it no longer keeps any snapshot",
@@ -61,7 +62,7 @@ def turn_on(target: Target, entry: Entry, facts: Facts) -> ObjectPlan:
     blockers = failed_modules.blocking_reasons(facts, "rbd_support", purpose)
     if blockers and target.kind == POOL and entry.get("schedules"):
         return ObjectPlan(blocked=blockers)
-    if _interrupts(target.stored_settings(facts), entry):
+    if _interrupts_mirroring(target.stored_settings(facts), entry):
         image_blockers = _mirrored_image_blockers(target, facts)
         if image_blockers:
             return ObjectPlan(blocked=image_blockers)
@@ -119,7 +120,7 @@ def _plan_role(target: Target, entry: Entry, changes: tuple[Change, ...]) -> Obj
     return ObjectPlan(changes=changes, roles=roles) if changes else ObjectPlan()
 
 
-def _interrupts(record: MirroringRecord, entry: Entry) -> bool:
+def _interrupts_mirroring(record: MirroringRecord, entry: Entry) -> bool:
     """Return whether changing the settings from `record` to `entry` interrupts image mirroring."""
     if record.mode in {None, "init-only"} or "mode" not in entry:
         return False
@@ -141,7 +142,9 @@ def _mirrored_image_blockers(target: Target, facts: Facts) -> tuple[Reason, ...]
 
 
 def _setting_changes(target: Target, entry: Entry, facts: Facts) -> Iterator[Change]:
-    record, state, subject = target.stored_settings(facts), target.state(facts), target.subject
+    record = target.stored_settings(facts)
+    state = target.state(facts)
+    subject = target.subject
     if not record:
         how = f"in mode {entry['mode']}" if target.kind == POOL else "for snapshots of directories"
         takeover_note = "and changed" if entry.get("take_over") else "only if its settings agree"
@@ -169,7 +172,7 @@ def _item_changes(target: Target, entry: Entry, facts: Facts) -> Iterator[Change
         "schedules": record.schedules,
         "retention": record.retention,
     }
-    for field_name, (label, consequence) in _ITEMS.items():
+    for field_name, (label, consequence) in _ITEM_TEXTS.items():
         old, new = stored[field_name], entry.get(field_name, ())
         for setting in old:
             if setting not in new:

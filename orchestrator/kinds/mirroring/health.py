@@ -25,13 +25,13 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.names import ObjectKey
 
 _IDLE_MINUTES = 30
-_AFTER_FAILOVER = (
+_FAILOVER_WARNING = (
     "But if the peer has taken over, that would overwrite its files: take it out of "
     "mirroring.peers instead"
 )
-_RESTART = "restart cephfs-mirror here"
+_RESTART_ADVICE = "restart cephfs-mirror here"
 """A restart is needed because cephfs-mirror can keep failing on a snapshot that the peer lost."""
-_UNDER_WAY = frozenset({"syncing", "starting_replay", "stopping_replay"})
+_SYNCING_STATES = frozenset({"syncing", "starting_replay", "stopping_replay"})
 
 
 class _Result(NamedTuple):
@@ -40,30 +40,31 @@ class _Result(NamedTuple):
     code: str = ""
 
 
-_FINE = _Result(Health.OK)
+_HEALTHY = _Result(Health.OK)
 _LOST_PEER = _Result(Health.STUCK, "Ceph has lost a peer. The next run imports its token again")
 
 
 def image_replication(owner: ObjectKey, target: Target, facts: Facts) -> Iterator[Replication]:
     """Yield the health of a pool or namespace, unless it has no peer and no mirrored image."""
     pool_target = Target(POOL, target.name)
-    state, pool = target.state(facts), pool_target.state(facts)
-    has_peer = pool.info.get("peers") or pool_target.stored_settings(facts).peers
+    state = target.state(facts)
+    pool_state = pool_target.state(facts)
+    has_peer = pool_state.info.get("peers") or pool_target.stored_settings(facts).peers
     if target.stored_settings(facts) and (has_peer or state.images or state.error):
         times = (group.copied for group in state.copies.groups)
-        yield _worst(owner, target.parent_subject, _image_results(target, state, pool), times)
+        yield _worst(owner, target.parent_subject, _image_results(target, state, pool_state), times)
 
 
-def _image_results(target: Target, state: Mirrored, pool: Mirrored) -> Iterator[_Result]:
-    if error := state.error or pool.error:
+def _image_results(target: Target, state: Mirrored, pool_state: Mirrored) -> Iterator[_Result]:
+    if error := state.error or pool_state.error:
         yield _Result(Health.UNKNOWN, error)
         return
-    if pool.lost_peers:
+    if pool_state.lost_peers:
         yield _LOST_PEER
-    if not pool.info.get("peers"):
+    if not pool_state.info.get("peers"):
         yield _Result(Health.STUCK, "it has no peer. Name one in mirroring.peers of the pool")
     peer_reports = any(group.there != "down" for group in state.copies.groups)
-    for answer in (*pool.peers.values(), state.copies):
+    for answer in (*pool_state.peers.values(), state.copies):
         # If the peer's daemon reports to us, the link works: only the host that ran the query
         # cannot reach the peer.
         if not (answer.problem == "unreachable" and peer_reports):
@@ -81,13 +82,14 @@ def _group_health(group: ImageGroup, details: str, *, peer_reports: bool) -> _Re
 
     rbd-mirror reports its primary image as `stopped`, and `unknown` if no image is primary.
     """
-    states, image = {group.here, group.there}, f"the image {group.name}"
+    states = {group.here, group.there}
+    image = f"the image {group.name}"
     if "error" in states:
         why = f"{image} fails ({group.error}). {details}"
         return _Result(Health.STUCK, why, code="MirroringFails")
     if "replaying" in states:
-        return _FINE if group.copied else _Result(Health.SYNCING, "images are being copied")
-    if states & _UNDER_WAY or (group.there == "down" and peer_reports):
+        return _HEALTHY if group.copied else _Result(Health.SYNCING, "images are being copied")
+    if states & _SYNCING_STATES or (group.there == "down" and peer_reports):
         return _Result(Health.SYNCING, "images are being copied")
     why = {
         ("stopped", "stopped"): f"{image} is primary in both clusters. Demote and resync one",
@@ -99,16 +101,18 @@ def _group_health(group: ImageGroup, details: str, *, peer_reports: bool) -> _Re
 
 def directory_replication(owner: ObjectKey, target: Target, facts: Facts) -> Iterator[Replication]:
     """Yield the health of each mirrored directory. Only the source cluster can list them."""
-    state, record = target.state(facts), target.stored_settings(facts)
+    state = target.state(facts)
+    record = target.stored_settings(facts)
     if not (record.peers or (record and state.peers)):
         return
     for path in sorted({*state.directories, *record.directories}):
-        times = (
-            next((copy.copied for copy in peer.directories if copy.path == path), "")
-            for peer in state.peers.values()
-        )
+        times = (_last_copy_time(path, peer) for peer in state.peers.values())
         results = _directory_results(target.name, path, state)
         yield _worst(owner, f"directory {path} of {target.parent_subject}", results, times)
+
+
+def _last_copy_time(path: str, peer: Copies) -> str:
+    return next((copy.copied for copy in peer.directories if copy.path == path), "")
 
 
 def _directory_results(filesystem: str, path: str, state: Mirrored) -> Iterator[_Result]:
@@ -127,7 +131,7 @@ def _directory_results(filesystem: str, path: str, state: Mirrored) -> Iterator[
             )
             yield _Result(Health.STUCK, f"{peer.message}. {remedy}")
         if peer.problem == "refused":
-            yield _Result(Health.STUCK, f"{peer.message}. {_AFTER_FAILOVER}")
+            yield _Result(Health.STUCK, f"{peer.message}. {_FAILOVER_WARNING}")
         yield _answer_health(peer)
         yield _directory_copy_health(path, peer, state.checked, fails=_has_failures(uuid, state))
     if not state.daemons:
@@ -146,15 +150,17 @@ def _directory_copy_health(path: str, peer: Copies, checked: str, *, fails: bool
     """
     copy = next((copy for copy in peer.directories if copy.path == path), None)
     if copy is None:
-        return _FINE
+        return _HEALTHY
     if copy.foreign:
         why = f"the peer has a snapshot of its own, {copy.foreign}"
-        return _Result(Health.STUCK, f"{why}. Remove it there, and {_RESTART}. {_AFTER_FAILOVER}")
+        return _Result(
+            Health.STUCK, f"{why}. Remove it there, and {_RESTART_ADVICE}. {_FAILOVER_WARNING}"
+        )
     if not copy.waiting:
-        return _FINE if copy.copied else _Result(Health.SYNCING, "it has no snapshot yet")
+        return _HEALTHY if copy.copied else _Result(Health.SYNCING, "it has no snapshot yet")
     if fails:
         why = "a snapshot waits, and cephfs-mirror fails"
-        return _Result(Health.STUCK, f"{why}. See its log, mend the cause, and {_RESTART}")
+        return _Result(Health.STUCK, f"{why}. See its log, mend the cause, and {_RESTART_ADVICE}")
     # A directory may be queued behind others, so progress in any of them counts.
     last_progress = max(copy.waiting, *(other.written for other in peer.directories))
     idle = datetime.fromisoformat(checked) - datetime.fromisoformat(last_progress)
@@ -165,26 +171,27 @@ def _directory_copy_health(path: str, peer: Copies, checked: str, *, fails: bool
 
 
 def _has_failures(uuid: str, state: Mirrored) -> bool:
-    counts = (
-        peer.get("stats") or {}
-        for daemon in state.daemons
-        for filesystem in daemon.get("filesystems", ())
-        for peer in filesystem.get("peers", ())
-        if peer.get("uuid") == uuid
-    )
-    return any(count.get("failure_count", 0) > count.get("recovery_count", 0) for count in counts)
+    for daemon in state.daemons:
+        for filesystem in daemon.get("filesystems", ()):
+            for peer in filesystem.get("peers", ()):
+                if peer.get("uuid") != uuid:
+                    continue
+                stats = peer.get("stats") or {}
+                if stats.get("failure_count", 0) > stats.get("recovery_count", 0):
+                    return True
+    return False
 
 
 def _answer_health(answer: Copies) -> _Result:
     health = Health.UNKNOWN if answer.problem == "silent" else Health.STUCK
-    return _Result(health, answer.message) if answer.problem else _FINE
+    return _Result(health, answer.message) if answer.problem else _HEALTHY
 
 
 def _worst(
     owner: ObjectKey, subject: str, results: Iterable[_Result], times: Iterable[str]
 ) -> Replication:
     """Return the worst result, with the oldest copy time. An unknown time counts as the oldest."""
-    health, why, code = max(results, key=lambda result: result.health.rank, default=_FINE)
+    health, why, code = max(results, key=lambda result: result.health.rank, default=_HEALTHY)
     oldest = min(times, default="")
     return Replication(
         object=owner, subject=subject, health=health, last_copy=oldest, why=why, code=code

@@ -21,7 +21,8 @@ def plan(wanted: Objects, facts: Facts, *, needed: bool) -> ObjectPlan:
     `needed` is true if this run sets up mirroring for a pool. The run then creates the user if it
     is missing. The `roles` of the result map each Ansible role that must run to its variables.
     """
-    policy, cluster = wanted.cluster.spec.security.cephx.rbd_mirror_peer, facts.cluster
+    policy = wanted.cluster.spec.security.cephx.rbd_mirror_peer
+    cluster = facts.cluster
     generation = key_generations.wanted_generation(policy)
     key_type_variables = {"mirroring_peer_key_type": policy.key_type or ""}
     roles_with_generation = {

@@ -79,7 +79,7 @@ def daemon_reasons(child: Child[Any], wanted: Objects, facts: Facts) -> Iterator
     ]
     for name in daemon_secrets(child):
         if not _digest(name, facts):
-            yield _missing(f"{DAEMON_KIND} {child.key.name}", name, facts)
+            yield _missing_token_reason(f"{DAEMON_KIND} {child.key.name}", name, facts)
         elif not any(_is_for_pool(name, pool, facts) for pool in pools):
             text = (
                 f"{DAEMON_KIND} {child.key.name}: the key `pool` of the Secret {name} must name a "
@@ -99,10 +99,10 @@ def missing_tokens(
     working = imported - set(target.state(facts).lost_peers)
     for peer in peers:
         if not peer["digest"] and peer["secret"] not in working:
-            yield _missing(target.subject, peer["secret"], facts)
+            yield _missing_token_reason(target.subject, peer["secret"], facts)
 
 
-def _missing(subject: str, name: str, facts: Facts) -> Reason:
+def _missing_token_reason(subject: str, name: str, facts: Facts) -> Reason:
     """Report that the Secret `name` is unreadable, or else that it or its token is missing.
 
     A missing token is transient in Kubernetes, where the Secret may still be created.

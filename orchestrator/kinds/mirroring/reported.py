@@ -15,21 +15,21 @@ from orchestrator.model.plan import Reason
 from orchestrator.model.spec.health import DaemonCheck
 
 FIELDS = ("mirroringInfo", "mirroringStatus", "snapshotScheduleStatus")
-_SHORTEST_SECONDS = 10.0
+_MIN_POLL_SECONDS = 10.0
 _DEFAULT_CHECK = DaemonCheck()
 
 
 def poll_seconds(check: DaemonCheck = _DEFAULT_CHECK) -> float | None:
     seconds = float(durations.seconds(check.interval) or durations.seconds(_DEFAULT_CHECK.interval))
-    return None if check.disabled else max(_SHORTEST_SECONDS, seconds)
+    return None if check.disabled else max(_MIN_POLL_SECONDS, seconds)
 
 
 def image_status_fields(target: Target, facts: Facts) -> dict[str, Any]:
     """Return the mirroring status fields of a pool or RADOS namespace."""
     state = target.state(facts)
     info = _pick(state.info, "mode", "site_name")
-    names = ("uuid", "direction", "site_name", "client_name", "mirror_uuid")
-    peers = [_pick(peer, *names) for peer in state.info.get("peers") or ()]
+    peer_fields = ("uuid", "direction", "site_name", "client_name", "mirror_uuid")
+    peers = [_pick(peer, *peer_fields) for peer in state.info.get("peers") or ()]
     items = [_pick(schedule, "interval", "start_time") for schedule in state.schedules]
     scheduled = {"pool": target.name, "namespace": target.namespace or "-", "image": "-"}
     summary = _pick(state.summary, "health", "daemon_health", "image_health", "states")
@@ -49,24 +49,25 @@ def filesystem_status_fields(target: Target, facts: Facts) -> dict[str, Any]:
     daemons = [
         {
             "daemon_id": daemon.get("daemon_id"),
-            "filesystems": list(_own_filesystems(daemon, target)),
+            "filesystems": list(_filesystems_of_target(daemon, target)),
         }
         for daemon in state.daemons
     ]
-    names = ("fs", "path", "rel_path", "schedule", "retention")
+    schedule_fields = ("fs", "path", "rel_path", "schedule", "retention")
     return _with_check_time(
         target,
         facts,
         mirroringStatus={"daemonsStatus": daemons},
         snapshotScheduleStatus={
-            "snapshotSchedules": [_pick(schedule, *names) for schedule in state.schedules]
+            "snapshotSchedules": [_pick(schedule, *schedule_fields) for schedule in state.schedules]
         },
     )
 
 
 def notices(target: Target, facts: Facts) -> Iterator[Reason]:
     """Yield a notice if there is a peer, and no mirror daemon."""
-    state, peers = target.state(facts), target.stored_settings(facts).peers
+    state = target.state(facts)
+    peers = target.stored_settings(facts).peers
     kind = "CephRBDMirror" if target.kind == POOL else "CephFilesystemMirror"
     if peers and not state.error and not _has_daemon(target, state, facts):
         text = f"the {target.subject} has a peer, and no daemon of a {kind} runs here yet"
@@ -79,7 +80,7 @@ def _has_daemon(target: Target, state: Mirrored, facts: Facts) -> bool:
     return bool(facts.cluster and facts.cluster.versions.get("rbd-mirror"))
 
 
-def _own_filesystems(daemon: Mapping[str, Any], target: Target) -> Iterator[dict[str, Any]]:
+def _filesystems_of_target(daemon: Mapping[str, Any], target: Target) -> Iterator[dict[str, Any]]:
     for filesystem in daemon.get("filesystems") or ():
         if filesystem.get("name") == target.name:
             peers = [_peer(peer) for peer in filesystem.get("peers") or ()]
@@ -99,9 +100,10 @@ def _with_check_time(target: Target, facts: Facts, **fields: Mapping[str, Any]) 
     if not target.stored_settings(facts):
         return {}
     state = target.state(facts)
-    time = {"lastChecked": state.checked} if state.checked else {}
-    problem = {"details": state.error} if state.error else None
-    return {name: {**(problem or values), **time} for name, values in fields.items()}
+    check_time = {"lastChecked": state.checked} if state.checked else {}
+    if state.error:
+        return {name: {"details": state.error, **check_time} for name in fields}
+    return {name: {**values, **check_time} for name, values in fields.items()}
 
 
 def _pick(values: Mapping[str, Any], *names: str) -> dict[str, Any]:

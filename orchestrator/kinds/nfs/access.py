@@ -26,7 +26,9 @@ def describe(child: Child[NfsSpec], _wanted: Objects, facts: Facts) -> Access:
         return Access(problem="none of its servers runs; `orchestrator run` starts them")
     virtual_ip = addon_requests.address(child.annotations)
     on_virtual_ip_host = [
-        placed for placed in serving if addon_requests.has_virtual_ip(placed[0], virtual_ip)
+        (host, daemon)
+        for host, daemon in serving
+        if addon_requests.has_virtual_ip(host, virtual_ip)
     ]
     host, daemon = (on_virtual_ip_host or serving)[0]
     server = virtual_ip if on_virtual_ip_host else addresses.host_address(host)

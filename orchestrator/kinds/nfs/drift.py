@@ -18,14 +18,15 @@ from orchestrator.model.plan import Reason
 from orchestrator.shared import wording
 from orchestrator.shared.nfs_root import ROOT, Root
 
-_MOST_NAMES = 5
+_MAX_NAMES = 5
 
 
 class NfsState:
     """The state of one CephNFS in Ceph. Anything that could not be read counts as unchanged."""
 
     def __init__(self, name: str, facts: Facts) -> None:
-        self._name, self._cluster = name, facts.cluster
+        self._name = name
+        self._cluster = facts.cluster
         self._files = facts.cluster.files if facts.cluster else Files()
         self._objects = self._files.nfs.get(name)
         self.exports = self._objects.exports if self._objects else {}
@@ -50,7 +51,7 @@ class NfsState:
     def difference(self, export: Export, server_count: int) -> str:
         """Return why an export of ours must be rewritten, or "".
 
-        `serving` is the number of servers that should have loaded it.
+        `server_count` is the number of servers that should have loaded it.
         """
         stored = self.exports.get(export.pseudo_path)
         if stored is None:
@@ -86,22 +87,31 @@ class NfsState:
     def has_lost_directory(self, export: Export) -> bool:
         return self._tree(export.filesystem_name).lacks(export.path)
 
-    def notices(self, wanted: Collection[Export], ours: Collection[str]) -> Iterator[Reason]:
-        """Yield warnings about the exports. `ours` has the pseudo paths of those that we manage."""
-        used = sorted({export.filesystem_name for export in wanted} & {*self._files.tree_errors})
-        errors = [f"filesystem {name}: {self._files.tree_errors[name]}" for name in used]
+    def notices(
+        self, wanted: Collection[Export], managed_paths: Collection[str]
+    ) -> Iterator[Reason]:
+        """Yield warnings about the exports. `managed_paths` has the pseudo paths of ours."""
+        unread_filesystems = sorted(
+            {export.filesystem_name for export in wanted} & {*self._files.tree_errors}
+        )
+        errors = [
+            f"filesystem {name}: {self._files.tree_errors[name]}" for name in unread_filesystems
+        ]
         if why := self._files.nfs_error or "; ".join(errors):
             text = f"the exports of CephNFS {self._name} were not compared with Ceph: {why}"
             yield Reason(code="FilesUnread", message=text)
-        if unused := tuple(map(_directory_of, filter(self._is_unused, wanted))):
+        unused = [_directory_of(export) for export in wanted if self._is_unused(export)]
+        if unused:
             text = (
                 f"CephNFS {self._name} exports what a run had to create, and what is still empty: "
-                f"{wording.join_limited(unused, _MOST_NAMES)}. If you meant a directory that has "
+                f"{wording.join_limited(unused, _MAX_NAMES)}. If you meant a directory that has "
                 "files, correct its path"
             )
             yield Reason(code="NfsDirectoryCreated", message=text)
         for path, stored in self.exports.items():
-            if path not in ours and stored.filesystem and (why := self._load_error(stored)):
+            if path in managed_paths or not stored.filesystem:
+                continue
+            if why := self._load_error(stored):
                 text = (
                     f"export {path} of {self._name} was not made here, and a server cannot load it "
                     f"again: {why}. Repair that, or remove it with `ceph nfs export rm`"
@@ -126,7 +136,8 @@ class NfsState:
 
     def _replaced_root_reason(self, export: Export) -> str:
         """Return a text if the export's filesystem or directory was re-created, or else ""."""
-        root, name = self._root(export), export.filesystem_name
+        root = self._root(export)
+        name = export.filesystem_name
         if root and root.filesystem_id != known.filesystems(self._cluster)[name].id:
             return f"filesystem {name} was made again, so the servers restart afterwards"
         directory = self._tree(name).directories.get(export.path)

@@ -6,21 +6,36 @@ The values in `harmless_values` cause no warning, because they ask for what we d
 
 from orchestrator.model.manifest.support import FieldEffects
 
-_EXPORT = ("clients", "filesystemName", "path", "pseudoPath", "readOnly", "securityTypes", "squash")
-_POD = ("annotations", "hostNetwork", "image", "imagePullPolicy", "labels", "priorityClassName")
-_SIDECAR = ("additionalFiles[]", "debugLevel", "image", "resources", "sssdConfigFile")
+_EXPORT_FIELDS = (
+    "clients",
+    "filesystemName",
+    "path",
+    "pseudoPath",
+    "readOnly",
+    "securityTypes",
+    "squash",
+)
+_POD_FIELDS = (
+    "annotations",
+    "hostNetwork",
+    "image",
+    "imagePullPolicy",
+    "labels",
+    "priorityClassName",
+)
+_SIDECAR_FIELDS = ("additionalFiles[]", "debugLevel", "image", "resources", "sssdConfigFile")
 
 NFS = FieldEffects(
     everywhere=(
-        *(f"exports[].{name}" for name in _EXPORT),
+        *(f"exports[].{name}" for name in _EXPORT_FIELDS),
         *(f"server.{name}" for name in ("active", "logLevel", "placement", "port", "resources")),
         "security.kerberos.principalName",
     ),
     in_pods=(
-        *(f"server.{name}" for name in _POD),
+        *(f"server.{name}" for name in _POD_FIELDS),
         *(f"server.livenessProbe.{name}" for name in ("disabled", "probe")),
         *(f"security.kerberos.{name}" for name in ("configFiles", "domainName", "keytabFile")),
-        *(f"security.sssd.sidecar.{name}" for name in _SIDECAR),
+        *(f"security.sssd.sidecar.{name}" for name in _SIDECAR_FIELDS),
     ),
     harmless_values={"rados.pool": ".nfs", "server.hostNetwork": True},
 )

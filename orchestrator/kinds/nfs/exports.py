@@ -50,18 +50,19 @@ def to_write(
     number of NFS servers that must load the exports.
     """
     name = child.key.name
-    stored, in_ceph = stored_hashes(name, facts), NfsState(name, facts)
+    stored = stored_hashes(name, facts)
+    in_ceph = NfsState(name, facts)
     for export in child.spec.exports:
         if export.filesystem_name not in filesystems:
             continue
         module_input = _module_input(name, export)
-        settings_hash, stored_hash = config_hash(**module_input), stored.get(export.pseudo_path, "")
+        settings_hash = config_hash(**module_input)
+        stored_hash = stored.get(export.pseudo_path, "")
         # The record is current if neither the settings nor the id of the pool `.nfs` have changed.
-        is_current = stored_hash.removeprefix(TAKEN_PREFIX) == shared_pool.record(
-            settings_hash, facts
-        )
+        wanted_record = shared_pool.record(settings_hash, facts)
+        is_current = stored_hash.removeprefix(TAKEN_PREFIX) == wanted_record
         # Even then, Ceph may differ from the manifest. An empty reason means that it does not.
-        reason = in_ceph.difference(export, serving) if is_current else _content(export)
+        reason = in_ceph.difference(export, serving) if is_current else _directory_text(export)
         if not reason:
             continue
         is_missing = in_ceph.lacks(export)
@@ -83,7 +84,7 @@ def to_write(
         )
 
 
-def _content(export: Export) -> str:
+def _directory_text(export: Export) -> str:
     remark = "" if export.path == "/" else ", which is created if it is missing"
     return f"{export.path} of filesystem {export.filesystem_name}{remark}"
 

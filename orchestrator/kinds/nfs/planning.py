@@ -27,13 +27,14 @@ from orchestrator.planning.mgrs import failed_modules, modules
 from orchestrator.planning.options.config_hashes import config_hash
 from orchestrator.shared.wording import pluralize
 
-ROLE = MODULE = "nfs"
+ROLE = "nfs"
+MODULE = "nfs"  # the mgr module
 UNKNOWN = Reason(
     code="NfsUnknown",
     message="Ceph did not list its pools, filesystems or users, so no CephNFS is changed",
     transient=True,
 )
-_NAME = re.compile(r"[a-z0-9][-a-z0-9]{0,45}")
+_VALID_NAME = re.compile(r"[a-z0-9][-a-z0-9]{0,45}")
 """The pattern for the name of a CephNFS. The name becomes part of a Service name."""
 
 
@@ -55,31 +56,30 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     """Return the plan for all CephNFS resources."""
     if is_unknown(view):
         return ObjectPlan(blocked=(UNKNOWN,))
-    pool = shared_pool.plan(wanted, view)
-    if pool.blocked:
-        return pool
+    pool_plan = shared_pool.plan(wanted, view)
+    if pool_plan.blocked:
+        return pool_plan
     children = [child for child in wanted.of(KIND) if not child.deleting]
-    badly_named = [child for child in children if not _NAME.fullmatch(child.key.name)]
+    badly_named = [child for child in children if not _VALID_NAME.fullmatch(child.key.name)]
     compared = list(
         _compare([child for child in children if child not in badly_named], wanted, view)
     )
     with_servers = [nfs for nfs in compared if nfs.has_servers]
     module_changes = tuple(_module_changes(wanted, view)) if with_servers else ()
     nfs_changes = (change for nfs in with_servers for change in about(nfs.key, nfs.changes))
-    changes = (*(pool.changes if with_servers else ()), *module_changes, *nfs_changes)
+    changes = (*(pool_plan.changes if with_servers else ()), *module_changes, *nfs_changes)
     variables = {
-        "nfs_create_pool": bool(pool.changes),
+        "nfs_create_pool": bool(pool_plan.changes),
         "nfs_enable_module": bool(module_changes),
         "nfs_clusters": [nfs.module_input for nfs in with_servers if nfs.changes],
         "nfs_exports": [dict(export.entry) for nfs in with_servers for export in nfs.exports],
         "nfs_former_servers": [name for nfs in with_servers for name in nfs.former_server_ids],
         "nfs_evict_dead_sessions": [nfs.key.name for nfs in with_servers if nfs.may_evict_sessions],
     }
+    non_empty_variables = {name: value for name, value in variables.items() if value}
     return ObjectPlan(
         changes=changes,
-        roles={ROLE: {name: value for name, value in variables.items() if value}}
-        if changes
-        else {},
+        roles={ROLE: non_empty_variables} if changes else {},
         hosts=host_variables(
             nfs_servers=(server for nfs in with_servers for server in nfs.servers.to_set_up),
             nfs_removed=(server for nfs in with_servers for server in nfs.servers.to_remove),
@@ -112,8 +112,10 @@ def _is_module_forbidden(wanted: Objects) -> bool:
 def _module_changes(wanted: Objects, facts: Facts) -> Iterator[Change]:
     """Yield the change that turns on the mgr module for `ceph nfs export`, if it is off."""
     mgr = facts.cluster.mgr_modules if facts.cluster else None
-    off = mgr and MODULE in mgr.available and MODULE not in (*mgr.enabled, *mgr.always_on)
-    if off and not _is_module_forbidden(wanted) and MODULE not in failed_modules.errors(facts):
+    if mgr is None or MODULE not in mgr.available:
+        return
+    is_off = MODULE not in (*mgr.enabled, *mgr.always_on)
+    if is_off and not _is_module_forbidden(wanted) and MODULE not in failed_modules.errors(facts):
         reason = f"it manages the exports of a CephNFS{modules.RESTARTING}"
         yield Change(action=Action.ENABLE, subject=Subject(Noun.MGR_MODULE, MODULE), reason=reason)
 
@@ -149,17 +151,15 @@ class _ComparedNfs:
         facts: Facts,
         filesystems: Collection[str],
     ) -> None:
-        self._child, self._name, self._facts = child, child.key.name, facts
-        self.key, self.servers, self._filesystems = child.key, server_plan, filesystems
+        self._child = child
+        self._name = child.key.name
+        self._facts = facts
+        self.key = child.key
+        self.servers = server_plan
+        self._filesystems = filesystems
         self._module_is_forbidden = _is_module_forbidden(wanted)
         self._in_ceph = NfsState(self._name, facts)
-        # Count the servers that should have loaded the exports only if no server is about to start
-        # or stop. Our config-key entry for a CephNFS is `<settings hash>-<id of the pool .nfs>`.
-        # `valid_text` returns None unless the pool with that id still exists.
-        record = takeover.stored_record(f"{KIND}/{self._name}", facts.cluster)
-        has_pool = known.valid_text(record, shared_pool.existing(facts)) is not None
-        is_settled = has_pool and not server_plan.changes and not server_plan.later_changes
-        serving = servers.count_serving(child, facts) if is_settled else 0
+        serving = self._count_serving_if_settled()
         self._export_changes = tuple(exports.to_write(child, facts, filesystems, serving))
         if not exports.has_export_waiting_for_filesystem(child, facts, filesystems):
             self._export_changes += tuple(exports.to_remove(self._name, child.spec.exports, facts))
@@ -183,6 +183,15 @@ class _ComparedNfs:
             if server_id not in known_ids
         ]
         self.former_server_ids = [*removed_ids, *self._vanished_ids]
+
+    def _count_serving_if_settled(self) -> int:
+        """Count the servers that should have loaded the exports, or 0 while any starts or stops."""
+        # Our config-key entry for a CephNFS is `<settings hash>-<id of the pool .nfs>`.
+        # `valid_text` returns None unless the pool with that id still exists.
+        record = takeover.stored_record(f"{KIND}/{self._name}", self._facts.cluster)
+        has_pool = known.valid_text(record, shared_pool.existing(self._facts)) is not None
+        is_settled = has_pool and not self.servers.changes and not self.servers.later_changes
+        return servers.count_serving(self._child, self._facts) if is_settled else 0
 
     @property
     def module_input(self) -> dict[str, Any]:
@@ -208,8 +217,9 @@ class _ComparedNfs:
         }
         if self._facts.platform.places_daemons:
             down |= changed  # a run does not wait for the new pod
-        not_running = {*down, *self.servers.unreachable_ids} - set(self.former_server_ids)
-        return bool(changed or self.former_server_ids) and not not_running
+        unavailable_ids = {*down, *self.servers.unreachable_ids} - set(self.former_server_ids)
+        all_will_run = not unavailable_ids
+        return bool(changed or self.former_server_ids) and all_will_run
 
     @property
     def changes(self) -> tuple[Change, ...]:

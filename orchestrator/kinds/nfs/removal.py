@@ -19,7 +19,8 @@ from orchestrator.model.subjects import Noun, Subject
 
 
 def plan(child: Child[NfsSpec], facts: Facts) -> ObjectPlan:
-    name, reason = child.key.name, f"it goes with {child.key}"
+    name = child.key.name
+    reason = f"it goes with {child.key}"
     # Nothing is planned if the mons did not answer, or left out pools, filesystems or users.
     if facts.cluster is None or planning.is_unknown(facts):
         return ObjectPlan(blocked=(planning.UNKNOWN,))
@@ -43,7 +44,7 @@ def plan(child: Child[NfsSpec], facts: Facts) -> ObjectPlan:
         for server_id in servers.deployed_ids(name, facts)
         if server_id not in existing_servers
     ]
-    export_removals = list(exports.to_remove(name, (), facts))  # `()`: no export is wanted
+    export_removals = list(exports.to_remove(name, wanted_exports=(), facts=facts))
     changes = [
         *(export.change for export in export_removals),
         *(removal.change for removal in server_removals),

@@ -10,9 +10,16 @@ from orchestrator.model.manifest.checks import resource_rules
 from orchestrator.model.manifest.checks.rule import Rule
 from orchestrator.model.manifest.mistakes.problems import Finding, Path
 
-_SOURCES = ("configMap", "emptyDir", "hostPath", "persistentVolumeClaim", "projected", "secret")
+_VOLUME_SOURCE_TYPES = (
+    "configMap",
+    "emptyDir",
+    "hostPath",
+    "persistentVolumeClaim",
+    "projected",
+    "secret",
+)
 _HOST_NAME = re.compile(r"\*|(\*\.)?[A-Za-z][-A-Za-z0-9]*(\.[-A-Za-z0-9]+)*")
-_SIDECAR = ("security", "sssd", "sidecar")
+_SIDECAR_PATH = ("security", "sssd", "sidecar")
 
 
 def _check_resources(spec: NfsSpec) -> Iterator[Finding]:
@@ -28,7 +35,8 @@ def _check_paths(spec: NfsSpec) -> Iterator[Finding]:
                     ("exports", index, name), "contains . or ..", "write the plain path", path
                 )
         if export.pseudo_path in (earlier.pseudo_path for earlier in spec.exports[:index]):
-            message, remedy = "belongs to an earlier export", "give each export its own pseudoPath"
+            message = "belongs to an earlier export"
+            remedy = "give each export its own pseudoPath"
             yield Finding(("exports", index, "pseudoPath"), message, remedy, export.pseudo_path)
 
 
@@ -62,12 +70,12 @@ def _check_security_types(spec: NfsSpec) -> Iterator[Finding]:
 def _check_sssd(spec: NfsSpec) -> Iterator[Finding]:
     sssd = spec.security.sssd
     if sssd and not sssd.sidecar:
-        yield Finding(_SIDECAR, "is required", "add it with an image, or remove sssd")
+        yield Finding(_SIDECAR_PATH, "is required", "add it with an image, or remove sssd")
     names = (
         [files.sub_path for files in sssd.sidecar.additional_files] if sssd and sssd.sidecar else []
     )
     for index, name in enumerate(names):
-        path = (*_SIDECAR, "additionalFiles", index, "subPath")
+        path = (*_SIDECAR_PATH, "additionalFiles", index, "subPath")
         if name in names[:index]:
             yield Finding(path, "belongs to an earlier entry", "give each its own subPath", name)
         if ".." in name.split("/"):
@@ -79,15 +87,17 @@ def _volume_sources(spec: NfsSpec) -> Iterator[tuple[Path, VolumeSource | None]]
         yield ("security", "kerberos", "configFiles"), kerberos.config_files.volume_source
         yield ("security", "kerberos", "keytabFile"), kerberos.keytab_file.volume_source
     if spec.security.sssd and (sidecar := spec.security.sssd.sidecar):
-        yield (*_SIDECAR, "sssdConfigFile"), sidecar.sssd_config_file.volume_source
+        yield (*_SIDECAR_PATH, "sssdConfigFile"), sidecar.sssd_config_file.volume_source
         for index, files in enumerate(sidecar.additional_files):
-            yield (*_SIDECAR, "additionalFiles", index), files.volume_source
+            yield (*_SIDECAR_PATH, "additionalFiles", index), files.volume_source
 
 
 def _check_volume_sources(spec: NfsSpec) -> Iterator[Finding]:
     for path, source in _volume_sources(spec):
-        if source is not None and (len(source) != 1 or not set(source) <= set(_SOURCES)):
-            remedy = f"write one of {', '.join(_SOURCES)}"
+        if source is not None and (
+            len(source) != 1 or not set(source) <= set(_VOLUME_SOURCE_TYPES)
+        ):
+            remedy = f"write one of {', '.join(_VOLUME_SOURCE_TYPES)}"
             yield Finding((*path, "volumeSource"), "must name exactly one source", remedy)
 
 

@@ -35,11 +35,13 @@ def belongs_to(name: str, server_id: str) -> bool:
 
 def existing(name: str, facts: Facts) -> dict[str, tuple[Host, Daemon]]:
     """Return the servers of a CephNFS by id, in the order a, b … z, aa."""
-    placed = (
-        pair for pair in by_resource(NFS, ".", facts).get(name, ()) if belongs_to(name, pair[1].id)
-    )
-    ordered = sorted(placed, key=lambda pair: (len(pair[1].id), pair[1].id))
-    return {server.id: (host, server) for host, server in ordered}
+    servers = {
+        server.id: (host, server)
+        for host, server in by_resource(NFS, ".", facts).get(name, ())
+        if belongs_to(name, server.id)
+    }
+    ordered_ids = sorted(servers, key=lambda server_id: (len(server_id), server_id))
+    return {server_id: servers[server_id] for server_id in ordered_ids}
 
 
 def ids_with_keys(name: str, facts: Facts) -> list[str]:
@@ -68,8 +70,8 @@ def count_serving(child: Child[NfsSpec], facts: Facts) -> int:
     With failover, only the server whose host has the virtual address counts. The others stand by,
     and load no exports.
     """
-    placed = existing(child.key.name, facts).values()
-    hosts = [host for host, server in placed if host.reachable and server.serves]
+    servers = existing(child.key.name, facts).values()
+    hosts = [host for host, server in servers if host.reachable and server.serves]
     if _has_failover(child, facts):
         address = addon_requests.address(child.annotations)
         return int(any(addon_requests.has_virtual_ip(host, address) for host in hosts))
@@ -107,7 +109,8 @@ def removal(server_id: str, host: Host, reason: str) -> DaemonChange:
 
 def host_set(child: Child[NfsSpec], cluster: CephClusterSpec, view: View) -> HostSet:
     """Describe the wanted servers for the planner that chooses their hosts."""
-    name, server = child.key.name, child.spec.server
+    name = child.key.name
+    server = child.spec.server
     wanted = DaemonSet(
         type=NFS,
         owner=f"{KIND} {name}",
@@ -137,10 +140,8 @@ def _free_ids(name: str, used: Collection[str]) -> Iterator[str]:
 
 def _host_entry(child: Child[NfsSpec], facts: Facts, server_id: str) -> dict[str, Any]:
     """Return one server on a host as input for the role. `record` is its config hash."""
-    resource_spec, start_settings = (
-        child.spec.server.resources,
-        settings(child.key.name, child.spec, facts),
-    )
+    resource_spec = child.spec.server.resources
+    start_settings = settings(child.key.name, child.spec, facts)
     if _has_failover(child, facts):
         start_settings["mode"] = "failover"
     amounts = resources.read(resource_spec.limits, resource_spec.requests)
@@ -153,7 +154,8 @@ def _host_entry(child: Child[NfsSpec], facts: Facts, server_id: str) -> dict[str
 
 def plan_pods(child: Child[NfsSpec], view: View) -> SetPlan:
     """Plan the servers' Deployments in Kubernetes."""
-    name, active = child.key.name, child.spec.server.active
+    name = child.key.name
+    active = child.spec.server.active
     wanted = DaemonSet(
         type=NFS,
         owner=f"{KIND} {name}",
@@ -181,6 +183,8 @@ def _pod_entry(child: Child[NfsSpec], facts: Facts, server_id: str) -> dict[str,
         "image_pull_policy": spec.server.image_pull_policy,
         "security": spec.security.model_dump(mode="json", by_alias=True, exclude_unset=True),
     }
-    # The 0 is the number of servers that must keep running while nodes are drained.
-    owner_and_pod = {**pod_daemons.describe_owner(child, spec.server, 0), "server": pod}
+    owner_and_pod = {
+        **pod_daemons.describe_owner(child, spec.server, min_available=0),
+        "server": pod,
+    }
     return pod_daemons.describe_daemon(NFS, server_id, object=owner_and_pod, **start_settings)

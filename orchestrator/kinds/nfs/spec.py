@@ -10,8 +10,8 @@ from orchestrator.model.spec.health import ProbeSpec
 from orchestrator.model.spec.kube import KubeObject, Placement, Resources
 from orchestrator.shared.well_known import NFS_PORT
 
-_LEVELS = "NULL|FATAL|MAJ|CRIT|WARN|EVENT|INFO|DEBUG|MID_DEBUG|M_DBG|FULL_DEBUG|F_DBG"
-_PART = r"""/[^\x00-\x20\x7f/"'\\,;={}#%]+"""
+_LOG_LEVELS = "NULL|FATAL|MAJ|CRIT|WARN|EVENT|INFO|DEBUG|MID_DEBUG|M_DBG|FULL_DEBUG|F_DBG"
+_PATH_COMPONENT = r"""/[^\x00-\x20\x7f/"'\\,;={}#%]+"""
 """The pattern for one part of a path.
 
 It excludes the characters that would break the configuration of Ganesha.
@@ -48,7 +48,7 @@ class Server(Section):
     log_level: Annotated[
         str,
         matching(
-            f"((NIV_)?({_LEVELS}))?",
+            f"((NIV_)?({_LOG_LEVELS}))?",
             "must be a log level of NFS-Ganesha",
             "write NIV_WARN, NIV_EVENT, NIV_INFO or NIV_DEBUG",
         ),
@@ -99,11 +99,12 @@ class Export(Section):
         str, matching(r"[-A-Za-z0-9_.]+", "must be the name of a filesystem", "correct the name")
     ]
     pseudo_path: Annotated[
-        str, matching(f"({_PART})+", "must be a path such as /shared", _PATH_REMEDY)
+        str, matching(f"({_PATH_COMPONENT})+", "must be a path such as /shared", _PATH_REMEDY)
     ]
     clients: tuple[str, ...] = ()
     path: Annotated[
-        str, matching(f"/|({_PART})+", "must be a path such as / or /projects", _PATH_REMEDY)
+        str,
+        matching(f"/|({_PATH_COMPONENT})+", "must be a path such as / or /projects", _PATH_REMEDY),
     ] = "/"
     read_only: bool = False
     security_types: tuple[Literal["none", "sys", "krb5", "krb5i", "krb5p"], ...] = ()

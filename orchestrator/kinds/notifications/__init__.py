@@ -28,20 +28,25 @@ _ENDPOINT_FIELDS = {
 }
 
 
-def _cluster_of_topic(raw: Raw | None, _around: Surroundings) -> str:
+def _cluster_of_topic(raw: Raw | None, _surroundings: Surroundings) -> str:
     return text_at(raw, "spec", "objectStoreNamespace")
 
 
-def _cluster_of_notification(raw: Raw, around: Surroundings) -> str:
+def _cluster_of_notification(raw: Raw, surroundings: Surroundings) -> str:
     """Return the namespace of the CephCluster that is responsible for a notification.
 
     This is the cluster of the notification's topic. If the topic does not exist, and no cluster has
     handled the notification yet, we choose `rook-ceph`. That cluster then reports the problem.
     """
-    namespace, name = text_at(raw, "metadata", "namespace"), text_at(raw, "spec", "topic")
-    cluster_namespace = _cluster_of_topic(around.get(records.TOPIC, namespace, name), around)
+    namespace = text_at(raw, "metadata", "namespace")
+    name = text_at(raw, "spec", "topic")
+    cluster_namespace = _cluster_of_topic(
+        surroundings.get(records.TOPIC, namespace, name), surroundings
+    )
     # Only Kubernetes `has_api_server`. There, a cluster adds a finalizer to what it handles.
-    is_unhandled = around.platform.has_api_server and not value_at(raw, "metadata", "finalizers")
+    is_unhandled = surroundings.platform.has_api_server and not value_at(
+        raw, "metadata", "finalizers"
+    )
     return cluster_namespace or (_DEFAULT_CLUSTER_NAMESPACE if is_unhandled else "")
 
 

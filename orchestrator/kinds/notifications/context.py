@@ -17,14 +17,15 @@ class Context:
     relaxed_names: str
 
 
-def read(raw: Raw, around: Surroundings) -> Context:
-    """Read the context of the topic whose manifest is `raw`. `around` looks up other objects."""
-    namespace, name = (text_at(raw, "spec", f"objectStore{part}") for part in ("Namespace", "Name"))
-    store = around.get("CephObjectStore", namespace, name) if namespace else None
-    options = (
-        texts_at(store, "spec", "gateway", field) for field in ("rgwConfig", "rgwCommandFlags")
-    )
+def read(raw: Raw, surroundings: Surroundings) -> Context:
+    """Read the context of the topic whose manifest is `raw`."""
+    namespace = text_at(raw, "spec", "objectStoreNamespace")
+    name = text_at(raw, "spec", "objectStoreName")
+    store = surroundings.get("CephObjectStore", namespace, name) if namespace else None
+    rgw_config = texts_at(store, "spec", "gateway", "rgwConfig")
+    command_flags = texts_at(store, "spec", "gateway", "rgwCommandFlags")
     # `relaxation` returns the value of `rgw_relaxed_topic_names`, or "". The later section wins.
     return Context(
-        secrets=logins.read_secrets(raw, around), relaxed_names=topic_names.relaxation(*options)
+        secrets=logins.read_secrets(raw, surroundings),
+        relaxed_names=topic_names.relaxation(rgw_config, command_flags),
     )

@@ -45,7 +45,8 @@ def differing_notification_fields(
     """
     if [present.topic for present in notifications_named] != [spec.topic]:
         return ["topic"]
-    (present,), wanted = notifications_named, spec.filter
+    present = notifications_named[0]
+    wanted = spec.filter
     filters = (
         {rule.name: rule.value for rule in wanted.key_filters if rule.value},
         {rule.name: rule.value for rule in wanted.metadata_filters},

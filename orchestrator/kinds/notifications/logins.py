@@ -19,20 +19,22 @@ from orchestrator.model.manifest.surroundings import Surroundings
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Reason
 
-_LOGIN_PARTS = ("user", "password")
 
-
-def read_secrets(raw: Raw, around: Surroundings) -> Mapping[str, SecretDigests]:
+def read_secrets(raw: Raw, surroundings: Surroundings) -> Mapping[str, SecretDigests]:
     """Read the topic's login Secrets from the topic's namespace. Empty outside Kubernetes.
 
-    `raw` is the topic's manifest, and `around` looks up other objects.
+    `raw` is the topic's manifest, and `surroundings` looks up other objects.
     """
     kafka = mapping_at(raw, "spec", "endpoint", "kafka")
-    return {
-        part: secret_value
-        for part in _LOGIN_PARTS
-        if (secret_value := given_secrets.read(raw, mapping_at(kafka, f"{part}SecretRef"), around))
+    references_by_part = {
+        "user": mapping_at(kafka, "userSecretRef"),
+        "password": mapping_at(kafka, "passwordSecretRef"),
     }
+    secrets = {}
+    for part, reference in references_by_part.items():
+        if secret_value := given_secrets.read(raw, reference, surroundings):
+            secrets[part] = secret_value
+    return secrets
 
 
 def _secrets_of(topic: Child[TopicSpec]) -> Mapping[str, SecretDigests]:
@@ -41,31 +43,33 @@ def _secrets_of(topic: Child[TopicSpec]) -> Mapping[str, SecretDigests]:
 
 def references(spec: TopicSpec) -> dict[str, SecretValue]:
     kafka = spec.endpoint.kafka
-    named = (kafka.user_secret_ref, kafka.password_secret_ref) if kafka else ()
-    return {
-        part: reference for part, reference in zip(_LOGIN_PARTS, named, strict=False) if reference
-    }
+    if not kafka:
+        return {}
+    by_part = {"user": kafka.user_secret_ref, "password": kafka.password_secret_ref}
+    return {part: reference for part, reference in by_part.items() if reference}
 
 
 def digests(topic: Child[TopicSpec], facts: Facts) -> dict[str, str]:
     """Return the digests of the topic's user name and password. Missing values are left out."""
     if facts.platform.has_secrets:
         return {part: secret_value.digest for part, secret_value in _secrets_of(topic).items()}
-    return {
-        part: digest
-        for part, source in references(topic.spec).items()
-        for host in facts.hosts.values()
-        if (digest := host.secrets.get(source.name, {}).get(source.key))
-    }
+    digest_by_part = {}
+    for part, source in references(topic.spec).items():
+        for host in facts.hosts.values():
+            if digest := host.secrets.get(source.name, {}).get(source.key):
+                digest_by_part[part] = digest
+    return digest_by_part
 
 
-def unusable_reason(topic: Child[TopicSpec], part: str, user: str, facts: Facts) -> Reason | None:
+def unusable_reason(
+    topic: Child[TopicSpec], part: str, needed_by: str, facts: Facts
+) -> Reason | None:
     """Return why the user name or the password cannot be used, although its Secret exists.
 
-    `user` is not the Kafka user. It names the resource that needs the value, for the message.
+    `needed_by` names the resource that needs the value, for the message.
     """
     name = references(topic.spec)[part].name
-    return given_secrets.unusable_reason(name, _secrets_of(topic).get(part), user, facts)
+    return given_secrets.unusable_reason(name, _secrets_of(topic).get(part), needed_by, facts)
 
 
 def digests_in_ceph(topic: Child[TopicSpec], facts: Facts) -> dict[str, str]:

@@ -42,20 +42,14 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         for child in wanted.of(NOTIFICATION)
         if not child.deleting
     ]
-    merged = work.to_plan(
-        (
-            step
-            for notification in notifications
-            for step in work.assign_to_resource(
-                notification.child, notification.removals(), notification.additions()
-            )
-        ),
-        (
-            notice
-            for notification in notifications
-            for notice in about(notification.child.key, notification.notices())
-        ),
-    )
+    changes_and_reasons: list[NotificationChange | Reason] = []
+    notices: list[Reason] = []
+    for notification in notifications:
+        changes_and_reasons += work.assign_to_resource(
+            notification.child, notification.removals(), notification.additions()
+        )
+        notices += about(notification.child.key, notification.notices())
+    merged = work.to_plan(changes_and_reasons, notices)
     return merged if facts.platform.missing_objects_may_appear else _without_waiting(merged)
 
 
@@ -170,11 +164,8 @@ class _Notification:
             yield replace(self._impossible_reason(text), dangling=True)
         elif self._ready_topic is None:
             store = self._topic.spec.object_store_name
-            yield from (
-                why
-                for claim in self._subscribed_claims
-                for why in self._incompatibilities(claim, store)
-            )
+            for claim in self._subscribed_claims:
+                yield from self._incompatibilities(claim, store)
             yield self._waiting_reason(f"its topic {name}")
         else:
             for claim in self._subscribed_claims:
@@ -183,7 +174,8 @@ class _Notification:
     def _plan_claim(
         self, claim: Claim, topic: NotificationRecord
     ) -> Iterator[NotificationChange | Reason]:
-        binding, name = bindings.ready_binding(claim, self.facts), claim.key.name
+        binding = bindings.ready_binding(claim, self.facts)
+        name = claim.key.name
         if incompatibilities := list(self._incompatibilities(claim, topic.store)):
             yield from incompatibilities
         elif binding is None or contents.is_gone(binding.bucket, self._buckets_in(binding.store)):
@@ -197,7 +189,8 @@ class _Notification:
         For a claim that is not bound yet, the store comes from its StorageClass. A StorageClass
         that names a bucket gives access to that existing bucket, which the claim does not own.
         """
-        name, storage_class = claim.key.name, claim.context.storage_class
+        name = claim.key.name
+        storage_class = claim.context.storage_class
         if binding := bindings.ready_binding(claim, self.facts):
             store = binding.store
             foreign_bucket = binding.bucket if binding.granted else ""
@@ -233,7 +226,7 @@ class _Notification:
             (wanted_record.store, wanted_record.topic, wanted_record.bucket)
         )
         module_input = {**wanted_record.module_input(self.facts), **settings}
-        write = work.create_or_update(
+        write_change = work.create_or_update(
             self.child,
             stored_record,
             wanted_record,
@@ -252,16 +245,16 @@ class _Notification:
             else []
         )
         if stored_record is None or stored_record.settings_hash != wanted_record.settings_hash:
-            is_edit = differing_fields and write.change.action is Action.UPDATE
+            is_edit = bool(differing_fields) and write_change.change.action is Action.UPDATE
             yield (
-                write.with_reason(Action.UPDATE, contents.edit_reason(differing_fields))
+                write_change.with_reason(Action.UPDATE, contents.edit_reason(differing_fields))
                 if is_edit
-                else write
+                else write_change
             )
         elif bucket and not live_notifications:
-            yield write.with_reason(Action.CREATE, contents.GONE)
+            yield write_change.with_reason(Action.CREATE, contents.GONE)
         elif differing_fields:
-            yield write.with_reason(Action.UPDATE, contents.drift_reason(differing_fields))
+            yield write_change.with_reason(Action.UPDATE, contents.drift_reason(differing_fields))
 
     def _buckets_in(self, store: str) -> Mapping[str, Bucket | None]:
         return contents.store_contents(store, self.facts).buckets

@@ -69,10 +69,8 @@ class NotificationRecord:
 
 def are_unknown(facts: Facts) -> bool:
     """Return whether our creation markers or the list of pools could not be read."""
-    return facts.cluster is not None and None in (
-        facts.cluster.creation_markers,
-        facts.cluster.pools,
-    )
+    cluster = facts.cluster
+    return cluster is not None and (cluster.creation_markers is None or cluster.pools is None)
 
 
 def find_by_name(kind: str, name: str, facts: Facts) -> Sequence[NotificationRecord]:
@@ -100,9 +98,9 @@ def read(kind: str, facts: Facts) -> Iterator[NotificationRecord]:
     An entry's name is `STORE/NAMESPACE/NAME`, followed by `/TOPIC/BUCKET` for a notification. Its
     text is the hash of the settings, optionally followed by `:ZONEGROUP`.
     """
-    for name, text, taken in sites.records_in_stores(kind, facts.cluster):
-        settings, _, zonegroup = text.partition(":")
+    for name, text, was_taken_over in sites.records_in_stores(kind, facts.cluster):
+        settings_hash, _, zonegroup = text.partition(":")
         parts = dict(zip(_NAME_PARTS, name.split("/"), strict=False))
         yield NotificationRecord(
-            **parts, settings_hash=settings, zonegroup=zonegroup, was_taken_over=taken
+            **parts, settings_hash=settings_hash, zonegroup=zonegroup, was_taken_over=was_taken_over
         )

@@ -19,7 +19,7 @@ from orchestrator.model.manifest.checks.rule import Rule
 from orchestrator.model.manifest.mistakes.problems import Finding
 
 _SCHEMES = {"amqp": ("amqp", "amqps"), "http": ("http", "https"), "kafka": ("kafka",)}
-_METADATA = re.compile(r"x-amz-[^A-Z]+")
+_METADATA_NAME = re.compile(r"x-amz-[^A-Z]+")
 _LITERAL = re.compile(r"\\.|\[(?:\\.|[^\\\]])*\]?|\{\d+(?:,\d*)?\}", re.DOTALL)
 """In a regular expression: an escaped character, a character class, or a count such as `{1,3}`."""
 # A Unicode escape, which a bytes pattern does not accept. The group is set if it fits in one byte.
@@ -32,7 +32,8 @@ def _check_endpoint(spec: TopicSpec) -> Iterator[Finding]:
     if len(spec.endpoint.targets) != 1:
         yield Finding(("endpoint",), "must have exactly one of http, amqp and kafka", "keep one")
     for name, target in spec.endpoint.targets.items():
-        path, parts = ("endpoint", name, "uri"), _split(target.uri)
+        path = ("endpoint", name, "uri")
+        parts = _parse_uri(target.uri)
         if parts is None or parts.scheme not in _SCHEMES[name]:
             forms = " or ".join(f"{scheme}://HOST:PORT" for scheme in _SCHEMES[name])
             yield Finding(path, f"is not a URI for {name}", f"write {forms}")
@@ -45,13 +46,13 @@ def _check_endpoint(spec: TopicSpec) -> Iterator[Finding]:
             yield Finding(path, "has only one of user and password", "give both, or none")
 
 
-def _split(uri: str) -> SplitResult | None:
+def _parse_uri(uri: str) -> SplitResult | None:
     try:
         parts = urlsplit(uri)
-        usable = parts.hostname and parts.port != 0 and uri.isprintable() and " " not in uri
+        has_valid_address = bool(parts.hostname) and parts.port != 0
     except ValueError:
         return None
-    return parts if usable else None
+    return parts if has_valid_address and uri.isprintable() and " " not in uri else None
 
 
 def _check_exchange(spec: TopicSpec) -> Iterator[Finding]:
@@ -108,7 +109,7 @@ def _is_ecmascript(pattern: str) -> bool:
 
 def _warn_metadata_names(spec: NotificationSpec) -> Iterator[Finding]:
     for index, metadata_filter in enumerate(spec.filter.metadata_filters):
-        if not _METADATA.fullmatch(metadata_filter.name):
+        if not _METADATA_NAME.fullmatch(metadata_filter.name):
             path = ("filter", "metadataFilters", index, "name")
             remedy = "write it in lower case, with x-amz-meta- in front"
             yield Finding(path, "matches no object", remedy, metadata_filter.name)

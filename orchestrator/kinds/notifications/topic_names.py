@@ -13,9 +13,9 @@ from orchestrator.model.manifest.mistakes.problems import Finding
 from orchestrator.model.objects import Child
 from orchestrator.model.spec import CephClusterSpec
 
-RELAXED = "rgw_relaxed_topic_names"
+RELAX_OPTION = "rgw_relaxed_topic_names"
 _REMEDY = (
-    f'use letters, digits and -, or set {RELAXED}: "true" in gateway.rgwConfig of the store, '
+    f'use letters, digits and -, or set {RELAX_OPTION}: "true" in gateway.rgwConfig of the store, '
     "if your Ceph has this option (20.2.4 does not)"
 )
 
@@ -31,7 +31,7 @@ def relaxation(*sections: Mapping[str, str]) -> str:
     options = {
         with_underscores(name): text for section in sections for name, text in section.items()
     }
-    return options.get(RELAXED, "")
+    return options.get(RELAX_OPTION, "")
 
 
 def _is_relaxed(topic: Child[TopicSpec], cluster: CephClusterSpec) -> bool:

@@ -34,33 +34,35 @@ Topic = Child[TopicSpec]
 def plan(wanted: Objects, view: View) -> ObjectPlan:
     if records.are_unknown(view):
         return ObjectPlan(blocked=(records.UNKNOWN,))
-    usable = stores.usability_by_store(wanted, view)
+    usability = stores.usability_by_store(wanted, view)
     topics = (topic for topic in wanted.of(TOPIC) if not topic.deleting)
     return work.to_plan(
         step
         for topic in topics
-        for step in work.assign_to_resource(topic, _plan_topic(topic, usable, wanted, view))
+        for step in work.assign_to_resource(topic, _plan_topic(topic, usability, wanted, view))
     )
 
 
 def _plan_topic(
-    topic: Topic, usable: Mapping[str, Usability], wanted: Objects, facts: Facts
+    topic: Topic, usability: Mapping[str, Usability], wanted: Objects, facts: Facts
 ) -> Sequence[work.NotificationChange | Reason]:
     """Return the change that the topic needs, if any, or else the reasons that block it.
 
-    `usable` says for each object store whether it is usable now, soon (`COMING`), or not at all.
+    `usability` says for each object store whether it is usable now, soon (`COMING`), or not at all.
     """
-    stored_record, new_record = find_stored_record(topic, facts), wanted_record(topic, facts)
+    stored_record = find_stored_record(topic, facts)
+    new_record = wanted_record(topic, facts)
     if missing := list(_missing_secrets(topic, facts)):
         return missing
-    gone, differing_settings = is_gone(topic, facts), _drift(topic, facts)
+    gone = is_gone(topic, facts)
+    differing_settings = _drift(topic, facts)
     was_spec_applied = (
         stored_record is not None and stored_record.settings_hash == new_record.settings_hash
     )
     if was_spec_applied and not gone and not differing_settings:
         return []
     blockers = [
-        *_store_blockers(topic, usable, wanted, facts),
+        *_store_blockers(topic, usability, wanted, facts),
         *_name_conflicts(topic, wanted, facts),
     ]
     module_input = {**new_record.module_input(facts, wanted), **_settings(topic, facts)}
@@ -119,8 +121,8 @@ def find_stored_record(topic: Topic, facts: Facts) -> NotificationRecord | None:
 
 
 def wanted_record(topic: Topic, facts: Facts) -> NotificationRecord:
-    settings = config_hash(**_settings(topic, facts), login=logins.digests(topic, facts))
-    return replace(identity(topic), settings_hash=settings)
+    settings_hash = config_hash(**_settings(topic, facts), login=logins.digests(topic, facts))
+    return replace(identity(topic), settings_hash=settings_hash)
 
 
 def _settings(topic: Topic, facts: Facts) -> dict[str, Any]:
@@ -153,8 +155,8 @@ def _attributes(target: Target) -> dict[str, str]:
             level = "routable" if target.ack_level == "routeable" else target.ack_level
             return {"amqp-exchange": target.exchange, "amqp-ack-level": level}
         case Kafka():
-            named = {"kafka-ack-level": target.ack_level, "mechanism": target.mechanism}
-            return {"use-ssl": _flag(target.use_ssl), **named}
+            kafka_attributes = {"kafka-ack-level": target.ack_level, "mechanism": target.mechanism}
+            return {"use-ssl": _flag(target.use_ssl), **kafka_attributes}
         case _:
             raise AssertionError(f"{type(target).__name__} is not an endpoint")
 
@@ -190,24 +192,24 @@ def _missing_secrets(topic: Topic, facts: Facts) -> Iterator[Reason]:
 
 
 def _store_blockers(
-    topic: Topic, usable: Mapping[str, Usability], wanted: Objects, facts: Facts
+    topic: Topic, usability: Mapping[str, Usability], wanted: Objects, facts: Facts
 ) -> Iterator[Reason]:
     name = topic.spec.object_store_name
     store = sites.find(stores.KIND, name, wanted)
-    if store is None or name not in usable:
+    if store is None or name not in usability:
         remedy = immutable.remedy_for_typo("objectStoreName", facts.platform)
         # `dangling` marks a reason that refers to a missing resource.
         yield replace(
-            _impossible(topic, f"no manifest describes this store; {remedy}"), dangling=True
+            _impossible_reason(topic, f"no manifest describes this store; {remedy}"), dangling=True
         )
     elif is_external(store.spec):
-        yield _impossible(topic, "topics are not supported in an external store")
+        yield _impossible_reason(topic, "topics are not supported in an external store")
     elif foreign_gateways.is_realm_unknown(store, facts):
-        yield _impossible(topic, "no adopted RGW is found; bring the RGW's host back")
-    elif usable[name] is not Usability.USABLE:
+        yield _impossible_reason(topic, "no adopted RGW is found; bring the RGW's host back")
+    elif usability[name] is not Usability.USABLE:
         text = f"{identity(topic).subject} waits for this store"
         yield Reason(
-            code="NotificationWaits", message=text, transient=usable[name] is Usability.COMING
+            code="NotificationWaits", message=text, transient=usability[name] is Usability.COMING
         )
 
 
@@ -226,10 +228,10 @@ def _name_conflicts(topic: Topic, wanted: Objects, facts: Facts) -> Iterator[Rea
         other.namespace for other in described if other.store == this_topic.store
     ]
     if namespaces and min(namespaces) != this_topic.namespace:
-        yield _impossible(topic, "another namespace has this name; choose another name")
+        yield _impossible_reason(topic, "another namespace has this name; choose another name")
 
 
-def _impossible(topic: Topic, text: str) -> Reason:
+def _impossible_reason(topic: Topic, text: str) -> Reason:
     return Reason(code="NotificationImpossible", message=f"{identity(topic).subject}: {text}")
 
 

@@ -27,26 +27,26 @@ class NotificationChange:
 
 def create_or_update(
     child: Child[Any],
-    before: NotificationRecord | None,
-    after: NotificationRecord,
+    stored_record: NotificationRecord | None,
+    wanted_record: NotificationRecord,
     entry: Mapping[str, Any],
     purpose: str,
 ) -> NotificationChange:
     """Return the change that creates or updates a topic or a notification.
 
-    `before` is our record of it in the mons' config-key store, and `after` is the wanted record.
-    `before.settings_hash` is `NEW_MARK` if its creation was interrupted. `entry` is the module's
+    `stored_record` is our record of it in the mons' config-key store.
+    Its `settings_hash` is `NEW_MARK` if its creation was interrupted. `entry` is the module's
     input, and `purpose` is the plan's text. `takeover` adds to both what happens if a topic or
     notification of this name exists that we did not create.
     """
-    exists = before is not None and before.settings_hash != NEW_MARK
+    exists = stored_record is not None and stored_record.settings_hash != NEW_MARK
     change = Change(
         action=Action.UPDATE if exists else Action.CREATE,
-        subject=after.subject,
+        subject=wanted_record.subject,
         reason=purpose if exists else f"{purpose}; {takeover.if_exists_message(child)}",
     )
     return NotificationChange(
-        change, {**entry, "record": after.settings_hash, **takeover.module_option(child)}
+        change, {**entry, "record": wanted_record.settings_hash, **takeover.module_option(child)}
     )
 
 

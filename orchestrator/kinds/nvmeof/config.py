@@ -4,7 +4,7 @@ from orchestrator.kinds.nvmeof.spec import NvmeofGatewaySpec
 
 Sections = dict[str, dict[str, object]]
 
-_FIXED: Sections = {
+_DEFAULTS: Sections = {
     "gateway": {
         "addr": "@@POD_IP@@",  # the pod fills this in when it starts
         "enable_auth": False,
@@ -50,11 +50,12 @@ def text(gateway: str, spec: NvmeofGatewaySpec) -> str:
         "monitor": {"port": spec.ports.monitor_port},
     }
     merged: Sections = {}
-    for layer in (_FIXED, from_spec, spec.nvmeof_config):
+    for layer in (_DEFAULTS, from_spec, spec.nvmeof_config):
         for section, options in layer.items():
             # The gateway treats option names as case-insensitive, and refuses duplicate names.
             merged.setdefault(section, {}).update({key.lower(): options[key] for key in options})
-    return "\n".join(
-        f"[{section}]\n" + "".join(_line(key, options[key]) for key in sorted(options))
-        for section, options in sorted(merged.items())
-    )
+    section_texts = []
+    for section, values in sorted(merged.items()):
+        lines = (_line(name, values[name]) for name in sorted(values))
+        section_texts.append(f"[{section}]\n" + "".join(lines))
+    return "\n".join(section_texts)

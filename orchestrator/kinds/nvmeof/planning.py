@@ -52,7 +52,8 @@ def _blocking_reasons(
 
     The reason for the pool is `dangling` if no CephBlockPool describes that pool.
     """
-    label, service = workloads.label(child), _name(child, child.spec.instances - 1)
+    label = workloads.label(child)
+    service = _name(child, child.spec.instances - 1)
     if "." in service or len(service) > _MAX_SERVICE_NAME_LENGTH:
         text = f"{label}: {service} cannot be a Service; choose a short name without dots"
         yield Reason(code="WorkloadImpossible", message=text)
@@ -69,7 +70,8 @@ def _described_pools(wanted: Objects) -> frozenset[str]:
 
 def _cluster_settings(spec: NvmeofGatewaySpec, wanted: Objects, facts: Facts) -> object:
     """Return the cluster's settings that affect the gateways' pods, for their config hash."""
-    cluster, options = wanted.cluster.spec, facts.cluster.config if facts.cluster else ()
+    cluster = wanted.cluster.spec
+    options = facts.cluster.config if facts.cluster else ()
     return (
         cluster.ceph_version.image,
         cluster.ceph_version.image_pull_policy,
@@ -102,8 +104,8 @@ def _liveness_probe(spec: NvmeofGatewaySpec) -> dict[str, Any] | None:
 
     Return None if there is no probe.
     """
-    given = spec.liveness_probe
-    if given is None or given.disabled:
+    probe_spec = spec.liveness_probe
+    if probe_spec is None or probe_spec.disabled:
         return None
-    probe = given.probe
+    probe = probe_spec.probe
     return probe.model_dump(mode="json", by_alias=True, exclude_unset=True) if probe else {}

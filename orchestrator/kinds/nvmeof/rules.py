@@ -13,7 +13,7 @@ _MAX_INSTANCES = 256
 _NAME_REMEDY = "use letters, digits, and any of . _ -"
 
 
-def _check_group(spec: NvmeofGatewaySpec) -> Iterator[Finding]:
+def _check_names_and_count(spec: NvmeofGatewaySpec) -> Iterator[Finding]:
     for field, name in (("group", spec.group), ("pool", spec.pool)):
         if not _NAME.fullmatch(name) or name.startswith("-"):
             yield Finding((field,), "must be a plain name", _NAME_REMEDY, name)
@@ -56,7 +56,7 @@ def _warn_unused_options(spec: NvmeofGatewaySpec) -> Iterator[Finding]:
 
 
 REFUSALS: tuple[Rule[NvmeofGatewaySpec], ...] = (
-    Rule(_check_group, ("group", "instances", "pool")),
+    Rule(_check_names_and_count, ("group", "instances", "pool")),
     Rule(_check_ports, ("ports.**",)),
     Rule(_check_options, ("nvmeofConfig.**",)),
     Rule(_check_resources, ("resources.**",)),

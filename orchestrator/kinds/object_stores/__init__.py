@@ -29,7 +29,7 @@ from orchestrator.model.manifest.kind import AGE, PHASE, RECONCILE_PHASES, Colum
 from orchestrator.model.manifest.support import FieldEffects
 from orchestrator.model.objects import Child
 
-_SECRET_SECONDS = 60.0
+_SECRET_POLL_SECONDS = 60.0
 """The interval for polling the Secrets that users create, because no watch covers them."""
 
 
@@ -79,7 +79,7 @@ OBJECT_STORE = Kind(
     supported_fields=field_effects.OBJECT_STORE,
     default_status={"cephx": {"daemon": {"keyGeneration": 1}}},
     needed_secrets=gateway_secrets.names,
-    poll_seconds=lambda store: _SECRET_SECONDS if gateway_secrets.names(store) else None,
+    poll_seconds=lambda store: _SECRET_POLL_SECONDS if gateway_secrets.names(store) else None,
     plan=planning.plan,
     remove=removal.plan,
     created_objects=host_removal.created_stores,
@@ -107,7 +107,7 @@ OBJECT_STORE_USER = Kind(
     cluster_namespace=user_context.cluster_namespace,
     read_context=user_context.read,
     poll_seconds=lambda user: (
-        _SECRET_SECONDS
+        _SECRET_POLL_SECONDS
         if user.spec.keys or user_context.context_of(user).tenant_namespace
         else None
     ),

@@ -55,22 +55,25 @@ class ComparedStore:
         *,
         root: bool,
     ) -> None:
-        self.name, self.spec, self._view = child.key.name, child.spec, view
+        self.name = child.key.name
+        self.spec = child.spec
+        self._view = view
         self.adopted_ids = (
             () if view.platform.places_daemons else adoption.daemon_ids(child.annotations)
         )
-        self._child, self._wanted = child, wanted
-        self.key, self.subject = child.key, Subject(Noun.OBJECT_STORE, self.name)
+        self._child = child
+        self._wanted = wanted
+        self.key = child.key
+        self.subject = Subject(Noun.OBJECT_STORE, self.name)
         zone = self.spec.zone.name
         self.site = sites.site_of_zone(zone, view.cluster, wanted) if zone else None
-        own_pools = iter(()) if zone else self._own_pools(root=root)
+        own_pools: Iterator[WantedPool] = iter(()) if zone else self._own_pools(root=root)
         self._has_own_zone = not (zone or self.adopted_ids)
         self._layout = StoreLayout(self.name, self.spec.shared_pools, view.cluster)
+        if self.adopted_ids:
+            own_pools = _adopted_pools(own_pools, self.spec, view)
         self.wanted_pools = [
-            replace(pool, take_over=takeover.is_allowed(child))
-            for pool in (
-                _adopted_pools(own_pools, self.spec, view) if self.adopted_ids else own_pools
-            )
+            replace(pool, take_over=takeover.is_allowed(child)) for pool in own_pools
         ]
         self.pools_plan = pools.plan_pools(
             self.wanted_pools, view.cluster, crush_roots.root_for_cluster(wanted)
@@ -81,12 +84,14 @@ class ComparedStore:
         all_pools_exist = all(pool.name in known.pools(view.cluster) for pool in self.wanted_pools)
         if self.pools_plan.blocked and self.gateways.existing and all_pools_exist:
             # A refused pool change must not block a store that works.
-            self.refused_pools, self.pools_plan = self.pools_plan.blocked, ObjectPlan()
+            self.refused_pools = self.pools_plan.blocked
+            self.pools_plan = ObjectPlan()
         self._ignored_fields = self._ignore_newer_fields()
         self.secrets = GatewaySecrets(self.name, self.gateways.spec, view)
 
     def _gateways(self, spec: ObjectStoreSpec) -> Gateways | PodGateways:
-        facts, cluster = self._view, self._wanted.cluster.spec
+        facts = self._view
+        cluster = self._wanted.cluster.spec
         if self._platform.places_daemons:
             return PodGateways(child=replace(self._child, spec=spec), view=facts, site=self.site)
         if self.adopted_ids:
@@ -105,7 +110,7 @@ class ComparedStore:
         hash. Those releases refused stores with Vault, so such a store is not affected.
         """
         daemons = [daemon for _, daemon in self.gateways.existing]
-        is_from_older_release = daemons and all(
+        is_from_older_release = bool(daemons) and all(
             daemon.config_hash and not daemon.hashed_settings for daemon in daemons
         )
         # With the take-over annotation, the user allows the restart.
@@ -180,7 +185,7 @@ class ComparedStore:
 
     def _store_changes(self) -> Iterator[Change]:
         # `all_ids` also has the gateways of which only the cephx key is known.
-        on_unreachable_hosts = self.gateways.all_ids and not self.gateways.plan.changes
+        on_unreachable_hosts = bool(self.gateways.all_ids) and not self.gateways.plan.changes
         if not (self.gateways.existing or on_unreachable_hosts):
             gateway = self.spec.gateway
             reason = f"served on port {gateway.port or gateway.secure_port}"

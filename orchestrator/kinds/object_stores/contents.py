@@ -19,14 +19,15 @@ GONE = "it is gone from Ceph"
 NEW_KEYS = "its keys are new, and it has no buckets"
 _UNREAD = Contents()
 _KIB = 1024
+_UNLIMITED = -1
 
 
 def store_contents(store: str, facts: Facts) -> Contents:
     return facts.cluster.object_stores.stores.get(store, _UNREAD) if facts.cluster else _UNREAD
 
 
-def is_gone(name: str, things: Mapping[str, object]) -> bool:
-    return name in things and things[name] is None
+def is_gone(name: str, items: Mapping[str, object]) -> bool:
+    return name in items and items[name] is None
 
 
 def digest(secret: str) -> str:
@@ -54,8 +55,8 @@ def drift_reason(fields: list[str]) -> str:
 def is_same_size(present: int, wanted: int) -> bool:
     """Return whether a size quota is as wanted. `radosgw-admin` rounds it up to whole KiB."""
     if wanted < 0:  # unlimited
-        return present == -1
-    rounded_up = wanted + -wanted % _KIB
+        return present == _UNLIMITED
+    rounded_up = (wanted + _KIB - 1) // _KIB * _KIB
     return present in {wanted, rounded_up}
 
 
@@ -64,13 +65,13 @@ def user_differences(wanted: Mapping[str, Any], user: User) -> tuple[Delta, ...]
     # Ceph reports the right "read, write" as "*".
     caps = {name: "*" if "," in right else right for name, right in wanted["caps"].items()}
     size = user.max_size if is_same_size(user.max_size, wanted["max_size"]) else wanted["max_size"]
-    pairs = {
+    wanted_and_present = {
         "displayName": (wanted["display_name"], user.display_name),
         "capabilities": (caps, user.caps),
         "opMask": (wanted["operations"], user.operations),
-        "maxBuckets": (max(-1, wanted["max_buckets"]), max(-1, user.max_buckets)),
+        "maxBuckets": (max(_UNLIMITED, wanted["max_buckets"]), max(_UNLIMITED, user.max_buckets)),
         "maxSize": (size, user.max_size),
-        "maxObjects": (max(-1, wanted["max_objects"]), user.max_objects),
+        "maxObjects": (max(_UNLIMITED, wanted["max_objects"]), user.max_objects),
         "accountRef": (wanted.get("account_id", user.account_id), user.account_id),
         "defaultPlacement": (wanted.get("placement", user.placement), user.placement),
         "defaultStorageClass": (
@@ -79,7 +80,9 @@ def user_differences(wanted: Mapping[str, Any], user: User) -> tuple[Delta, ...]
         ),
     }
     return tuple(
-        Delta(name, str(new), str(old)) for name, (new, old) in pairs.items() if new != old
+        Delta(name, str(new), str(old))
+        for name, (new, old) in wanted_and_present.items()
+        if new != old
     )
 
 
@@ -96,9 +99,9 @@ def suspension_notices(name: str, store: str, facts: Facts) -> Iterator[Reason]:
 
 
 def unread_notices(store: str, facts: Facts) -> Iterator[Reason]:
-    if facts.cluster and (
-        why := facts.cluster.object_stores.error or store_contents(store, facts).error
-    ):
+    if facts.cluster is None:
+        return
+    if why := facts.cluster.object_stores.error or store_contents(store, facts).error:
         text = f"object store {store}: its users, buckets and topics could not be read, so their "
         text += f"drift is not in this plan: {why}"
         yield Reason(code="ObjectStoreUnread", message=text)

@@ -32,7 +32,8 @@ def plan(store: Store, facts: Facts) -> ObjectPlan:
     The admin login comes from the Secret `RGW_ADMIN_USER`. The facts have only digests of a
     Secret's values, so the module gets the Secret's name and key, and reads the value itself.
     """
-    name, digests_by_secret = store.key.name, known.secrets(facts)
+    name = store.key.name
+    digests_by_secret = known.secrets(facts)
     if facts.cluster and facts.cluster.creation_markers is None:
         return ObjectPlan()
     # Each part of the login is a pair (Secret, key). `trusted` is the TLS certificate to trust.
@@ -45,28 +46,33 @@ def plan(store: Store, facts: Facts) -> ObjectPlan:
     digests = {
         (secret, key): digests_by_secret.get(secret, {}).get(key) for secret, key in login.values()
     }
-    if missing := [
-        f"{key} of the Secret {secret}" for secret, key in digests if not digests[secret, key]
-    ]:
-        text = f"object store {name}: its users and OBCs need {' and '.join(missing)} in "
-        text += facts.platform.place_of_secrets(facts.namespace)
-        secret_consumer = f"object store {name}"
-        # If a Secret exists but cannot be read, say that instead of calling it missing.
-        unreadable_reasons = (
-            unreadable_secrets.refusal(secret, secret_consumer, facts) for secret, _ in digests
-        )
-        missing_reason = Reason(code="SecretMissing", message=text)
-        return ObjectPlan(notices=(next(filter(None, unreadable_reasons), missing_reason),))
+    if not all(digests.values()):
+        return ObjectPlan(notices=(_missing_login_reason(name, digests, facts),))
     http_urls, https_urls = reported.endpoints(store)
     urls = https_urls or http_urls
     settings_hash = config_hash(urls=urls, login=list(digests.values()))
     # Our entry in the mons (the `record`) is the hash of the settings that were last stored.
     if known.records(EXTERNAL_STORE, facts.cluster).get(name) == settings_hash:
         return ObjectPlan()
-    sources = {use: {"name": secret, "key": key} for use, (secret, key) in login.items()}
+    sources = {part: {"name": secret, "key": key} for part, (secret, key) in login.items()}
     entry = {"name": name, "urls": urls, "login": sources, "record": settings_hash}
     change = _change(Action.UPDATE, store, f"its users and OBCs are made at {' '.join(urls)}")
     return ObjectPlan(changes=(change,), roles={_ROLE: {_VARIABLE: [entry]}})
+
+
+def _missing_login_reason(
+    store_name: str, digests: dict[tuple[str, str], str | None], facts: Facts
+) -> Reason:
+    """Report the missing values. If a Secret exists but cannot be read, report that instead."""
+    for secret, _ in digests:
+        if unreadable := unreadable_secrets.refusal(secret, f"object store {store_name}", facts):
+            return unreadable
+    missing = [
+        f"{key} of the Secret {secret}" for secret, key in digests if not digests[secret, key]
+    ]
+    text = f"object store {store_name}: its users and OBCs need {' and '.join(missing)} in "
+    text += facts.platform.place_of_secrets(facts.namespace)
+    return Reason(code="SecretMissing", message=text)
 
 
 def is_usable(store: Store, facts: Facts) -> bool:

@@ -35,15 +35,15 @@ class SecretDigests:
 
 def is_secret_name(name: str) -> bool:
     """Return whether the name is safe as a part of a URL of the API server."""
-    fits = len(name) <= NAME_LIMIT and name.isascii() and name[:1].isalnum()
-    return fits and all(letter.isalnum() or letter in "._-" for letter in name)
+    is_well_formed = len(name) <= NAME_LIMIT and name.isascii() and name[:1].isalnum()
+    return is_well_formed and all(letter.isalnum() or letter in "._-" for letter in name)
 
 
 def secret_in_same_namespace(resource: Raw, name: str, surroundings: Surroundings) -> Raw | None:
     """Return the Secret `name` in the resource's namespace. Always None outside Kubernetes."""
     namespace = text_at(resource, "metadata", "namespace")
-    readable = surroundings.platform.has_secrets and is_secret_name(name)
-    return surroundings.get("Secret", namespace, name) if readable else None
+    is_readable = surroundings.platform.has_secrets and is_secret_name(name)
+    return surroundings.get("Secret", namespace, name) if is_readable else None
 
 
 def read(resource: Raw, reference: Raw, surroundings: Surroundings) -> SecretDigests | None:
@@ -55,7 +55,8 @@ def read(resource: Raw, reference: Raw, surroundings: Surroundings) -> SecretDig
     secret = secret_in_same_namespace(resource, name, surroundings)
     if not (value := text_at(secret, "data", text_at(reference, "key"))):
         return None
-    uid, version = (text_at(secret, "metadata", field) for field in ("uid", "resourceVersion"))
+    uid = text_at(secret, "metadata", "uid")
+    version = text_at(secret, "metadata", "resourceVersion")
     digest = hashlib.sha256(f"{uid}/{value}".encode()).hexdigest()
     in_ceph = contents.digest_of_data(value)
     # The user may have applied the Secret without decrypting it first.
@@ -67,23 +68,23 @@ def read(resource: Raw, reference: Raw, surroundings: Surroundings) -> SecretDig
 
 
 def unusable_reason(
-    name: str, secret_value: SecretDigests | None, user: str, facts: Facts
+    name: str, secret_value: SecretDigests | None, needed_by: str, facts: Facts
 ) -> Reason | None:
     """Return why an existing Secret value cannot be used, or None.
 
-    `user` names the resource that needs the value, for the message.
+    `needed_by` names the resource that needs the value, for the message.
     """
     if not facts.platform.has_secrets:  # on hosts, the values come from the inventory
-        return unreadable_secrets.refusal(name, user, facts)
+        return unreadable_secrets.refusal(name, needed_by, facts)
     if secret_value and secret_value.encrypted:
         unreadable = UnreadableSecret(problem=secret_value.encrypted, encrypted=True)
-        return unreadable_secrets.reason(name, user, unreadable)
+        return unreadable_secrets.reason(name, needed_by, unreadable)
     return None
 
 
 def for_status(values: Iterable[SecretDigests], namespace: str) -> list[dict[str, str]]:
     """Return one entry for each Secret, as Rook lists them in a status."""
-    one_per_secret = {secret_value.secret: secret_value for secret_value in values}
+    value_by_secret = {secret_value.secret: secret_value for secret_value in values}
     return [
         {
             "name": name,
@@ -91,5 +92,5 @@ def for_status(values: Iterable[SecretDigests], namespace: str) -> list[dict[str
             "resourceVersion": secret_value.version,
             "uid": secret_value.uid,
         }
-        for name, secret_value in sorted(one_per_secret.items())
+        for name, secret_value in sorted(value_by_secret.items())
     ]

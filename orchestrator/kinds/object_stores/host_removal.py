@@ -26,15 +26,15 @@ RGW = DaemonType.RGW
 
 def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> ObjectPlan:
     """Return the plan that removes the store, its gateways, and the pools we created for it."""
-    store, spec = child.key.name, child.spec
+    store = child.key.name
+    spec = child.spec
     site = served_site(child, cluster)
     # `kind_with_name` looks for a realm, zone group or zone resource with the store's name.
     if not site and sites.kind_with_name(store, cluster):
         return ObjectPlan()  # the realm, zone and pools of this name belong to other resources
     created = () if site else owners.created_pools(planning.KIND, store, cluster)
-    own_pool_names = [
-        pool.name for pool in created if pool.name != RGW_ROOT_POOL
-    ]  # all stores share it
+    # All stores share the root pool.
+    own_pool_names = [pool.name for pool in created if pool.name != RGW_ROOT_POOL]
     pools_to_delete = [] if spec.preserve_pools_on_delete else own_pool_names
     gateway_hosts = {
         daemon.id: host.name for host, daemon in gateways.existing_gateways(store, facts)
@@ -44,12 +44,12 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> Objec
     # `sites.site_of_store` finds our stored entry that ties the store to a CephObjectZone.
     if not (pools_to_delete or ids or shared_pool or sites.site_of_store(store, cluster)):
         return ObjectPlan()
-    data_stays_text = (
-        f"its data belongs to the zone {site.zone}" if site else "its pools stay with their data"
-    )
-    reason = (
-        removal.data_loss_message(pools_to_delete, cluster) if pools_to_delete else data_stays_text
-    )
+    if pools_to_delete:
+        reason = removal.data_loss_message(pools_to_delete, cluster)
+    elif site:
+        reason = f"its data belongs to the zone {site.zone}"
+    else:
+        reason = "its pools stay with their data"
     change = Change(action=Action.REMOVE, subject=Subject(Noun.OBJECT_STORE, store), reason=reason)
     settings = options.ceph_conf_options(store, spec, site)
     entry: dict[str, Any] = {
@@ -104,7 +104,8 @@ def created_stores(facts: Facts) -> Iterator[Child[ObjectStoreSpec]]:
     # Such an entry is `<realm>/<zone group>/<zone>`, and `parts` has these three parts.
     stores_in_zones = sites.records(ZONE_STORE, facts.cluster)
     for name, record in stores_in_zones.items():
-        key, zone = ObjectKey(planning.KIND, facts.namespace, name), Zone(name=record.parts[-1])
+        key = ObjectKey(planning.KIND, facts.namespace, name)
+        zone = Zone(name=record.parts[-1])
         yield Child(key=key, spec=ObjectStoreSpec(zone=zone))
     # A store with `sharedPools` has a layout entry. `was_taken_over` means that we only adopted the
     # store.

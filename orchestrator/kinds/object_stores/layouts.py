@@ -26,7 +26,8 @@ class StoreLayout:
     """
 
     def __init__(self, store: str, shared: SharedPools, cluster: Cluster | None) -> None:
-        self._store, self._cluster = store, cluster
+        self._store = store
+        self._cluster = cluster
         self._layout = shared_pools.layout(store, shared)
         self._wanted_record = f"{config_hash(**self._layout)}/{shared_pools.metadata_pool(shared)}"
         self._current_locations = (
@@ -59,10 +60,12 @@ class StoreLayout:
 
     def refusals(self) -> Iterator[Reason]:
         """Yield an error for the first part that the manifest would move to another location."""
-        if self._current_locations["metadata"].partition(":")[0] not in known.pools(self._cluster):
+        metadata_pool = self._current_locations["metadata"].partition(":")[0]
+        if metadata_pool not in known.pools(self._cluster):
             return  # the metadata pool does not exist yet, so the zone has no data to lose
         for part, location in self._wanted():
-            if (present := self._current_locations.get(part, location)) != location:
+            present = self._current_locations.get(part, location)
+            if present != location:
                 text = (
                     f"object store {self._store} has the {part} in {present}, and would not find "
                     f"it in {location}. Undo the change of spec.sharedPools"
@@ -72,7 +75,7 @@ class StoreLayout:
 
     def difference(self) -> str:
         """Return the plan's text for what must be added to the zone, or "" if nothing must."""
-        was_read = self._cluster and self._store in self._cluster.object_stores.layouts
+        was_read = self._cluster is not None and self._store in self._cluster.object_stores.layouts
         missing_parts = [
             f"{part} in {location}"
             for part, location in self._wanted()

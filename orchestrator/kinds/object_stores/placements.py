@@ -25,38 +25,51 @@ def blockers(
     """
     if not (placement or storage_class) or is_external(store.spec):
         return
-    # A zone's layout is a list of texts that describe its placements and storage classes.
-    layouts = facts.cluster.object_stores.layouts if facts.cluster else {}
-    layout = layouts.get(store.spec.zone.name or store.key.name, ())
-    present = []  # pairs of placement and storage class
-    for part in layout:
-        if part.startswith("class "):  # such as "class COLD of default-placement"
-            class_name, _, placement_name = part.removeprefix("class ").partition(" of ")
-            present.append((placement_name, class_name))
-    # The placements that the manifest's `sharedPools` asks for, each with its storage classes.
-    planned = shared_pools.layout("", store.spec.shared_pools).get("placements", {})
-    in_manifest = [
-        (placement_name, class_name)
-        for placement_name, settings in planned.items()
-        for class_name in settings["classes"]
-    ]
+    present = _pairs_in_zone(store, facts)
+    in_manifest = _pairs_in_manifest(store)
     # If there is no cluster yet, a standalone store will get the default and the manifest's pairs.
     if facts.cluster is None and not store.spec.zone.name:
         present = list({(shared_pools.DEFAULT, shared_pools.STANDARD), *in_manifest})
 
     def matches(pair: tuple[str, str]) -> bool:
-        return placement in {"", pair[0]} and storage_class in {"", pair[1]}
+        placement_name, class_name = pair
+        return placement in {"", placement_name} and storage_class in {"", class_name}
 
     if not present or any(map(matches, present)):
         return
-    asked = " with ".join(
+    requested = " with ".join(
         f"{noun} {name}"
         for noun, name in (("placement", placement), ("storage class", storage_class))
         if name
     )
-    text = f"object store {store.key.name} has no {asked}"
+    text = f"object store {store.key.name} has no {requested}"
     if any(map(matches, in_manifest)):
         yield f"{text} yet", True
     else:
-        known = ", ".join(sorted(map("/".join, present)))
-        yield f"{text}, only {known}; correct it, or add it to sharedPools.poolPlacements", False
+        available = ", ".join(sorted(map("/".join, present)))
+        yield (
+            f"{text}, only {available}; correct it, or add it to sharedPools.poolPlacements",
+            False,
+        )
+
+
+def _pairs_in_zone(store: Child[ObjectStoreSpec], facts: Facts) -> list[tuple[str, str]]:
+    """Return each (placement, storage class) that the store's zone has in Ceph."""
+    layouts = facts.cluster.object_stores.layouts if facts.cluster else {}
+    pairs = []
+    for part in layouts.get(store.spec.zone.name or store.key.name, ()):
+        if part.startswith("class "):  # such as "class COLD of default-placement"
+            class_name, _, placement_name = part.removeprefix("class ").partition(" of ")
+            pairs.append((placement_name, class_name))
+    return pairs
+
+
+def _pairs_in_manifest(store: Child[ObjectStoreSpec]) -> list[tuple[str, str]]:
+    """Return each (placement, storage class) that the manifest's `sharedPools` asks for."""
+    any_zone = ""  # the zone's name appears only in locations, which are not needed here
+    planned = shared_pools.layout(any_zone, store.spec.shared_pools).get("placements", {})
+    return [
+        (placement_name, class_name)
+        for placement_name, settings in planned.items()
+        for class_name in settings["classes"]
+    ]

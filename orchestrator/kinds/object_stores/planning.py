@@ -35,6 +35,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     """Return the plan for all CephObjectStores."""
     compared = list(_compare_stores(wanted, view))
     changed = [store for store in compared if store.changes and not store.blocked]
+    unblocked = [store for store in compared if not store.blocked]
     store_plan = ObjectPlan(
         changes=tuple(change for store in changed for change in about(store.key, store.changes)),
         roles=_roles(changed),
@@ -44,34 +45,22 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
         ),
         postponed=tuple(
             change
-            for store in compared
-            if not store.blocked
+            for store in unblocked
             for change in about(store.key, store.gateways.plan.later_changes)
         ),
         placement_groups=sum(store.pools_plan.placement_groups for store in changed),
-        blocked=tuple(
-            reason
-            for store in compared
-            for reason in about(
-                store.key,
-                store.refused_pools,
-                store.blocked,
-                postponed_edits.repairs((rgw for _, rgw in store.gateways.existing), store.blocked),
-                store.gateways.plan.blocked,
-                store.secrets.certificate_errors(),
-            )
-        ),
+        blocked=tuple(reason for store in compared for reason in _all_blockers(store)),
         notices=tuple(reason for store in compared for reason in about(store.key, store.notices)),
     )
-    local = {store.key for store in compared}
+    local_keys = {store.key for store in compared}
     external_stores = (
-        store for store in wanted.of(KIND) if not store.deleting and store.key not in local
+        store for store in wanted.of(KIND) if not store.deleting and store.key not in local_keys
     )
     # Store the digest of each certificate that pods use, so that a renewal restarts them.
     certificate_plans = (
         store.secrets.plan_certificate_note(is_served=store.is_rolled_out).about(store.key)
-        for store in compared
-        if not store.blocked and not any(store.secrets.certificate_errors())
+        for store in unblocked
+        if not any(store.secrets.certificate_errors())
     )
     return merge_plans(
         [
@@ -79,6 +68,18 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
             *certificate_plans,
             *(external.plan(store, view).about(store.key) for store in external_stores),
         ]
+    )
+
+
+def _all_blockers(store: ComparedStore) -> tuple[Reason, ...]:
+    gateways = (gateway for _, gateway in store.gateways.existing)
+    return about(
+        store.key,
+        store.refused_pools,
+        store.blocked,
+        postponed_edits.repairs(gateways, store.blocked),
+        store.gateways.plan.blocked,
+        store.secrets.certificate_errors(),
     )
 
 
@@ -146,10 +147,12 @@ def waiting_text(subject: str, store: Child[ObjectStoreSpec], facts: Facts) -> s
 
 def stalled_daemons(wanted: Objects, view: View) -> Iterator[str]:
     """Yield the running gateways that we leave untouched because their store is blocked."""
-    for store in (store for store in _compare_stores(wanted, view) if store.blocked):
-        yield from (
-            daemon.name for _, daemon in store.gateways.existing if daemon.running_seconds >= 0
-        )
+    for store in _compare_stores(wanted, view):
+        if store.blocked:
+            # `running_seconds` is negative for a gateway that does not run.
+            yield from (
+                daemon.name for _, daemon in store.gateways.existing if daemon.running_seconds >= 0
+            )
 
 
 def endpoints_by_zone(wanted: Objects, view: View) -> Mapping[str, list[str]]:
@@ -157,14 +160,17 @@ def endpoints_by_zone(wanted: Objects, view: View) -> Mapping[str, list[str]]:
 
     A zone is left out if some of its URLs are not known.
     """
-    by_zone: dict[str, list[list[str] | None]] = {}
+    urls_by_zone: dict[str, set[str]] = {}
+    uncertain_zones = set()
     for store in _compare_stores(wanted, view):
-        if store.spec.zone.name and not store.spec.gateway.disable_multisite_sync_traffic:
-            by_zone.setdefault(store.spec.zone.name, []).append(store.endpoints)
+        zone = store.spec.zone.name
+        if zone and not store.spec.gateway.disable_multisite_sync_traffic:
+            urls = store.endpoints
+            urls_by_zone.setdefault(zone, set()).update(urls or ())
+            if urls is None:
+                uncertain_zones.add(zone)
     return {
-        zone: sorted({url for urls in of_stores for url in urls or ()})
-        for zone, of_stores in by_zone.items()
-        if None not in of_stores
+        zone: sorted(urls) for zone, urls in urls_by_zone.items() if zone not in uncertain_zones
     }
 
 
@@ -175,16 +181,16 @@ def _compare_stores(wanted: Objects, view: View) -> Iterator[ComparedStore]:
     needs port 80 too, then B's new gateways go to other hosts.
     """
     children = [child for child in wanted.of(KIND) if not child.deleting]
-    provided_pools = {RGW_ROOT_POOL} & zone_blockers.block_pools(wanted)
+    has_root_pool = RGW_ROOT_POOL in zone_blockers.block_pools(wanted)
     if zone_pools.has_root(view) or wanted.of(sites.REALM):  # the plan of a realm creates it
-        provided_pools.add(RGW_ROOT_POOL)
+        has_root_pool = True
     for child in children:
-        store = ComparedStore(child, wanted, view, root=RGW_ROOT_POOL not in provided_pools)
+        store = ComparedStore(child, wanted, view, root=not has_root_pool)
         if is_external(child.spec) and not store.gateways.existing:
             continue
         yield store
         if not store.blocked:
-            provided_pools.add(RGW_ROOT_POOL)  # only the first store that is not blocked creates it
+            has_root_pool = True  # only the first store that is not blocked creates it
         # On hosts, the next store gets a view in which this store's ports count as taken.
         if isinstance(store.gateways, Gateways):
             view = store.gateways.on_hosts.view_with_ports

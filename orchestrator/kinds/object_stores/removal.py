@@ -49,19 +49,14 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
 
 def _plan_in_kubernetes(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPlan:
     """Plan the removal in Kubernetes. If the store uses a CephObjectZone, its pools stay."""
+    store = child.key.name
     if site := host_removal.served_site(child, cluster):
-        has_leftovers = _has_leftovers(child.key.name, [], cluster) or sites.site_of_store(
-            child.key.name, cluster
-        )
-        return (
-            _removal(child, {"pools": [], **site.as_input}, cluster)
-            if has_leftovers
-            else ObjectPlan()
-        )
-    if sites.kind_with_name(child.key.name, cluster):
+        if _has_gateway_user(store, cluster) or sites.site_of_store(store, cluster):
+            return _removal(child, {"pools": [], **site.as_input}, cluster)
+        return ObjectPlan()
+    if sites.kind_with_name(store, cluster):
         # The realm, zone and pools of this name belong to other resources.
-        has_gateway_user = _has_leftovers(child.key.name, [], cluster)
-        return _leave_in_ceph(child, cluster) if has_gateway_user else ObjectPlan()
+        return _leave_in_ceph(child, cluster) if _has_gateway_user(store, cluster) else ObjectPlan()
     return _plan_standalone_store(child, cluster)
 
 
@@ -74,10 +69,11 @@ def _has_gateways(store: str, facts: Facts) -> bool:
 
 def _plan_standalone_store(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPlan:
     """Plan the removal of a store that uses no CephObjectZone known to us."""
-    store, spec = child.key.name, child.spec
+    store = child.key.name
+    spec = child.spec
     if shared := sites.shared_pool(store, cluster):  # pools that stores share are not deleted
         return _removal(child, {"pools": [], "shared_pool": shared}, cluster)
-    if metadata_pool(spec.shared_pools) and _has_leftovers(store, [], cluster):
+    if metadata_pool(spec.shared_pools) and _has_gateway_user(store, cluster):
         return _leave_in_ceph(child, cluster)
     manifest_pools = planning.manifest_pool_names(store, spec)
     has_pools = any(pool.name in manifest_pools for pool in cluster.pools or ())
@@ -86,7 +82,8 @@ def _plan_standalone_store(child: Child[ObjectStoreSpec], cluster: Cluster) -> O
     pools = (
         [] if spec.preserve_pools_on_delete else _pools_to_delete(store, manifest_pools, cluster)
     )
-    if not _has_leftovers(store, pools, cluster):
+    has_pools_to_delete = any(pool.name in pools for pool in cluster.pools or ())
+    if not _has_gateway_user(store, cluster) and not has_pools_to_delete:
         return ObjectPlan()
     if spec.zone.name:
         return ObjectPlan(blocked=(_unsupported_store_reason(store),))
@@ -99,10 +96,11 @@ def _leave_in_ceph(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPla
     Buckets still block the deletion, because Kubernetes deletes Rook's gateways together with the
     resource.
     """
-    store, spec = child.key.name, child.spec
+    store = child.key.name
+    spec = child.spec
     if cluster.creation_markers is None:
         return ObjectPlan(blocked=(UNKNOWN,))
-    if spec.zone.name and _has_leftovers(store, [], cluster):
+    if spec.zone.name and _has_gateway_user(store, cluster):
         return ObjectPlan(blocked=(_unsupported_store_reason(store),))
     shared = metadata_pool(spec.shared_pools)
     entry = {"name": store, **({"shared_pool": shared} if shared else {})}
@@ -165,13 +163,10 @@ def _unsupported_store_reason(store: str) -> Reason:
     return Reason(code="ObjectStoreNotBuilt", message=text)
 
 
-def _has_leftovers(store: str, pools: list[str], cluster: Cluster) -> bool:
-    """Return whether the gateways' Ceph user or any of the given pools still exists.
+def _has_gateway_user(store: str, cluster: Cluster) -> bool:
+    """Return whether the gateways' Ceph user still exists.
 
     The user is deleted last. So if the user exists, the store's removal is unfinished.
     """
     user = RGW.about.entity(pod_gateway_id(store))
-    existing = {pool.name for pool in cluster.pools or ()}
-    return any(ceph_user.entity == user for ceph_user in cluster.auth) or not existing.isdisjoint(
-        pools
-    )
+    return any(ceph_user.entity == user for ceph_user in cluster.auth)

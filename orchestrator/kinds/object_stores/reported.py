@@ -18,11 +18,11 @@ def status_fields(child: Child[ObjectStoreSpec], facts: Facts) -> Mapping[str, A
     """
     # The store with the ports on which its Service answers now, or None if none answers.
     served_store = served.store_in_pods(child, facts)
-    plain, secure = endpoints(served_store) if served_store else ([], [])
-    urls = {"endpoint": plain, "secureEndpoint": secure}
+    http_urls, https_urls = endpoints(served_store) if served_store else ([], [])
+    urls = {"endpoint": http_urls, "secureEndpoint": https_urls}
     return {
         "info": {name: listed[0] for name, listed in urls.items() if listed},
-        "endpoints": {"insecure": plain, "secure": secure},
+        "endpoints": {"insecure": http_urls, "secure": https_urls},
         "replicas": served.ready_pods(child, facts),
         "selector": "" if is_external(child.spec) else _selector(child),
         # The field `cephx`, with the generation of the gateways' keys.
@@ -43,14 +43,14 @@ def endpoints(child: Child[ObjectStoreSpec]) -> tuple[list[str], list[str]]:
     names = [bracket_ipv6(address) for address in external_addresses] or [
         options.service_dns_name(child.key)
     ]
-    plain = [f"http://{name}:{gateway.port}" for name in names if gateway.port]
-    secure = [f"https://{name}:{gateway.secure_port}" for name in names if gateway.secure_port]
-    advertised = child.spec.hosting and child.spec.hosting.advertise_endpoint
+    http_urls = [f"http://{name}:{gateway.port}" for name in names if gateway.port]
+    https_urls = [f"https://{name}:{gateway.secure_port}" for name in names if gateway.secure_port]
+    advertised = child.spec.hosting.advertise_endpoint if child.spec.hosting else None
     if advertised and advertised.use_tls:
-        return plain, [f"https://{advertised.dns_name}:{advertised.port}", *secure]
+        return http_urls, [f"https://{advertised.dns_name}:{advertised.port}", *https_urls]
     if advertised:
-        return [f"http://{advertised.dns_name}:{advertised.port}", *plain], secure
-    return plain, secure
+        return [f"http://{advertised.dns_name}:{advertised.port}", *http_urls], https_urls
+    return http_urls, https_urls
 
 
 def is_external(spec: ObjectStoreSpec) -> bool:

@@ -58,7 +58,8 @@ def _check_shared_names(spec: WithPools) -> Iterator[Finding]:
 def _check_placements(spec: WithPools) -> Iterator[Finding]:
     placements = spec.shared_pools.pool_placements
     for index, placement in enumerate(placements):
-        path, earlier = ("sharedPools", "poolPlacements", index), placements[:index]
+        path = ("sharedPools", "poolPlacements", index)
+        earlier = placements[:index]
         if any(other.name == placement.name for other in earlier):
             yield Finding((*path, "name"), "names a second placement", "keep one", placement.name)
         if placement.default and any(other.default for other in earlier):
@@ -104,22 +105,24 @@ def _warn_vault(spec: ObjectStoreSpec) -> Iterator[Finding]:
 
 
 def _check_tls(spec: ObjectStoreSpec) -> Iterator[Finding]:
-    given = spec.security.model_dump(by_alias=True) if spec.security else {}
+    security = spec.security.model_dump(by_alias=True) if spec.security else {}
     for field in ("ciphers", "cipherSuites", "tlsGroups"):
-        for index, name in enumerate(given.get(field, ())):
+        for index, name in enumerate(security.get(field, ())):
             if not re.fullmatch(r"[\w!+@=:.?*/-]+", name, re.ASCII):
                 remedy = "write each name of OpenSSL as an item of its own"
                 yield Finding(("security", field, index), "is not one name", remedy, name)
 
 
 def _check_keystone(spec: ObjectStoreSpec) -> Iterator[Finding]:
-    keystone, path = spec.auth.keystone, ("auth", "keystone")
+    keystone = spec.auth.keystone
+    path = ("auth", "keystone")
     if keystone is None:
         return
     if not keystone.url.startswith(("http://", "https://")):
         remedy = "write it like https://keystone.example.com:5000"
         yield Finding((*path, "url"), "is no URL", remedy, keystone.url)
-    if (tenants := keystone.implicit_tenants).lower() not in {"", "true", "false", "s3", "swift"}:
+    tenants = keystone.implicit_tenants
+    if tenants.lower() not in {"", "true", "false", "s3", "swift"}:
         remedy = 'write s3, swift, "true" or "false"'
         yield Finding((*path, "implicitTenants"), "is not known", remedy, tenants)
     if not keystone.service_user_secret_name:
@@ -128,8 +131,8 @@ def _check_keystone(spec: ObjectStoreSpec) -> Iterator[Finding]:
 
 def _option_texts(spec: ObjectStoreSpec) -> Iterator[tuple[Path, str]]:
     """Yield each free-form value that becomes a Ceph option, or an item in a list option."""
-    for field, given in _option_maps(spec).items():
-        yield from ((("gateway", field, name), value) for name, value in given.items())
+    for field, options in _option_maps(spec).items():
+        yield from ((("gateway", field, name), value) for name, value in options.items())
     if keystone := spec.auth.keystone:
         yield ("auth", "keystone", "url"), keystone.url
     if swift := spec.protocols.swift:
@@ -153,8 +156,8 @@ def _list_items(spec: ObjectStoreSpec) -> Iterator[tuple[Path, str]]:
 
 
 def _check_option_syntax(spec: ObjectStoreSpec) -> Iterator[Finding]:
-    for field, given in _option_maps(spec).items():
-        for name in filter(conf_syntax.name_problem, given):
+    for field, options in _option_maps(spec).items():
+        for name in filter(conf_syntax.name_problem, options):
             problem = f"is no name of an option: it {conf_syntax.name_problem(name)}"
             yield Finding(("gateway", field, name), problem, "write a name like rgw_dns_name")
     for path, value in _option_texts(spec):
@@ -180,7 +183,8 @@ def _is_plain_path(path: str) -> bool:
 def _check_mounts(spec: ObjectStoreSpec) -> Iterator[Finding]:
     used_folders = set()
     for index, mount in enumerate(spec.gateway.additional_volume_mounts):
-        path, folder = ("gateway", "additionalVolumeMounts", index), mount.sub_path.strip("/")
+        path = ("gateway", "additionalVolumeMounts", index)
+        folder = mount.sub_path.strip("/")
         if not _is_plain_path(folder) or folder in used_folders:
             problem = "must be a folder of its own below /var/rgw"
             yield Finding((*path, "subPath"), problem, "write a name like ldap", mount.sub_path)

@@ -10,7 +10,7 @@ from orchestrator.kinds.object_stores.spec import PoolPlacement, SharedPools
 
 DEFAULT = "default-placement"
 STANDARD = "STANDARD"
-_METADATA = {
+_METADATA_NAMESPACES = {
     "account_pool": "meta.account",
     "bucket_logging_pool": "log.bucket-logging",
     "control_pool": "control",
@@ -77,13 +77,18 @@ def layout(zone: str, shared: SharedPools) -> dict[str, Any]:
     placements = {
         placement.name: _placement(zone, placement) for placement in shared.pool_placements
     }
-    pool, default = metadata_pool(shared), _default_placement(shared)
+    metadata_pool_name = metadata_pool(shared)
+    default = _default_placement(shared)
     if shared.metadata_pool_name:
         placements.setdefault(DEFAULT, _plain_placement(zone, shared))
     elif default:  # Ceph requires a placement with this name
         placements.setdefault(DEFAULT, placements[default.name])
     zone_layout = {
-        "pools": {field: f"{pool}:{zone}.{name}" for field, name in _METADATA.items() if pool},
+        "pools": {
+            field: f"{metadata_pool_name}:{zone}.{name}"
+            for field, name in _METADATA_NAMESPACES.items()
+            if metadata_pool_name
+        },
         "placements": placements,
         "default": default.name if default else "",
     }
@@ -99,13 +104,14 @@ def _plain_placement(zone: str, shared: SharedPools) -> dict[str, Any]:
 
 
 def _placement(zone: str, placement: PoolPlacement) -> dict[str, Any]:
-    prefix, index = f"{zone}.{placement.name}", placement.metadata_pool_name
-    more = {
+    prefix = f"{zone}.{placement.name}"
+    index_pool = placement.metadata_pool_name
+    extra_classes = {
         storage.name: f"{storage.data_pool_name}:{zone}.{storage.name}"
         for storage in placement.storage_classes
     }
     return {
-        "index_pool": f"{index}:{prefix}.index",
-        "data_extra_pool": f"{placement.data_non_ec_pool_name or index}:{prefix}.data.non-ec",
-        "classes": {STANDARD: f"{placement.data_pool_name}:{prefix}.data", **more},
+        "index_pool": f"{index_pool}:{prefix}.index",
+        "data_extra_pool": f"{placement.data_non_ec_pool_name or index_pool}:{prefix}.data.non-ec",
+        "classes": {STANDARD: f"{placement.data_pool_name}:{prefix}.data", **extra_classes},
     }

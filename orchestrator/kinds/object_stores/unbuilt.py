@@ -13,11 +13,13 @@ from orchestrator.kinds.object_stores.spec import LONGEST_NAME, ObjectStoreSpec
 from orchestrator.model.plan import Reason
 from orchestrator.model.platform import Platform
 
-_LATER_FIELDS = {
+_NEWER_FIELDS = {
     "auth": ("keystone",),
     "gateway": (
-        *("additional_volume_mounts", "ca_bundle_ref"),
-        *("ops_log_sidecar", "rgw_config_from_secret"),
+        "additional_volume_mounts",
+        "ca_bundle_ref",
+        "ops_log_sidecar",
+        "rgw_config_from_secret",
     ),
     "protocols": ("s3",),
     "security": ("cipher_suites", "ciphers", "kms", "s3", "ssl_options", "tls_groups"),
@@ -55,7 +57,8 @@ def ignored_field_notices(
     store: str, spec: ObjectStoreSpec, platform: Platform
 ) -> Iterator[Reason]:
     """Report the fields of `spec` that are ignored because they are not implemented yet."""
-    gateway, on_hosts = spec.gateway, not platform.has_secrets
+    gateway = spec.gateway
+    on_hosts = not platform.has_secrets
     fields = {
         "gateway.readAffinity": gateway.read_affinity,
         "gateway.securePort": on_hosts and gateway.secure_port and not gateway.ssl_certificate_ref,
@@ -77,7 +80,7 @@ def without_newer_fields(spec: ObjectStoreSpec, platform: Platform) -> ObjectSto
 
     Adopted gateways, and those of older releases, were set up without these fields.
     """
-    fields = {section: set(names) for section, names in _LATER_FIELDS.items()}
+    fields = {section: set(names) for section, names in _NEWER_FIELDS.items()}
     if not platform.has_secrets:  # on hosts
         fields["gateway"].add("ssl_certificate_ref")
     sections = {}
@@ -91,13 +94,13 @@ def without_newer_fields(spec: ObjectStoreSpec, platform: Platform) -> ObjectSto
 
 def newer_fields(spec: ObjectStoreSpec, platform: Platform) -> list[str]:
     """Return the paths of the fields that `without_newer_fields` removes."""
-    new, old = (
-        variant.model_dump(by_alias=True, include=set(_LATER_FIELDS))
-        for variant in (spec, without_newer_fields(spec, platform))
-    )
-    return [
-        f"spec.{section}.{name}"
-        for section, part in new.items()
-        for name in part or ()
-        if part[name] != old[section][name]
-    ]
+    sections = set(_NEWER_FIELDS)
+    new = spec.model_dump(by_alias=True, include=sections)
+    old = without_newer_fields(spec, platform).model_dump(by_alias=True, include=sections)
+    paths = []
+    for section, values in new.items():
+        if values:
+            paths += [
+                f"spec.{section}.{name}" for name in values if values[name] != old[section][name]
+            ]
+    return paths

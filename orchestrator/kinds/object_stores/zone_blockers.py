@@ -32,6 +32,7 @@ from orchestrator.model.subjects import Noun, Subject
 
 KEYS = ("access-key", "secret-key")
 NOUNS = {REALM: Noun.REALM, GROUP: Noun.ZONE_GROUP, ZONE: Noun.ZONE}
+_REALM_INDEX, _ZONE_GROUP_INDEX = 1, 2  # positions in the `parts` of an entry
 UNKNOWN = Reason(
     code="ZonesUnknown",
     message="Ceph did not tell which realms and zones there are, so none is made or changed",
@@ -71,14 +72,15 @@ def needed_pools(zone: Child[Any]) -> list[str]:
 
 
 def find_realm_blockers(realm: Child[Any], _wanted: Objects, facts: Facts) -> Iterator[Reason]:
-    name, cluster = realm.key.name, facts.cluster
+    name = realm.key.name
+    cluster = facts.cluster
     # `cluster.creation_markers` has our config-key entries. None means that Ceph did not answer.
     if cluster and (cluster.creation_markers is None or cluster.pools is None):
         yield UNKNOWN
-    given = given_keys(realm, facts)
+    key_digests = given_keys(realm, facts)
     if unreadable := unreadable_secrets.refusal(secret_name(name), f"realm {name}", facts):
         yield unreadable
-    elif (given or realm.spec.pull.endpoint) and not set(KEYS) <= set(given):
+    elif (key_digests or realm.spec.pull.endpoint) and not set(KEYS) <= set(key_digests):
         where = facts.platform.place_of_secrets("the namespace")
         text = (
             f"realm {name} needs the Secret {secret_name(name)} with {' and '.join(KEYS)} in "
@@ -94,13 +96,14 @@ def find_realm_blockers(realm: Child[Any], _wanted: Objects, facts: Facts) -> It
 
 def find_group_blockers(group: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]:
     subject = f"zone group {group.key.name}"
-    yield from _parent_change_blockers(group, 1, group.spec.realm, facts)
+    yield from _parent_change_blockers(group, _REALM_INDEX, group.spec.realm, facts)
     yield from wait_for(subject, REALM, group.spec.realm, wanted, facts)
 
 
 def find_zone_blockers(zone: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]:
-    subject, described = f"zone {zone.key.name}", described_pools(zone)
-    yield from _parent_change_blockers(zone, 2, zone.spec.zone_group, facts)
+    subject = f"zone {zone.key.name}"
+    described = described_pools(zone)
+    yield from _parent_change_blockers(zone, _ZONE_GROUP_INDEX, zone.spec.zone_group, facts)
     yield from wait_for(subject, GROUP, zone.spec.zone_group, wanted, facts)
     yield from pools.plan_pools(
         described, facts.cluster, crush_roots.root_for_cluster(wanted)
@@ -125,14 +128,15 @@ def pool_blockers(
         if is_erasure_coded:
             text = f"{subject}: the pool {name} is erasure coded, so it cannot hold metadata. "
             yield Reason(code=code, message=f"{text}Name a replicated pool in spec.sharedPools")
-    available = (
-        known.pools(facts.cluster),
-        {pool.name for pool in described_pools(zone)},
-        block_pools(wanted),
-    )
-    if missing := [
-        name for name in needed_pools(zone) if not any(name in names for names in available)
-    ]:
+    existing = known.pools(facts.cluster)
+    described = {pool.name for pool in described_pools(zone)}
+    of_block_pools = block_pools(wanted)
+    missing = [
+        name
+        for name in needed_pools(zone)
+        if name not in existing and name not in described and name not in of_block_pools
+    ]
+    if missing:
         lacks_shared_pool = bool(
             set(missing) & set(shared_pools.pool_names(zone.spec.shared_pools))
         )
@@ -196,8 +200,11 @@ def find_store_blockers(store: Child[Any], wanted: Objects, facts: Facts) -> Ite
 
     That zone is `spec.zone`, or by default a zone with the store's name.
     """
-    name, zone, cluster = store.key.name, store.spec.zone.name, facts.cluster
-    subject, record = f"object store {name}", sites.records(ZONE, cluster).get(zone)
+    name = store.key.name
+    zone = store.spec.zone.name
+    cluster = facts.cluster
+    subject = f"object store {name}"
+    record = sites.records(ZONE, cluster).get(zone)
     if (served := _served_zone(name, facts)) and served != (zone or name):
         text = (
             f"{subject} serves the zone {served}, and its clients would lose their buckets in "

@@ -19,9 +19,9 @@ from orchestrator.shared.stored import RGW_ROOT_POOL
 
 METADATA = ("control", "meta", "log", "buckets.index", "buckets.non-ec", "otp")
 DATA = "buckets.data"
-LEAST_PGS = "8"
+METADATA_PG_NUM_MIN = "8"
 APPLICATION = "rgw"
-_COPIES = 3
+_DEFAULT_REPLICAS = 3
 _PLACEMENT_FIELDS = ("replicated", "failure_domain", "crush_root", "device_class")
 
 
@@ -74,9 +74,9 @@ def wanted_pools(
 
 def metadata_pool(name: str, spec: PoolSpec, owner: str) -> WantedPool:
     """Return a metadata pool. Such pools are small, so `pg_num_min` is low by default."""
-    parameters = {"pg_num_min": LEAST_PGS, **spec.parameters}
-    small = spec.model_copy(update={"parameters": parameters})
-    return WantedPool(name=name, application=APPLICATION, spec=small, owner=owner)
+    parameters = {"pg_num_min": METADATA_PG_NUM_MIN, **spec.parameters}
+    small_spec = spec.model_copy(update={"parameters": parameters})
+    return WantedPool(name=name, application=APPLICATION, spec=small_spec, owner=owner)
 
 
 @derived
@@ -106,10 +106,11 @@ def root_settings(wanted: Objects, facts: Facts) -> PoolSpec:
         if described := dict(pools_in_spec(child.spec)).get("metadataPool"):
             return described
         shared = shared_pools.metadata_pool(child.spec.shared_pools)
-        for pool in (pool for pool in wanted.of(pools.KIND) if pools.pool_name(pool) == shared):
-            return PoolSpec(**{name: getattr(pool.spec, name) for name in _PLACEMENT_FIELDS})
+        for pool in wanted.of(pools.KIND):
+            if pools.pool_name(pool) == shared:
+                return PoolSpec(**{name: getattr(pool.spec, name) for name in _PLACEMENT_FIELDS})
     if facts.cluster is None:
-        return PoolSpec(replicated=Replicated(size=_COPIES))
+        return PoolSpec(replicated=Replicated(size=_DEFAULT_REPLICAS))
     hosts = [osd.host for osd in facts.cluster.osds if osd.in_]
     copies = Replicated(size=_default_size(facts.cluster), require_safe_replica_size=False)
     domain = "host" if len(set(hosts)) >= copies.size else "osd"
@@ -120,4 +121,4 @@ def _default_size(cluster: Cluster) -> int:
     if cluster.tiebreaker:  # a stretch cluster
         return 2 * stretch.COPIES_IN_ZONE
     sizes = (option.value for option in cluster.config if option.name == "osd_pool_default_size")
-    return next((int(size) for size in sizes if is_whole(size) and int(size)), _COPIES)
+    return next((int(size) for size in sizes if is_whole(size) and int(size)), _DEFAULT_REPLICAS)

@@ -38,7 +38,8 @@ def pool_changes(
         *_application_change(application, existing),
         *_quota_changes(spec, existing),
     ):
-        setting, risk = delta.name, risks.get(delta.name, "")
+        setting = delta.name
+        risk = risks.get(delta.name, "")
         yield Change(
             action=Action.SET,
             subject=subject.part(setting),
@@ -55,7 +56,8 @@ def owner_tag_changes(wanted_tag: str, existing: Pool, cluster: Cluster) -> Iter
     The tag names the resource that owns the pool, such as `CephBlockPool=data`. It also notes what
     stays when that resource is deleted. A pool without a tag is taken over.
     """
-    subject, current_tag = Subject(Noun.POOL, existing.name), owners.current_tag(existing, cluster)
+    subject = Subject(Noun.POOL, existing.name)
+    current_tag = owners.current_tag(existing, cluster)
     if owners.interrupted_creation_tag(existing, cluster):
         yield Change(action=Action.UPDATE, subject=subject, reason="its creation is not finished")
     elif wanted_tag and not current_tag:
@@ -77,12 +79,11 @@ def _describe_redundancy(spec: PoolSpec) -> str:
         )
     copies = wording.pluralize(spec.replicated.size, "replica", "replicas")
     spread = f", no two in the same {spec.failure_domain}" if spec.replicated.size > 1 else ""
-    per_domain, hybrid = (
-        spec.replicated.replicas_per_failure_domain or 1,
-        spec.replicated.hybrid_storage,
-    )
+    per_domain = spec.replicated.replicas_per_failure_domain or 1
+    hybrid = spec.replicated.hybrid_storage
     if hybrid:
-        first, others = hybrid.primary_device_class, hybrid.secondary_device_class
+        first = hybrid.primary_device_class
+        others = hybrid.secondary_device_class
         disks = f", the first on disks of the class {first} and the others on {others}"
         return f"{copies}{disks}"
     if per_domain > 1:
@@ -162,9 +163,16 @@ def parameters(spec: PoolSpec) -> Mapping[str, str]:
 
     `spec.parameters` takes precedence.
     """
-    ratio, mode = spec.replicated.target_size_ratio, spec.compression_mode
-    older = {"target_size_ratio": f"{ratio:g}" if ratio else "", "compression_mode": mode}
-    return {**{name: value for name, value in older.items() if value}, **spec.parameters}
+    ratio = spec.replicated.target_size_ratio
+    mode = spec.compression_mode
+    from_older_fields = {
+        "target_size_ratio": f"{ratio:g}" if ratio else "",
+        "compression_mode": mode,
+    }
+    return {
+        **{name: value for name, value in from_older_fields.items() if value},
+        **spec.parameters,
+    }
 
 
 def _parameter_changes(spec: PoolSpec, existing: Pool) -> Iterator[tuple[Delta, str]]:
@@ -193,12 +201,12 @@ def _quota_changes(spec: PoolSpec, existing: Pool) -> Iterator[tuple[Delta, str]
 
     If the spec omits a quota, that quota is not changed. The value 0 removes the quota.
     """
-    for wanted, present, text in (
+    for wanted, present, format_quota in (
         (quota_bytes(spec), existing.max_bytes, _byte_quota_text),
         (spec.quotas.max_objects, existing.max_objects, _object_quota_text),
     ):
         if wanted is not None and wanted != present:
-            delta = Delta("quota", text(wanted), text(present))
+            delta = Delta("quota", format_quota(wanted), format_quota(present))
             yield delta, f"{delta.wanted} instead of {delta.was}"
 
 
@@ -222,8 +230,10 @@ def unapplied_setting_notices(
     """Report the settings of the manifest that will not be applied to the existing pool."""
     if why := immutable_difference(spec, existing):
         yield _difference_notice(name, why)
-    rule, can_move = _rule_of(existing, cluster), not existing.erasure_coded
-    if rule and not _rule_matches_spec(spec, rule) and not (can_move and spec.enable_crush_updates):
+    rule = _rule_of(existing, cluster)
+    can_move = not existing.erasure_coded
+    will_move = can_move and spec.enable_crush_updates
+    if rule and not _rule_matches_spec(spec, rule) and not will_move:
         disks = f", class {rule.device_class}" if rule.device_class else ""
         remedy = ". Set spec.enableCrushUpdates to true to move them" if can_move else ""
         yield _difference_notice(
@@ -236,11 +246,15 @@ def unapplied_setting_notices(
 def immutable_difference(spec: PoolSpec, existing: Pool) -> str:
     """Return a text if the pool's type or chunk count differs from the manifest, or else ""."""
     if spec.is_erasure_coded != existing.erasure_coded:
-        now = "erasure coded" if existing.erasure_coded else "replicated"
-        return f"it is {now}, and Ceph cannot convert a pool. Create a new one and copy the data"
+        pool_type = "erasure coded" if existing.erasure_coded else "replicated"
+        return (
+            f"it is {pool_type}, and Ceph cannot convert a pool. Create a new one and copy the data"
+        )
     chunks = spec.erasure_coded.data_chunks + spec.erasure_coded.coding_chunks
-    differs = existing.erasure_coded and chunks != existing.size
-    return f"it has {existing.size} chunks, and their number never changes" if differs else ""
+    has_other_count = existing.erasure_coded and chunks != existing.size
+    return (
+        f"it has {existing.size} chunks, and their number never changes" if has_other_count else ""
+    )
 
 
 def autoscaler_notice(pool: Pool) -> Reason:

@@ -38,8 +38,11 @@ def plan_default_rule(cluster_root: str, cluster: Cluster | None) -> ObjectPlan:
     # Without the pools and their usage from `ceph df`, it is unknown whether data would move.
     if cluster is None or cluster.pools is None or "pools" not in cluster.df:
         return ObjectPlan()
-    rule, roots = redundancy.find_rule(DEFAULT_RULE, cluster), _roots_with_osds(cluster)
-    if rule is None or rule.root != DEFAULT or DEFAULT in roots or cluster_root not in roots:
+    rule = redundancy.find_rule(DEFAULT_RULE, cluster)
+    roots = _roots_with_osds(cluster)
+    uses_default_root = rule is not None and rule.root == DEFAULT
+    osds_are_elsewhere = DEFAULT not in roots and cluster_root in roots
+    if not (uses_default_root and osds_are_elsewhere):
         return ObjectPlan()
     if any(
         pool.rule == DEFAULT_RULE and redundancy.has_data(pool, cluster) for pool in cluster.pools
@@ -53,4 +56,5 @@ def plan_default_rule(cluster_root: str, cluster: Cluster | None) -> ObjectPlan:
 
 
 def _roots_with_osds(cluster: Cluster) -> set[str]:
-    return {cluster.crush_hosts.get(osd.host, {}).get("root", "") for osd in cluster.osds} - {""}
+    locations = (cluster.crush_hosts.get(osd.host, {}) for osd in cluster.osds)
+    return {location["root"] for location in locations if location.get("root")}

@@ -14,27 +14,26 @@ EMIT = "emit"
 
 def rule_steps(spec: PoolSpec) -> tuple[str, ...]:
     """Return the steps of the pool's rule. Empty if a simple rule is enough."""
-    copies, domain = spec.replicated, spec.failure_domain
-    if copies.hybrid_storage:
-        first, others = (
-            copies.hybrid_storage.primary_device_class,
-            copies.hybrid_storage.secondary_device_class,
-        )
+    replicated = spec.replicated
+    domain = spec.failure_domain
+    if replicated.hybrid_storage:
+        primary_class = replicated.hybrid_storage.primary_device_class
+        secondary_class = replicated.hybrid_storage.secondary_device_class
         return (
-            f"take {spec.crush_root} class {first}",
+            f"take {spec.crush_root} class {primary_class}",
             f"chooseleaf firstn 1 type {domain}",
             EMIT,
-            f"take {spec.crush_root} class {others}",
+            f"take {spec.crush_root} class {secondary_class}",
             f"chooseleaf firstn 0 type {domain}",
             EMIT,
         )
-    per_domain = copies.replicas_per_failure_domain or 1
+    per_domain = replicated.replicas_per_failure_domain or 1
     if per_domain > 1:
-        disks = f" class {spec.device_class}" if spec.device_class else ""
+        class_filter = f" class {spec.device_class}" if spec.device_class else ""
         return (
-            f"take {spec.crush_root}{disks}",
+            f"take {spec.crush_root}{class_filter}",
             f"choose firstn 0 type {domain}",
-            f"chooseleaf firstn {per_domain} type {copies.sub_failure_domain}",
+            f"chooseleaf firstn {per_domain} type {replicated.sub_failure_domain}",
             EMIT,
         )
     return ()
@@ -57,15 +56,15 @@ def in_stretch_mode(spec: PoolSpec, cluster: Cluster | None) -> PoolSpec:
         "replicas_per_failure_domain": stretch.COPIES_IN_ZONE,
         "sub_failure_domain": rule.steps[-2].split()[-1],  # the type in the step before `emit`
     }
-    copies = spec.replicated.model_copy(update=in_zone)
-    return spec.model_copy(update={"failure_domain": rule.failure_domain, "replicated": copies})
+    replicated = spec.replicated.model_copy(update=in_zone)
+    return spec.model_copy(update={"failure_domain": rule.failure_domain, "replicated": replicated})
 
 
 def rule_name_suffix(spec: PoolSpec) -> str:
     """Return the name suffix of a custom CRUSH rule, such as `ssd-hdd`. Empty for a simple rule."""
-    copies = spec.replicated
-    if copies.hybrid_storage:
-        hybrid = copies.hybrid_storage
+    replicated = spec.replicated
+    if replicated.hybrid_storage:
+        hybrid = replicated.hybrid_storage
         return f"{hybrid.primary_device_class}-{hybrid.secondary_device_class}"
-    per_domain = copies.replicas_per_failure_domain or 1
-    return f"{per_domain}-{copies.sub_failure_domain}" if per_domain > 1 else ""
+    per_domain = replicated.replicas_per_failure_domain or 1
+    return f"{per_domain}-{replicated.sub_failure_domain}" if per_domain > 1 else ""

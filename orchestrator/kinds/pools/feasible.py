@@ -5,7 +5,6 @@ Ceph itself accepts a pool even if there are too few failure domains for its rep
 
 from collections import Counter
 from collections.abc import Iterator
-from itertools import chain
 
 from orchestrator.kinds.pools import crush_roots
 from orchestrator.kinds.pools.spec import PoolSpec, Replicated
@@ -23,11 +22,13 @@ def check_pool(name: str, spec: PoolSpec, cluster: Cluster) -> tuple[Reasons, Re
 
     Returns two tuples of reasons: why the pool cannot work, and why it would be undersized.
     """
-    impossible, undersized = zip(
-        *(_check_failure_domains(name, part, cluster) for part in _split_by_device_class(spec)),
-        strict=True,
-    )
-    return tuple(dict.fromkeys(chain(*impossible))), tuple(dict.fromkeys(chain(*undersized)))
+    impossible: list[Reason] = []
+    undersized: list[Reason] = []
+    for part in _split_by_device_class(spec):
+        part_impossible, part_undersized = _check_failure_domains(name, part, cluster)
+        impossible += part_impossible
+        undersized += part_undersized
+    return tuple(dict.fromkeys(impossible)), tuple(dict.fromkeys(undersized))
 
 
 def _split_by_device_class(spec: PoolSpec) -> Iterator[PoolSpec]:
@@ -35,7 +36,8 @@ def _split_by_device_class(spec: PoolSpec) -> Iterator[PoolSpec]:
 
     Any other spec is yielded unchanged.
     """
-    hybrid, size = spec.replicated.hybrid_storage, spec.replicated.size
+    hybrid = spec.replicated.hybrid_storage
+    size = spec.replicated.size
     if hybrid is None:
         yield spec
         return
@@ -53,13 +55,7 @@ def _check_failure_domains(name: str, spec: PoolSpec, cluster: Cluster) -> tuple
         return (), ()  # Ceph did not report where its OSDs are
     domains = _usable_domains(spec, cluster)
     wanted, minimum = _required_domain_counts(spec)
-    disks = f" with OSDs of the class {spec.device_class}" if spec.device_class else " with OSDs"
-    noun = "OSD" if spec.failure_domain == OSD else spec.failure_domain
-    available_text = f"{wording.pluralize(len(domains), noun)}{'' if noun == 'OSD' else disks}"
-    available_text += (
-        f" in the root {spec.crush_root}" if spec.crush_root != crush_roots.DEFAULT else ""
-    )
-    available_text = f"there {'is' if len(domains) == 1 else 'are'} {available_text}"
+    available_text = _describe_available(len(domains), spec)
     needed = wording.pluralize(wanted, "failure domain")
     if len(domains) < minimum:
         text = (
@@ -77,6 +73,19 @@ def _check_failure_domains(name: str, spec: PoolSpec, cluster: Cluster) -> tuple
     return (), ()
 
 
+def _describe_available(count: int, spec: PoolSpec) -> str:
+    """Return a text such as "there are 2 hosts with OSDs of the class ssd"."""
+    noun = "OSD" if spec.failure_domain == OSD else spec.failure_domain
+    text = wording.pluralize(count, noun)
+    if noun != "OSD":
+        text += (
+            f" with OSDs of the class {spec.device_class}" if spec.device_class else " with OSDs"
+        )
+    if spec.crush_root != crush_roots.DEFAULT:
+        text += f" in the root {spec.crush_root}"
+    return f"there {'is' if count == 1 else 'are'} {text}"
+
+
 def _required_domain_counts(spec: PoolSpec) -> tuple[int, int]:
     """Return how many failure domains the pool needs.
 
@@ -89,7 +98,8 @@ def _required_domain_counts(spec: PoolSpec) -> tuple[int, int]:
         minimum = coded.data_chunks + min(1, coded.coding_chunks - 1)
         full = coded.crush_num_failure_domains or _divide_rounding_up(chunks, per_domain)
         return full, _divide_rounding_up(minimum, per_domain)
-    size, per_domain = spec.replicated.size, spec.replicated.replicas_per_failure_domain or 1
+    size = spec.replicated.size
+    per_domain = spec.replicated.replicas_per_failure_domain or 1
     min_size = size - size // 2
     return _divide_rounding_up(size, per_domain), _divide_rounding_up(min_size, per_domain)
 
@@ -105,9 +115,9 @@ def _usable_domains(spec: PoolSpec, cluster: Cluster) -> frozenset[str]:
     with 2 replicas per rack, a rack counts only if it has at least 2 hosts.
     """
     per_domain = spec.replicated.replicas_per_failure_domain or 1
-    below = spec.replicated.sub_failure_domain if per_domain > 1 else OSD
+    sub_domain_type = spec.replicated.sub_failure_domain if per_domain > 1 else OSD
     domain_pairs = {
-        (_domain(osd, spec.failure_domain, cluster), _domain(osd, below, cluster))
+        (_domain(osd, spec.failure_domain, cluster), _domain(osd, sub_domain_type, cluster))
         for osd in cluster.osds
         if osd.in_
         and (not spec.device_class or osd.device_class == spec.device_class)

@@ -20,10 +20,13 @@ from orchestrator.planning.options.earlier_values import Dropped
 from orchestrator.shared import pool_parameters
 from orchestrator.shared.stored import POOL_QUOTAS
 
-_SCOPE = "pool/"
+_SCOPE_PREFIX = "pool/"
 _TEXT_PARAMETERS = (
-    *("compression_mode", "compression_algorithm", "csum_type"),
-    *("fingerprint_algorithm", "dedup_chunk_algorithm"),
+    "compression_mode",
+    "compression_algorithm",
+    "csum_type",
+    "fingerprint_algorithm",
+    "dedup_chunk_algorithm",
 )
 """The parameters that Ceph clears with `unset`. It clears numbers and flags with 0."""
 
@@ -33,7 +36,7 @@ def mark_if_lost(creation: Change, name: str, cluster: Cluster) -> Change:
 
     A stored id shows that it existed. If another pool has this id now, the pool was renamed.
     """
-    pool_id = earlier_values.stored_values(f"{_SCOPE}{name}", cluster).pool_id
+    pool_id = earlier_values.stored_values(f"{_SCOPE_PREFIX}{name}", cluster).pool_id
     if pool_id is None and name not in _lost_unlisted_pools(cluster):
         return creation
     if renamed := next((pool.name for pool in cluster.pools or () if pool.id == pool_id), ""):
@@ -51,20 +54,20 @@ def _lost_unlisted_pools(cluster: Cluster) -> frozenset[str]:
     """
     # `requests` is what we keep in the config-key store. `are_known` is true if it could be read.
     requests = cluster.requests
-    stores_pool_ids = any(scope.startswith(_SCOPE) for scope in requests.earlier_values)
+    stores_pool_ids = any(scope.startswith(_SCOPE_PREFIX) for scope in requests.earlier_values)
     if not requests.are_known or stores_pool_ids:
         return frozenset()
-    unused = {rule.name for rule in cluster.crush_rules} - {
+    unused_rules = {rule.name for rule in cluster.crush_rules} - {
         pool.rule for pool in cluster.pools or ()
     }
     return frozenset(
-        name for name in unused if not takeover.stored_record(f"NewPool/{name}", cluster)
+        name for name in unused_rules if not takeover.stored_record(f"NewPool/{name}", cluster)
     )
 
 
 def dropped_settings(spec: PoolSpec, pool: Pool, cluster: Cluster) -> Dropped:
     """Return the quotas and parameters that we have set, and that the spec no longer has."""
-    record = earlier_values.stored_values(f"{_SCOPE}{pool.name}", cluster)
+    record = earlier_values.stored_values(f"{_SCOPE_PREFIX}{pool.name}", cluster)
     # Values with another pool id belong to a deleted pool of the same name.
     if not record.values or record.pool_id not in {None, pool.id}:
         return earlier_values.NOTHING
@@ -77,8 +80,8 @@ def dropped_settings(spec: PoolSpec, pool: Pool, cluster: Cluster) -> Dropped:
     current |= {"max_bytes": str(pool.max_bytes), "max_objects": str(pool.max_objects)}
     dropped = earlier_values.dropped(record, in_manifest, current)
     values_to_restore = {
-        name: _value_to_restore(name, before, spec, pool, cluster)
-        for name, before in dropped.values_to_restore.items()
+        name: _value_to_restore(name, earlier_value, spec, pool, cluster)
+        for name, earlier_value in dropped.values_to_restore.items()
     }
     return replace(dropped, values_to_restore=pool_parameters.differing(values_to_restore, current))
 
@@ -101,25 +104,31 @@ def with_earlier_values(spec: PoolSpec, dropped: Dropped) -> PoolSpec:
     )
 
 
-def _value_to_restore(name: str, before: str, spec: PoolSpec, pool: Pool, cluster: Cluster) -> str:
-    """Return the value for a dropped setting. `before` is its earlier value, or "" if unknown."""
+def _value_to_restore(
+    name: str, earlier_value: str, spec: PoolSpec, pool: Pool, cluster: Cluster
+) -> str:
+    """Return the value for a dropped setting. `earlier_value` is "" if it is unknown."""
     if name == "min_size":
-        return str(_min_size(before, spec, pool, cluster))
+        return str(_min_size(earlier_value, spec, pool, cluster))
     if name == "crush_rule":
-        earlier = before or pool.name
-        return earlier if any(rule.name == earlier for rule in cluster.crush_rules) else pool.rule
-    if name == "pg_autoscale_mode" and not before:
+        earlier_rule = earlier_value or pool.name
+        return (
+            earlier_rule
+            if any(rule.name == earlier_rule for rule in cluster.crush_rules)
+            else pool.rule
+        )
+    if name == "pg_autoscale_mode" and not earlier_value:
         option = "osd_pool_default_pg_autoscale_mode"
         modes = {setting.who: setting.value for setting in cluster.config if setting.name == option}
         return modes.get("mon", modes.get("global", "on"))
-    return before or (pool_parameters.UNSET if name in _TEXT_PARAMETERS else "0")
+    return earlier_value or (pool_parameters.UNSET if name in _TEXT_PARAMETERS else "0")
 
 
-def _min_size(before: str, spec: PoolSpec, pool: Pool, cluster: Cluster) -> int:
+def _min_size(earlier_value: str, spec: PoolSpec, pool: Pool, cluster: Cluster) -> int:
     """Return the `min_size` to restore.
 
     A replicated pool gets Ceph's default, because its earlier value may be unsafe for its new size.
     """
     if not pool.erasure_coded:
         return safety.default_min_size(spec.replicated.size or pool.size, cluster)
-    return int(before) if before else min(pool.data_chunks + 1, pool.size - 1)
+    return int(earlier_value) if earlier_value else min(pool.data_chunks + 1, pool.size - 1)

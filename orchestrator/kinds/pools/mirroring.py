@@ -33,7 +33,7 @@ from orchestrator.model.plan import ObjectPlan, Reason, about
 
 Pool = Child[BlockPoolSpec]
 Namespace = Child[NamespaceSpec]
-_POOLS, _NAMESPACES = "CephBlockPool", "CephBlockPoolRadosNamespace"
+_POOL_KIND, _NAMESPACE_KIND = "CephBlockPool", "CephBlockPoolRadosNamespace"
 _INIT_ONLY = "init-only"
 
 
@@ -72,7 +72,8 @@ def plan_pools(children: Sequence[Pool], wanted: Objects, facts: Facts) -> Itera
         yield ObjectPlan(notices=about(child.key, reported.notices(pool_target(child), facts)))
     if mirrored:
         # As in Rook, the CephCluster also gets a Secret with the token.
-        owner, first_pool = tokens.cluster_as_owner(wanted), mirrored[0]
+        owner = tokens.cluster_as_owner(wanted)
+        first_pool = mirrored[0]
         renewed = any(part.changes for part in (key_rotation, *pool_plans))
         secret_plan = tokens.plan_secret(owner, pool_target(first_pool), facts, renewed=renewed)
         yield secret_plan.about(first_pool.key)
@@ -88,7 +89,8 @@ def _turn_on(child: Pool, wanted: Objects, facts: Facts) -> ObjectPlan:
     Only one peer is used: the pool's first, or else the first that a CephRBDMirror names for this
     pool. The latter is `kept`: it stays in Ceph when the manifest no longer names it.
     """
-    target, section = pool_target(child), child.spec.mirroring
+    target = pool_target(child)
+    section = child.spec.mirroring
     peer_secrets = peers.secret_names(child)[:1]
     daemon_secrets = () if peer_secrets else peers.from_daemons(target, wanted, facts)[:1]
     entry: dict[str, Any] = {
@@ -120,7 +122,7 @@ def _turn_on(child: Pool, wanted: Objects, facts: Facts) -> ObjectPlan:
 @derived
 def _mirrored_namespaces(wanted: Objects) -> Mapping[str, Sequence[Namespace]]:
     """Return the RADOS namespaces that ask for mirroring, by their pool."""
-    mirrored = (child for child in wanted.of(_NAMESPACES) if child.spec.mirroring)
+    mirrored = (child for child in wanted.of(_NAMESPACE_KIND) if child.spec.mirroring)
     return grouped(mirrored, lambda child: child.spec.block_pool_name)
 
 
@@ -159,7 +161,7 @@ def plan_namespaces(
             if target.namespace and target not in first_by_target:
                 yield changes.turn_off(target, facts, asked=False).about(child.key)
         elif why := _namespace_blocker(
-            child, first_by_target[target], wanted.named(_POOLS, child.spec.block_pool_name)[0]
+            child, first_by_target[target], wanted.named(_POOL_KIND, child.spec.block_pool_name)[0]
         ):
             text = f"{child.key} is not mirrored as it asks: {why}"
             blocker = Reason(code="MirroringImpossible", message=text, object=child.key)
@@ -180,8 +182,8 @@ def _namespace_blocker(child: Namespace, first: Namespace, pool: Pool) -> str:
     return ""
 
 
-def _modes_agree(unnamed: Namespace, pool: Pool) -> bool:
-    return pool.spec.mirroring.mode in {_INIT_ONLY, _namespace_entry(unnamed)["mode"]}
+def _modes_agree(default_namespace: Namespace, pool: Pool) -> bool:
+    return pool.spec.mirroring.mode in {_INIT_ONLY, _namespace_entry(default_namespace)["mode"]}
 
 
 def _namespace_entry(child: Namespace) -> dict[str, Any]:
@@ -208,20 +210,21 @@ def _schedules(listed: Iterable[SnapshotSchedule]) -> list[dict[str, str]]:
 @derived
 def _mirrored_pools(wanted: Objects) -> frozenset[Target]:
     """Return the pools that any CephBlockPool mirrors. Two of them may describe the same pool."""
-    pools = (child for child in wanted.of(_POOLS) if not child.deleting)
+    pools = (child for child in wanted.of(_POOL_KIND) if not child.deleting)
     return frozenset(pool_target(child) for child in pools if is_mirrored(child))
 
 
 @derived
 def _first_mirrored_namespaces(wanted: Objects) -> Mapping[Target, Namespace]:
     """Return for each mirrored RADOS namespace the first resource, by name, that describes it."""
-    return {
-        namespace_target(child): child
-        for child in sorted(
-            wanted.of(_NAMESPACES), key=lambda namespace: namespace.key.name, reverse=True
-        )
-        if child.spec.mirroring and not child.deleting
-    }
+    first_by_target: dict[Target, Namespace] = {}
+    last_to_first = sorted(
+        wanted.of(_NAMESPACE_KIND), key=lambda child: child.key.name, reverse=True
+    )
+    for child in last_to_first:
+        if child.spec.mirroring and not child.deleting:
+            first_by_target[namespace_target(child)] = child  # this replaces any later name
+    return first_by_target
 
 
 def peer_access(child: Pool, wanted: Objects, facts: Facts) -> Access:
@@ -240,9 +243,7 @@ def namespace_poll_seconds(child: Namespace) -> float | None:
 
 def pool_status(child: Pool, facts: Facts) -> dict[str, Any]:
     target = pool_target(child)
-    if not target.stored_settings(
-        facts
-    ):  # the mons have no entry of ours, so we do not mirror this pool
+    if not target.stored_settings(facts):  # we do not mirror this pool
         return {}
     polled = (
         {}

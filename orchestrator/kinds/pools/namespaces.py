@@ -78,7 +78,8 @@ def plan_removal(child: Child[NamespaceSpec], facts: Facts) -> ObjectPlan:
         return ObjectPlan()
     if (pool, name) not in _managed_namespaces(cluster, unfinished=True):
         return _leave_in_ceph(pool, name, cluster)
-    subject, reason = _subject(pool, name), "one with images stays"
+    subject = _subject(pool, name)
+    reason = "one with images stays"
     if blockers := forced_deletion_blockers(child, facts):
         return ObjectPlan(blocked=blockers)
     # With `emptied`, the role deletes the images instead of refusing.
@@ -154,10 +155,10 @@ def _finished_namespaces(cluster: Cluster | None) -> frozenset[tuple[str, str]]:
     names_by_pool = {
         pool: set(names) for pool, names in cluster.rados_namespaces.items() if names is not None
     }
-    ours = _managed_namespaces(cluster)
+    managed = _managed_namespaces(cluster)
     return frozenset(
         (pool, name)
-        for pool, name in ours
+        for pool, name in managed
         if pool not in names_by_pool or name in names_by_pool[pool]
     )
 
@@ -183,16 +184,15 @@ def _managed_namespaces(
     ids = {pool.name: str(pool.id) for pool in cluster.pools or ()}
     # A marker counts only if it has the id that the pool has now.
     prefixes = ("", f"{NEW_MARK}-") if unfinished else ("",)
-    markers = (
-        (key.split("/", 2), text)
-        for key, text in (cluster.creation_markers or {}).items()
-        if key.startswith(f"{KIND}/")
-    )
-    return frozenset(
-        (pool, name)
-        for (_, pool, name), text in markers
-        if text.removeprefix(TAKEN_PREFIX) in {f"{prefix}{ids.get(pool)}" for prefix in prefixes}
-    )
+    namespaces = set()
+    for key, text in (cluster.creation_markers or {}).items():
+        if not key.startswith(f"{KIND}/"):
+            continue
+        _, pool, name = key.split("/", 2)
+        valid_texts = {f"{prefix}{ids.get(pool)}" for prefix in prefixes}
+        if text.removeprefix(TAKEN_PREFIX) in valid_texts:
+            namespaces.add((pool, name))
+    return frozenset(namespaces)
 
 
 def _blocking_reasons(
@@ -237,8 +237,8 @@ def _change(child: Child[NamespaceSpec], cluster: Cluster | None) -> Change:
         action=Action.CREATE, subject=_subject(pool, name), reason=reason, object=child.key
     )
     marker = takeover.stored_record(f"{KIND}/{pool}/{name}", cluster)
-    exists = cluster and name in (cluster.rados_namespaces.get(pool) or ())
+    exists = cluster is not None and name in (cluster.rados_namespaces.get(pool) or ())
     if exists and not marker:
         return replace(takeover.announcement(creation.subject), object=child.key)
-    is_lost = marker and not marker.startswith(NEW_MARK) and not exists
+    is_lost = bool(marker) and not marker.startswith(NEW_MARK) and not exists
     return losses.mark(creation) if is_lost else creation

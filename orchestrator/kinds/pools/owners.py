@@ -17,8 +17,14 @@ from orchestrator.kinds import takeover
 from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Cluster, Pool
 
-_STAYS, _TAKEN = "stays", "taken"
-_KINDS = ("CephBlockPool", "CephFilesystem", "CephObjectStore", "CephObjectZone", "CephObjectRealm")
+_PRESERVE_FLAG, _TAKEN_OVER_FLAG = "stays", "taken"
+_OWNER_KINDS = (
+    "CephBlockPool",
+    "CephFilesystem",
+    "CephObjectStore",
+    "CephObjectZone",
+    "CephObjectRealm",
+)
 
 
 def build_tag(kind: str, name: str, *, stays: bool = False) -> str:
@@ -26,7 +32,7 @@ def build_tag(kind: str, name: str, *, stays: bool = False) -> str:
 
     If `stays` is true, the tag also says to preserve the pool when its owner is deleted.
     """
-    return f"{kind}={name}={_STAYS}" if stays else f"{kind}={name}"
+    return f"{kind}={name}={_PRESERVE_FLAG}" if stays else f"{kind}={name}"
 
 
 def interrupted_creation_tag(pool: Pool, cluster: Cluster) -> str:
@@ -71,9 +77,10 @@ def next_tag(resource_tag: str, pool: Pool, cluster: Cluster) -> str:
     `resource_tag` identifies the resource that asks for the pool, such as `CephBlockPool=data`.
     If the pool already has a different owner, the pool keeps its current tag.
     """
-    present_tag, taken_over_tag = current_tag(pool, cluster), f"{resource_tag}={_TAKEN}"
+    present_tag = current_tag(pool, cluster)
+    taken_over_tag = f"{resource_tag}={_TAKEN_OVER_FLAG}"
     if parse_owner(present_tag) == parse_owner(resource_tag):
-        return taken_over_tag if _has_flag(present_tag, _TAKEN) else resource_tag
+        return taken_over_tag if _has_flag(present_tag, _TAKEN_OVER_FLAG) else resource_tag
     return (
         taken_over_tag
         if not present_tag and is_foreign(resource_tag, pool, cluster)
@@ -83,7 +90,7 @@ def next_tag(resource_tag: str, pool: Pool, cluster: Cluster) -> str:
 
 def managed_pools(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
     """Return the pools that the given resource created or took over."""
-    if kind not in _KINDS:  # skip the search for thousands of users and OBCs
+    if kind not in _OWNER_KINDS:  # skip the search for thousands of users and OBCs
         return ()
     return tuple(_pools_by_owner(cluster).get((kind, name), ()))
 
@@ -100,7 +107,7 @@ def created_pools(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
 
 def was_taken_over(pool: Pool) -> bool:
     """Return whether somebody else created the pool, and a resource took it over."""
-    return _has_flag(pool.owner, _TAKEN)
+    return _has_flag(pool.owner, _TAKEN_OVER_FLAG)
 
 
 def is_disposable(pool: Pool, cluster: Cluster) -> bool:
@@ -130,13 +137,13 @@ def creator_names(kind: str, cluster: Cluster) -> Iterator[str]:
 
 def must_preserve(pools: tuple[Pool, ...]) -> bool:
     """Return whether these pools must be preserved when the resource that owns them is deleted."""
-    return any(_has_flag(pool.owner, _STAYS) for pool in pools)
+    return any(_has_flag(pool.owner, _PRESERVE_FLAG) for pool in pools)
 
 
 def parse_owner(text: str) -> tuple[str, str]:
     """Return the kind and the name in an owner tag, without its flags."""
-    kind, _, rest = text.partition("=")
-    return kind, rest.partition("=")[0]
+    kind, _, name_and_flags = text.partition("=")
+    return kind, name_and_flags.partition("=")[0]
 
 
 def _has_flag(text: str, flag: str) -> bool:

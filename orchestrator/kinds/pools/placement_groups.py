@@ -17,7 +17,8 @@ class Budget:
     """
 
     def __init__(self, cluster: Cluster) -> None:
-        self._cluster, self._options = cluster, pg_counts.mon_options(cluster)
+        self._cluster = cluster
+        self._options = pg_counts.mon_options(cluster)
         self._reserved = 0
 
     def needed(self, spec: PoolSpec, existing: Pool | None) -> int:

@@ -76,7 +76,8 @@ class WantedPool:
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     """Return the plan for all CephBlockPools."""
-    pools_plan, cluster = plan_without_mirroring(wanted, facts), facts.cluster
+    pools_plan = plan_without_mirroring(wanted, facts)
+    cluster = facts.cluster
     # Mirroring is planned for the pools that this run writes, and for those that are ours already.
     managed_names = {entry["name"] for entry in pools_plan.roles.get(ROLE, {}).get(VARIABLE, ())}
     existing = (known.pools(cluster).get(pool_name(child)) for child in wanted.of(KIND))
@@ -169,7 +170,8 @@ def resolve(
     if spec.is_replicated and (size := parameters.pop("size", "")):
         values["replicated"] = spec.replicated.model_copy(update={"size": int(size)})
         values["parameters"] = parameters
-    spec, dropped = spec.model_copy(update=values), earlier_values.NOTHING
+    spec = spec.model_copy(update=values)
+    dropped = earlier_values.NOTHING
     if existing and cluster:
         dropped = history.dropped_settings(spec, existing, cluster)
     spec = history.with_earlier_values(spec, dropped)
@@ -193,7 +195,8 @@ def _reserve_placement_groups(
     """
     added = 0
     for pool in planned_pools:
-        name, spec = pool.wanted.name, pool.wanted.spec
+        name = pool.wanted.name
+        spec = pool.wanted.spec
         if not pool.blocked:
             pool.blocked = budget.reserve(name, spec, existing_pools.get(name))
         if not pool.blocked:
@@ -209,8 +212,10 @@ class _ComparedPool:
     """
 
     def __init__(self, wanted: WantedPool, existing: Pool | None, cluster: Cluster | None) -> None:
-        name, spec = wanted.name, wanted.spec
-        self.wanted, self.rule = wanted, ""
+        name = wanted.name
+        spec = wanted.spec
+        self.wanted = wanted
+        self.rule = ""
         self.changes = tuple(
             changes.pool_changes(name, wanted.application, spec, existing, cluster)
         )
@@ -220,15 +225,11 @@ class _ComparedPool:
             # about a pool that will never exist, and its results do not apply.
             self.blocked = undersized = ()
         is_block_pool = wanted.owner.startswith(f"{KIND}=")
-        self.notices = (
-            *undersized,
-            *(
-                [changes.autoscaler_notice(existing)]
-                if existing and wanted.autoscaled_parameters
-                else ()
-            ),
-            *(() if is_block_pool else changes.ignored_field_notices(name, spec)),
-        )
+        self.notices: tuple[Reason, ...] = undersized
+        if existing and wanted.autoscaled_parameters:
+            self.notices += (changes.autoscaler_notice(existing),)
+        if not is_block_pool:
+            self.notices += tuple(changes.ignored_field_notices(name, spec))
         if existing and cluster:
             self._compare(existing, cluster)
         elif cluster:
@@ -245,13 +246,15 @@ class _ComparedPool:
         - A change that needs a new CRUSH rule is refused, because it would move data.
         - Any other change is allowed, and the user gets a notice.
         """
-        wanted, owner = self.wanted, owners.next_tag(self.wanted.owner, existing, cluster)
+        wanted = self.wanted
+        owner = owners.next_tag(self.wanted.owner, existing, cluster)
         self.wanted = replace(wanted, owner=owner)
         self.rule = changes.new_crush_rule_name(wanted.spec, existing, cluster)
         # `moves` describes a change of size or CRUSH rule, for the forecast of where data goes.
-        if self.changes and (
-            moves := pool_edits.data_moving_edits(wanted.spec, existing, self.rule)
-        ):
+        moves = (
+            pool_edits.data_moving_edits(wanted.spec, existing, self.rule) if self.changes else ()
+        )
+        if moves:
             # All changes of a pool are applied together, so attach the data movement to the first.
             self.changes = (replace(self.changes[0], moves=moves), *self.changes[1:])
         self.changes += (
@@ -261,7 +264,8 @@ class _ComparedPool:
             *wanted.dropped_settings.releases(Subject(Noun.POOL, wanted.name).part),
         )
         if not self.rule:  # no new CRUSH rule is needed, so too few OSDs are only a notice
-            self.notices, self.blocked = (*self.blocked, *self.notices), ()
+            self.notices = (*self.blocked, *self.notices)
+            self.blocked = ()
         # Refuse the change if the forecast does not show enough room for the moved data.
         self.blocked += tuple(
             consequences.blocking_reasons(Subject(Noun.POOL, wanted.name), cluster)
@@ -301,7 +305,8 @@ def module_input(wanted: WantedPool, rule: str = "") -> dict[str, Any]:
     Values that are the same as the module's defaults are left out.
     `rule` names the CRUSH rule to which an existing pool moves.
     """
-    spec, erasure_coded = wanted.spec, wanted.spec.erasure_coded
+    spec = wanted.spec
+    erasure_coded = wanted.spec.erasure_coded
     unit = str(quantities.whole(erasure_coded.stripe_unit)) if erasure_coded.stripe_unit else ""
     values = {
         "name": wanted.name,

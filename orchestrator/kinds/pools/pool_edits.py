@@ -17,15 +17,18 @@ def data_moving_edits(spec: PoolSpec, existing: Pool, new_rule: str) -> tuple[Ed
     the spec, or is "". `existing.stored` is the number of bytes in the pool.
     """
     edit: dict[str, Any] = {}
-    if not existing.erasure_coded and spec.replicated.size not in {0, existing.size}:
-        edit["copies"] = spec.replicated.size
+    size = spec.replicated.size  # 0 if the spec is not for a replicated pool
+    if not existing.erasure_coded and size and size != existing.size:
+        edit["copies"] = size
     if new_rule:
         edit |= {
             "rule": new_rule,
             "steps": list(crush_steps.rule_steps(spec)) or _plain_steps(spec),
         }
-    elif (rule := changes.parameters(spec).get("crush_rule", existing.rule)) != existing.rule:
-        edit["rule"] = rule
+    else:
+        rule_in_parameters = changes.parameters(spec).get("crush_rule", existing.rule)
+        if rule_in_parameters != existing.rule:
+            edit["rule"] = rule_in_parameters
     key = str(Subject(Noun.POOL, existing.name))
     return ({"key": key, "pool": existing.name, **edit},) if edit and existing.stored else ()
 

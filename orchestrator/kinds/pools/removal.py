@@ -48,9 +48,7 @@ def plan(child: Child[BlockPoolSpec], facts: Facts) -> ObjectPlan:
         and exists
         and not owners.managed_pools(planning.KIND, name, facts.cluster)
     ):
-        if (
-            facts.cluster.creation_markers is None
-        ):  # our markers of what we created could not be read
+        if facts.cluster.creation_markers is None:  # our markers could not be read
             return ObjectPlan(blocked=(planning.UNKNOWN,))
         return takeover.leave_in_ceph(Subject(Noun.POOL, name))
     change = Change(
@@ -115,8 +113,8 @@ def _has_leftovers(name: str, cluster: Cluster) -> bool:
     pools = cluster.pools or ()
     if any(pool.name == name for pool in pools):
         return True
-    used = {pool.rule for pool in pools}
-    return name not in used and any(rule.name == name for rule in cluster.crush_rules or ())
+    used_rules = {pool.rule for pool in pools}
+    return name not in used_rules and any(rule.name == name for rule in cluster.crush_rules or ())
 
 
 def _layout_in_ceph(pool: Pool, cluster: Cluster) -> dict[str, str]:

@@ -25,7 +25,8 @@ from orchestrator.model.manifest.checks.rule import Rule
 from orchestrator.model.manifest.mistakes.problems import Finding, Path
 from orchestrator.model.spec import CephClusterSpec
 
-_LEAST_DATA, _LEAST_CODING = 2, 1
+_MIN_DATA_CHUNKS = 2
+_MIN_CODING_CHUNKS = 1
 _STRETCH_SIZE = 4
 _INTEGER_PARAMETERS = frozenset({"min_size", "pg_num", "pg_num_max", "pg_num_min"})
 _RATIO = re.compile(r"\+?([0-9]{1,20}(\.[0-9]{0,30})?|\.[0-9]{1,30})([eE][+-]?[0-9]{1,2})?")
@@ -48,13 +49,13 @@ def _check_chunk_counts(spec: PoolSpec) -> Iterator[Finding]:
     if not spec.is_erasure_coded:
         return
     coded = spec.erasure_coded
-    for name, value, least in (
-        ("dataChunks", coded.data_chunks, _LEAST_DATA),
-        ("codingChunks", coded.coding_chunks, _LEAST_CODING),
+    for name, value, minimum in (
+        ("dataChunks", coded.data_chunks, _MIN_DATA_CHUNKS),
+        ("codingChunks", coded.coding_chunks, _MIN_CODING_CHUNKS),
     ):
-        if value < least:
+        if value < minimum:
             path = ("erasureCoded", name)
-            yield Finding(path, f"must be at least {least}", f"use {least} or more", value)
+            yield Finding(path, f"must be at least {minimum}", f"use {minimum} or more", value)
 
 
 def _check_crush_field_pair(spec: PoolSpec) -> Iterator[Finding]:
@@ -94,7 +95,8 @@ def _check_size_parameter(spec: PoolSpec) -> Iterator[Finding]:
 def _check_numeric_parameters(spec: PoolSpec) -> Iterator[Finding]:
     """Require numbers for the parameters that we use to plan and create the pool."""
     for name, value in spec.parameters.items():
-        path, text = ("parameters", name), value.strip()
+        path = ("parameters", name)
+        text = value.strip()
         if name in _INTEGER_PARAMETERS and not is_whole(text):
             yield Finding(path, "must be a whole number", "write only digits", value)
         elif name == "target_size_ratio" and not _RATIO.fullmatch(text):
@@ -102,7 +104,8 @@ def _check_numeric_parameters(spec: PoolSpec) -> Iterator[Finding]:
 
 
 def _check_replicas_per_domain(spec: PoolSpec) -> Iterator[Finding]:
-    size, per_domain = spec.replicated.size, spec.replicated.replicas_per_failure_domain
+    size = spec.replicated.size
+    per_domain = spec.replicated.replicas_per_failure_domain
     if size and per_domain and (size <= per_domain or size % per_domain):
         yield Finding(
             ("replicated", "replicasPerFailureDomain"),
@@ -121,7 +124,8 @@ def _check_sub_failure_domain(spec: PoolSpec) -> Iterator[Finding]:
     - The manifest sets both fields.
     - `replicasPerFailureDomain` is above 1.
     """
-    replicated, sub_domain = spec.replicated, spec.replicated.sub_failure_domain
+    replicated = spec.replicated
+    sub_domain = spec.replicated.sub_failure_domain
     has_several_per_domain = (replicated.replicas_per_failure_domain or 1) > 1
     both_are_set = (
         "sub_failure_domain" in replicated.model_fields_set
@@ -203,7 +207,8 @@ def _warn_overridden_fields(spec: PoolSpec) -> Iterator[Finding]:
 
 
 def _warn_ineffective_fields(spec: PoolSpec) -> Iterator[Finding]:
-    mirroring, replicated = spec.mirroring, spec.replicated
+    mirroring = spec.mirroring
+    replicated = spec.replicated
     if not mirroring.enabled and spec.status_check != StatusCheck():
         message = "has no effect, as mirroring is not enabled"
         yield Finding(("statusCheck",), message, "remove it")
@@ -241,8 +246,9 @@ def check_nested(
     `pools` has pairs of a field path and a pool spec.
     """
     for path, pool in pools:
-        for finding in (nested for rule in rules for nested in rule.check(pool)):
-            yield replace(finding, path=(*path, *finding.path))
+        for rule in rules:
+            for finding in rule.check(pool):
+                yield replace(finding, path=(*path, *finding.path))
 
 
 def check_nested_against_cluster(

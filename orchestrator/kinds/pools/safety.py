@@ -13,7 +13,7 @@ from orchestrator.planning.options import option_values
 
 SIZE, RULE = "size", "CRUSH rule"
 # Maps a pool parameter to its unsafe value, and to the risk of that value.
-_UNSAFE = {
+_UNSAFE_PARAMETERS = {
     **redundancy.UNCHECKED,
     "nodelete": ("0", "one command can delete it with all its data"),
     "nosizechange": ("0", "one command can take away its replicas"),
@@ -32,15 +32,15 @@ def risks(spec: PoolSpec, pool: Pool, cluster: Cluster, *, moves: bool) -> dict[
     before = redundancy.pool_redundancy(pool, cluster)
     after = _predict(spec, pool, cluster, moves=moves)
     min_size_risk = _min_size_risk(before, after)
-    min_size_follows = spec.parameters.get("min_size") in {None, str(pool.min_size)}
-    size_risks = (*_size_risk(before, after), min_size_risk if min_size_follows else "")
+    is_min_size_unedited = spec.parameters.get("min_size") in {None, str(pool.min_size)}
+    size_risks = (*_size_risk(before, after), min_size_risk if is_min_size_unedited else "")
     return {
         SIZE: ", and ".join(filter(None, size_risks)),
         "min_size": min_size_risk,
         RULE if moves else "crush_rule": _rule_risk(before, after),
         **{
             name: text
-            for name, (unsafe, text) in _UNSAFE.items()
+            for name, (unsafe, text) in _UNSAFE_PARAMETERS.items()
             if name in spec.parameters
             and option_values.are_equivalent(unsafe, spec.parameters[name])
         },
@@ -51,7 +51,7 @@ def _predict(spec: PoolSpec, pool: Pool, cluster: Cluster, *, moves: bool) -> Re
     """Return the redundancy that the pool will have once the manifest is applied."""
     size = pool.size if pool.erasure_coded or spec.is_erasure_coded else spec.replicated.size
     min_size = pool.min_size if size == pool.size else default_min_size(size, cluster)
-    asked = spec.parameters.get("min_size", "")
+    min_size_parameter = spec.parameters.get("min_size", "")
     rule = (
         CrushRule(name="", failure_domain=spec.failure_domain, steps=crush_steps.rule_steps(spec))
         if moves
@@ -60,7 +60,7 @@ def _predict(spec: PoolSpec, pool: Pool, cluster: Cluster, *, moves: bool) -> Re
     return replace(
         redundancy.pool_redundancy(pool, cluster),
         size=size,
-        min_size=int(asked) if is_whole(asked) else min_size,
+        min_size=int(min_size_parameter) if is_whole(min_size_parameter) else min_size,
         spread=redundancy.spread_of(rule),
     )
 
@@ -72,7 +72,9 @@ def default_min_size(size: int, cluster: Cluster) -> int:
         for option in cluster.config
         if option.name == "osd_pool_default_min_size" and is_whole(option.value)
     }
-    return min(size, values.get("mon", values.get("global")) or size - size // 2)
+    configured = values.get("mon", values.get("global"))
+    half_rounded_up = size - size // 2
+    return min(size, configured or half_rounded_up)
 
 
 def _size_risk(before: Redundancy, after: Redundancy) -> Iterator[str]:
@@ -87,9 +89,9 @@ def _rule_risk(before: Redundancy, after: Redundancy) -> str:
     """
     if before.spread is None or after.spread is None:
         return "the rules cannot be compared; if the new one spreads less, fewer failures lose data"
-    unmoved = replace(after, spread=before.spread)
+    with_old_rule = replace(after, spread=before.spread)
     for level in reversed(LEVELS):
-        if after.fatal_failures(level) < unmoved.fatal_failures(level):
+        if after.fatal_failures(level) < with_old_rule.fatal_failures(level):
             return f"one {level} may hold more of each object: {_loss_text(before, after, level)}"
     return ""
 

@@ -45,7 +45,7 @@ def _check_interval(value: str) -> str:
 
 def _check_start_time(value: str) -> str:
     if value and not any(
-        _is_parsable(value, read) for read in (time.fromisoformat, _time_of_timestamp)
+        _is_parsable(value, parse) for parse in (time.fromisoformat, _time_of_timestamp)
     ):
         raise refuse("must be a time in the form of ISO 8601", "write it as 14:00:00-05:00")
     return value
@@ -55,9 +55,9 @@ def _time_of_timestamp(value: str) -> time:
     return datetime.fromisoformat(value).timetz()
 
 
-def _is_parsable(value: str, read: Callable[[str], time]) -> bool:
+def _is_parsable(value: str, parse: Callable[[str], time]) -> bool:
     try:
-        read(value)
+        parse(value)
     except ValueError:
         return False
     return True
@@ -76,7 +76,7 @@ StripeUnit = Annotated[
 ]
 Amount = Annotated[Int64, AfterValidator(_check_not_negative)]
 Chunks = Annotated[int, Field(ge=0)]
-SomeOrNone = Annotated[Int32, Field(ge=1)] | None
+PositiveOrNone = Annotated[Int32, Field(ge=1)] | None
 
 
 class HybridStorage(Section):
@@ -106,8 +106,8 @@ class ErasureCoded(Section):
     coding_chunks: Chunks
     data_chunks: Chunks
     algorithm: Literal["isa", "jerasure"] | None = None
-    crush_num_failure_domains: SomeOrNone = None
-    crush_osds_per_failure_domain: SomeOrNone = Field(
+    crush_num_failure_domains: PositiveOrNone = None
+    crush_osds_per_failure_domain: PositiveOrNone = Field(
         default=None, alias="crushOSDsPerFailureDomain"
     )
     stripe_unit: StripeUnit | None = None

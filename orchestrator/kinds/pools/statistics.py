@@ -1,5 +1,6 @@
 """Decides which pools export per-image RBD statistics to Prometheus, as Rook does."""
 
+import re
 from collections.abc import Iterator
 
 from orchestrator.kinds.pools.spec import PoolSpec
@@ -23,7 +24,8 @@ def state_to_set(name: str, spec: PoolSpec, cluster: Cluster | None) -> bool | N
         for option in (cluster.config if cluster else ())
         if (option.section, option.name) == (SECTION, RBD_STATS_OPTION)
     )
-    is_enabled = name in next(pool_lists, "").replace(";", ",").replace(" ", ",").split(",")
+    enabled_pools = re.split("[;, ]", next(pool_lists, ""))
+    is_enabled = name in enabled_pools
     return None if spec.enable_rbd_stats == is_enabled else spec.enable_rbd_stats
 
 

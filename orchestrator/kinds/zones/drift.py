@@ -54,7 +54,7 @@ def zone_differences(entry: Mapping[str, Any], facts: Facts) -> str:
     zone = realm.zones.get(entry["name"])
     if zone is None:
         return GONE if entry["name"] in realm.members else "it was taken out of its zone group"
-    endpoints_differ = entry["endpoints"] and set(entry["endpoints"]) != set(zone.endpoints)
+    endpoints_differ = bool(entry["endpoints"]) and set(entry["endpoints"]) != set(zone.endpoints)
     # `other_keys` means that the zone's system keys differ from those that we stored for the realm.
     # That counts only if the user provides the keys, in the Secret that `keys_from` names.
     keys_differ = not zone.has_keys or (zone.other_keys and "keys_from" in entry)

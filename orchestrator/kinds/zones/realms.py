@@ -45,7 +45,8 @@ def _plan_realm(realm: Child[RealmSpec], wanted: Objects, facts: Facts) -> Objec
     if blocked := tuple(zone_blockers.find_realm_blockers(realm, wanted, facts)):
         return ObjectPlan(blocked=blocked)
     # `key_digests` is empty unless the user has provided the realm's keys in a Secret.
-    spec, key_digests = realm.spec, zone_blockers.given_keys(realm, facts)
+    spec = realm.spec
+    key_digests = zone_blockers.given_keys(realm, facts)
     values: dict[str, Any] = {"pull": spec.pull.endpoint, "default": spec.default_realm}
     record = config_hash(**values, keys=dict(key_digests))
     module_input = {"name": realm.key.name, **values, **keys_input(realm, facts), "record": record}
@@ -66,8 +67,8 @@ def keys_input(realm: Child[RealmSpec], facts: Facts) -> dict[str, str]:
 
     The result is empty if the user has not provided keys.
     """
-    given = zone_blockers.given_keys(realm, facts)
-    return {"keys_from": zone_blockers.secret_name(realm.key.name)} if given else {}
+    key_digests = zone_blockers.given_keys(realm, facts)
+    return {"keys_from": zone_blockers.secret_name(realm.key.name)} if key_digests else {}
 
 
 def _plan_secret(realm: Child[RealmSpec], facts: Facts) -> SecretChanges:
@@ -134,11 +135,10 @@ def join(plans: Sequence[ObjectPlan]) -> ObjectPlan:
     Ansible run, and the order must still be right then.
     """
     plan = merge_plans([ObjectPlan(roles={pools.ROLE: {}, ROLE: {}}), *plans])
-    roles = {
-        role: {name: entries for name, entries in variables.items() if entries}
-        for role, variables in plan.roles.items()
-    }
-    has_work = roles[ROLE] and plan.changes
+    roles = {}
+    for role, variables in plan.roles.items():
+        roles[role] = {name: entries for name, entries in variables.items() if entries}
+    has_work = bool(roles[ROLE] and plan.changes)
     return replace(
         plan, roles={role: variables for role, variables in roles.items() if variables or has_work}
     )

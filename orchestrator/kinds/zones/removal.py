@@ -32,7 +32,9 @@ def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
     We remove only resources that we manage, according to our entries in the mons. Any other
     resource stays.
     """
-    kind, name, cluster = child.key.kind, child.key.name, facts.cluster
+    kind = child.key.kind
+    name = child.key.name
+    cluster = facts.cluster
     # `cluster.creation_markers` has our entries. Like `cluster.pools`, it is None if Ceph did not
     # answer.
     if cluster is None or cluster.creation_markers is None or cluster.pools is None:
@@ -47,11 +49,13 @@ def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
     reason = "this cluster forgets it"
     if kind == ZONE:
         # In Kubernetes (`deletes_like_rook`), the pools that the zone took over are deleted too.
-        entry["pools"] = pools = _pools_to_delete(
-            child, cluster, taken=facts.platform.deletes_like_rook
+        pools = _pools_to_delete(
+            child, cluster, include_taken_over=facts.platform.deletes_like_rook
         )
+        entry["pools"] = pools
         buckets_to_lose = child.annotations.get(LOSE_BUCKETS, "").replace(",", " ").split()
-        entry |= {"lose_buckets": buckets_to_lose} if buckets_to_lose else {}
+        if buckets_to_lose:
+            entry["lose_buckets"] = buckets_to_lose
         reason = _data_loss_text(pools, buckets_to_lose, cluster)
     elif others := ", ".join(_other_zones(entry, cluster)):
         reason += f"; other sites keep it for {others}"
@@ -82,17 +86,20 @@ def _data_loss_text(pools: list[str], buckets_to_lose: list[str], cluster: Clust
     )
 
 
-def _pools_to_delete(zone: Child[ZoneSpec], cluster: Cluster, *, taken: bool) -> list[str]:
+def _pools_to_delete(
+    zone: Child[ZoneSpec], cluster: Cluster, *, include_taken_over: bool
+) -> list[str]:
     """Return the names of the pools to delete with the zone.
 
-    These are the pools that we created for the zone. If `taken` is true, taken-over pools are
-    included too. A pool that is already gone is also listed, because its CRUSH rule may still
-    need to be deleted. Nothing is deleted if the zone preserves its pools or uses shared pools.
+    These are the pools that we created for the zone, and optionally those that it took over. A pool
+    that is already gone is also listed, because its CRUSH rule may still need to be deleted.
+    Nothing is deleted if the zone preserves its pools or uses shared pools.
     """
     if zone.spec.preserve_pools_on_delete or shared_pools.metadata_pool(zone.spec.shared_pools):
         return []
-    name, existing = zone.key.name, {pool.name for pool in cluster.pools or ()}
-    list_our_pools = owners.managed_pools if taken else owners.created_pools
+    name = zone.key.name
+    existing = {pool.name for pool in cluster.pools or ()}
+    list_our_pools = owners.managed_pools if include_taken_over else owners.created_pools
     foreign = existing - {pool.name for pool in list_our_pools(ZONE, name, cluster)}
     return [pool for pool in zone_pools.pool_names(name) if pool not in foreign]
 

@@ -22,8 +22,8 @@ _STUCK_MINUTES = 15
 
 Normal delays are far shorter: RGWs poll every 20 seconds, and replace a dead RGW in 2 minutes.
 """
-_CHECK = "Check that an RGW of this zone runs without disableMultisiteSyncTraffic"
-_RESET = "If that stays, run `radosgw-admin metadata sync init` here, and restart the RGWs"
+_SYNC_ADVICE = "Check that an RGW of this zone runs without disableMultisiteSyncTraffic"
+_RESET_ADVICE = "If that stays, run `radosgw-admin metadata sync init` here, and restart the RGWs"
 _HEALTH_BY_STATE = {
     Sync.CAUGHT_UP: (Health.OK, ""),
     Sync.BEHIND: (Health.SYNCING, "{what} are being copied"),
@@ -31,8 +31,8 @@ _HEALTH_BY_STATE = {
         Health.SYNCING,
         "some {what} are tried again; see `radosgw-admin sync error list`",
     ),
-    Sync.NOT_STARTED: (Health.STUCK, f"no RGW has begun to copy the {{what}}. {_CHECK}"),
-    Sync.OTHER_PERIOD: (Health.STUCK, f"it does not follow the new master yet. {_RESET}"),
+    Sync.NOT_STARTED: (Health.STUCK, f"no RGW has begun to copy the {{what}}. {_SYNC_ADVICE}"),
+    Sync.OTHER_PERIOD: (Health.STUCK, f"it does not follow the new master yet. {_RESET_ADVICE}"),
     Sync.FAILED: (Health.STUCK, "`radosgw-admin sync status` has an error for the {what}"),
     Sync.UNREACHABLE: (Health.STUCK, "{error}. Check its RGWs, its endpoints and its keys"),
     Sync.UNKNOWN: (Health.UNKNOWN, "`radosgw-admin sync status` gave no answer in time"),
@@ -78,6 +78,9 @@ def _evaluate(source: Source, now: str) -> tuple[Health, str]:
     if source.state is Sync.BEHIND and source.copied_until:
         waited = datetime.fromisoformat(now) - datetime.fromisoformat(source.copied_until)
         if waited > timedelta(minutes=_STUCK_MINUTES):
-            return Health.STUCK, f"{what} have waited for over {_STUCK_MINUTES} minutes. {_CHECK}"
+            return (
+                Health.STUCK,
+                f"{what} have waited for over {_STUCK_MINUTES} minutes. {_SYNC_ADVICE}",
+            )
     health, why = _HEALTH_BY_STATE[source.state]
     return health, why.format(what=what, error=source.error)

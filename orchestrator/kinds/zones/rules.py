@@ -12,16 +12,16 @@ from orchestrator.kinds.zones.spec import RealmSpec, ZoneGroupSpec, ZoneSpec
 from orchestrator.model.manifest.checks.rule import Rule
 from orchestrator.model.manifest.mistakes.problems import Finding
 
-_URL = re.compile(r"https?://(?:[\w.-]+|\[[\da-fA-F:.]+\])(?::(\d{1,5}))?/?", re.ASCII)
+_URL = re.compile(r"https?://(?:[\w.-]+|\[[\da-fA-F:.]+\])(?::(?P<port>\d{1,5}))?/?", re.ASCII)
 _HIGHEST_PORT = 65535
 
 
 def _check_url(path: tuple[str | int, ...], url: str) -> Iterator[Finding]:
-    parts = _URL.fullmatch(url)
-    if not parts or int(parts[1] or 0) > _HIGHEST_PORT:
-        shown = re.sub(r"(?s)^([^/]*//).*@", r"\1…@", url)  # it may have a password
+    match = _URL.fullmatch(url)
+    if not match or int(match["port"] or 0) > _HIGHEST_PORT:
+        redacted_url = re.sub(r"(?s)^([^/]*//).*@", r"\1…@", url)  # it may have a password
         remedy = "write only scheme, host and port, such as http://192.0.2.1:80"
-        yield Finding(path, "must be the URL of an RGW", remedy, shown)
+        yield Finding(path, "must be the URL of an RGW", remedy, redacted_url)
 
 
 def _check_pull(spec: RealmSpec) -> Iterator[Finding]:

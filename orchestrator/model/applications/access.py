@@ -72,7 +72,7 @@ Granting = Callable[[Child[Any], Objects, Facts], Access]
 """A function that returns the connection details (`Access`) for a resource, such as a pool."""
 
 
-_KEY_NEEDS = {
+_CLIENTS_BY_KEY_TYPE = {
     "aes": "any release of Ceph and of Linux",
     "aes256k": "Ceph 19.2.6, 20.2.4 or newer, and Linux 7.0 to map or mount in the kernel. "
     "Older clients need a key with spec.security.cephx.keyType: aes",
@@ -84,11 +84,12 @@ def with_key_needs(access: Access, cluster: Cluster) -> Access:
 
     A client that is too old gives no useful error: it only calls the key malformed.
     """
-    kind = next((user.key_type for user in cluster.auth if user.entity == access.user), "")
-    if access.store or access.peer or kind not in _KEY_NEEDS:
+    key_type = next((user.key_type for user in cluster.auth if user.entity == access.user), "")
+    if access.store or access.peer or key_type not in _CLIENTS_BY_KEY_TYPE:
         return access
     return replace(
-        access, values={**access.values, "key_type": kind, "key_needs": _KEY_NEEDS[kind]}
+        access,
+        values={**access.values, "key_type": key_type, "key_needs": _CLIENTS_BY_KEY_TYPE[key_type]},
     )
 
 

@@ -38,11 +38,11 @@ def for_rados_namespace(
     - `name`: the RADOS namespace
     - `chosen`: the manifest's `clusterID`, if any
     """
-    inner = "" if name == IMPLICIT else name
+    name_in_ceph = "" if name == IMPLICIT else name
     return ClientProfile(
-        cluster_id=chosen or kube_names.short_hash(f"{namespace}-{pool}-block-{inner}"),
+        cluster_id=chosen or kube_names.short_hash(f"{namespace}-{pool}-block-{name_in_ceph}"),
         section="rbd",
-        fields={"radosNamespace": inner},
+        fields={"radosNamespace": name_in_ceph},
     )
 
 

@@ -72,15 +72,17 @@ def condition(pending: Sequence[Loss], earlier: Iterable[Loss]) -> tuple[str, st
 
 def _pending_loss_message(losses: Sequence[Loss]) -> str:
     names = ", ".join(loss.subject for loss in losses)
-    verb, which = ("are", "Each") if len(losses) > 1 else ("is", "It")
-    return f"{names} {verb} gone from Ceph. {which} is made again, new and empty: {losses[0].cost}"
+    verb, pronoun = ("are", "Each") if len(losses) > 1 else ("is", "It")
+    return (
+        f"{names} {verb} gone from Ceph. {pronoun} is made again, new and empty: {losses[0].cost}"
+    )
 
 
 def _recreated_message(losses: Sequence[Loss]) -> str:
     names = ", ".join(loss.subject for loss in losses)
-    verb, which = ("were", "each") if len(losses) > 1 else ("was", "it")
+    verb, pronoun = ("were", "each") if len(losses) > 1 else ("was", "it")
     return (
-        f"{names} {verb} gone from Ceph at {losses[0].written}, so {which} is new and empty: "
+        f"{names} {verb} gone from Ceph at {losses[0].written}, so {pronoun} is new and empty: "
         f"{losses[0].cost}. This note stays for {DAYS} days, or until `orchestrator dismiss {CODE}`"
     )
 

@@ -12,7 +12,7 @@ CONDITION = "Redundant"
 OSD, HOST = "osd", "host"
 LEVELS = (OSD, HOST, "chassis", "rack", "row", "pdu", "pod", "room", "datacenter", "zone", "region")
 """Ceph's types of failure domains, the smallest first."""
-_MOST_NAMES = 10
+_MAX_LISTED_NAMES = 10
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,8 +35,8 @@ def spread_of(rule: CrushRule | None) -> Spread | None:
     # Steps look like `take default` and `chooseleaf firstn 2 type host`. For each `choose` or
     # `chooseleaf` step, `choices` has the number and the bucket type, such as (2, "host").
     steps = [step.split() for step in rule.steps]
-    roots = Counter(words[1] for words in steps if words[0] == "take")
-    choices = [(int(words[2]), words[-1]) for words in steps if words[0].startswith("choose")]
+    roots = Counter(tokens[1] for tokens in steps if tokens[0] == "take")
+    choices = [(int(tokens[2]), tokens[-1]) for tokens in steps if tokens[0].startswith("choose")]
     # The first value is how often each root is taken.
     match list(roots.values()), choices:
         case _, []:
@@ -62,7 +62,8 @@ class Redundancy:
 
     def fatal_failures(self, level: str) -> int:
         """Return the fewest failed domains of this type that can lose data."""
-        spread, rank = self.spread or Spread(OSD), LEVELS.index(level)
+        spread = self.spread or Spread(OSD)
+        rank = LEVELS.index(level)
         if rank > LEVELS.index(spread.domain):
             return 1  # all replicas may be in one domain of this larger type
         replicas_per_domain = spread.each if rank > LEVELS.index(spread.leaf) else 1
@@ -143,7 +144,7 @@ def condition(pools: Iterable[Pool], cluster: Cluster) -> tuple[str, bool, str, 
         return None
     safe = all(survives for survives, _ in groups)
     text = "; ".join(
-        f"{wording.join_limited(names, _MOST_NAMES)}: {risks}"
+        f"{wording.join_limited(names, _MAX_LISTED_NAMES)}: {risks}"
         for (survives, risks), names in sorted(groups.items())
         if safe or not survives
     )

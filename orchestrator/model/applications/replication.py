@@ -1,7 +1,7 @@
 """Describes the health of replication between sites, for a pool, a directory or an RGW zone.
 
-Each resource kind returns `Replication` values from its function `Kind.replicated`. The status, the
-condition Replicating, the metrics and the plan's notices are all derived from these values.
+Each resource kind returns `Replication` values from its function `Kind.replication_states`. The
+status, the condition Replicating, the metrics and the plan's notices are all derived from them.
 """
 
 from collections.abc import Sequence
@@ -12,7 +12,7 @@ from orchestrator.model.names import ObjectKey
 from orchestrator.shared import wording
 
 CONDITION = "Replicating"
-_MOST_NAMES = 10
+_MAX_LISTED_NAMES = 10
 
 
 class Health(StrEnum):
@@ -67,4 +67,4 @@ def condition(replications: Sequence[Replication]) -> tuple[str, str, str, str] 
     if problems:
         return CONDITION, "Unknown", "ReplicationUnknown", problems
     subjects = [entry.subject for entry in replications]
-    return CONDITION, "True", "ReplicationWorks", wording.join_limited(subjects, _MOST_NAMES)
+    return CONDITION, "True", "ReplicationWorks", wording.join_limited(subjects, _MAX_LISTED_NAMES)

@@ -25,7 +25,7 @@ Without a schema, the API server would drop every field of the status.
 """
 
 
-class _Plain(yaml.SafeDumper):
+class _PlainDumper(yaml.SafeDumper):
     """A YAML dumper that indents lists, and repeats values instead of using aliases."""
 
     def ignore_aliases(self, _data: object) -> bool:
@@ -38,7 +38,9 @@ class _Plain(yaml.SafeDumper):
 
 def text(kind: Kind, descriptions: Mapping[str, str] | None = None) -> str:
     """Return the CustomResourceDefinition of a kind as YAML text, for a file in deploy/crds."""
-    return HEAD + yaml.dump(crd(kind, descriptions), Dumper=_Plain, sort_keys=False, width=100)
+    return HEAD + yaml.dump(
+        crd(kind, descriptions), Dumper=_PlainDumper, sort_keys=False, width=100
+    )
 
 
 def crd(kind: Kind, descriptions: Mapping[str, str] | None = None) -> dict[str, Any]:

@@ -36,7 +36,7 @@ def schema(model: type[BaseModel], free_form_paths: Collection[str]) -> dict[str
     The argument `free_form_paths` lists the paths at which the API server must keep unknown fields.
     """
     raw = model.model_json_schema(by_alias=True)
-    return _Writer(raw.get("$defs", {}), free_form_paths).write(raw, "")
+    return _Writer(raw.get("$defs", {}), free_form_paths).write(raw, path="")
 
 
 def walk(root: dict[str, Any], path: str = "") -> Iterator[tuple[str, dict[str, Any]]]:
@@ -61,23 +61,25 @@ class _Writer:
         `path` is the field's path. In it, `[]` stands for any list item, and `*` for any map key.
         """
         raw = self._resolve_ref(raw)
-        written = _use_integer_format({key: raw[key] for key in _COPIED_KEYWORDS if key in raw})
+        # `_resolve_ref` leaves () in place of an `anyOf` that it has simplified.
+        copied = {key: raw[key] for key in _COPIED_KEYWORDS if key in raw and raw[key] != ()}
+        converted = _use_integer_format(copied)
         if "properties" in raw:
-            written |= self._convert_properties(raw, path)
+            converted |= self._convert_properties(raw, path)
         if "items" in raw:
-            written["items"] = self.write(raw["items"], f"{path}[]")
+            converted["items"] = self.write(raw["items"], f"{path}[]")
         for values in _map_value_schemas(raw):
-            written["additionalProperties"] = self.write(values, f"{path}.*")
+            converted["additionalProperties"] = self.write(values, f"{path}.*")
         if path in self._free_form_paths:
-            written["x-kubernetes-preserve-unknown-fields"] = True
-        return written
+            converted["x-kubernetes-preserve-unknown-fields"] = True
+        return converted
 
     def _convert_properties(self, raw: Mapping[str, Any], path: str) -> dict[str, Any]:
         required = [name for name in raw["properties"] if name in raw.get("required", ())]
         fields = {}
         for name, child in sorted(raw["properties"].items()):
-            written = self.write(child, f"{path}.{name}".lstrip("."))
-            fields[name] = written if name in required else _allow_null(written)
+            converted = self.write(child, f"{path}.{name}".lstrip("."))
+            fields[name] = converted if name in required else _allow_null(converted)
         return {**({"required": required} if required else {}), "properties": fields}
 
     def _resolve_ref(self, raw: Mapping[str, Any]) -> Mapping[str, Any]:
@@ -88,11 +90,11 @@ class _Writer:
         if "$ref" in raw:
             name = raw["$ref"].rpartition("/")[2]
             # The docstring of a class is for developers, so it is left out.
-            own_description = {key: raw[key] for key in ("description",) if key in raw}
+            field_description = {key: raw[key] for key in ("description",) if key in raw}
             definition = {
-                key: v for key, v in self._definitions[name].items() if key != "description"
+                key: value for key, value in self._definitions[name].items() if key != "description"
             }
-            return self._resolve_ref({**definition, **own_description})
+            return self._resolve_ref({**definition, **field_description})
         return raw
 
 
@@ -112,7 +114,6 @@ def _use_integer_format(field_schema: dict[str, Any]) -> dict[str, Any]:
     For example, `maximum: 2147483647` becomes `format: int32`. A narrower limit, such as
     `maximum: 100`, stays.
     """
-    field_schema = {key: value for key, value in field_schema.items() if value != ()}
     if field_schema.get("type") != "integer":
         return field_schema
     for (low, high), name in _FORMATS.items():

@@ -11,8 +11,8 @@ from orchestrator.model.facts import DaemonType, Host
 
 GROUPS = {kind: kind.about.group for kind in DaemonType}
 
-*_FIRST, _LAST = GROUPS.values()
-LISTED = f"{', '.join(_FIRST)} or {_LAST}"
+*_ALL_BUT_LAST, _LAST = GROUPS.values()
+LISTED = f"{', '.join(_ALL_BUT_LAST)} or {_LAST}"
 """The names of all inventory groups as text for messages, such as `mons, mgrs or osds`."""
 
 _WORD = re.compile(r"[a-z]+")
@@ -54,24 +54,24 @@ def allowed_groups(kind: DaemonType, groups: Collection[str]) -> tuple[str, ...]
 
 def _is_group_for(kind: DaemonType, group: str, groups: Collection[str]) -> bool:
     """Return whether the words of a group's name say that it is meant for this daemon type."""
-    words = frozenset(_WORD.findall(group.lower()))
-    if words & _EXCLUDING_WORDS:
+    name_parts = frozenset(_WORD.findall(group.lower()))
+    if name_parts & _EXCLUDING_WORDS:
         return False
-    if words & {f"{kind}s", f"ceph{kind}", f"ceph{kind}s"}:
+    if name_parts & {f"{kind}s", f"ceph{kind}", f"ceph{kind}s"}:
         return True
-    return kind in words and (
-        kind is DaemonType.OSD or "ceph" in words or _is_ceph_group(words, groups)
+    return kind in name_parts and (
+        kind is DaemonType.OSD or "ceph" in name_parts or _is_ceph_group(name_parts, groups)
     )
 
 
-def _is_ceph_group(words: Collection[str], groups: Collection[str]) -> bool:
+def _is_ceph_group(name_parts: Collection[str], groups: Collection[str]) -> bool:
     """Return whether an inventory group named only `mon` or `mgr` is meant for Ceph.
 
     Such a group could also be meant for monitoring. It counts as a Ceph group if the
     inventory also has a group for OSDs.
     """
     osds = GROUPS[DaemonType.OSD]
-    return len(words) == 1 and (osds in groups or bool(similar_groups(DaemonType.OSD, groups)))
+    return len(name_parts) == 1 and (osds in groups or bool(similar_groups(DaemonType.OSD, groups)))
 
 
 def exclusion_message(host: Host, groups: Collection[str]) -> str:

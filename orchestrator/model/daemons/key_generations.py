@@ -36,8 +36,8 @@ CSI has several users, but their keys are rotated together. So it is enough to r
 
 
 def wanted_generation(policy: KeyPolicy) -> int:
-    asked = policy.key_generation if policy.key_rotation_policy == "KeyGeneration" else FIRST
-    return max(FIRST, asked)
+    requested = policy.key_generation if policy.key_rotation_policy == "KeyGeneration" else FIRST
+    return max(FIRST, requested)
 
 
 def stored_rotation(facts: Facts, name: str) -> KeyRecord:
@@ -75,9 +75,8 @@ def group_status(facts: Facts, group: str) -> KeyRecord:
         return stored
     status_group = group if group in STATUS_FIELDS else "mgr"
     inherited = None
-    if not stored_rotation(
-        facts, status_group
-    ):  # otherwise the entry shows our rotation, and not Rook's
+    # If we have rotated that group, its entry shows our rotation, and not Rook's.
+    if not stored_rotation(facts, status_group):
         inherited = facts.cephx_status.get(STATUS_FIELDS[status_group])
     return KeyRecord.parse(inherited or {"keyGeneration": FIRST})
 

@@ -32,11 +32,12 @@ def report(facts: Facts, previous: Mapping[str, Any]) -> dict[str, Any]:
 
 def after_health_check(status: Mapping[str, Any], cluster: Cluster) -> Mapping[str, Any]:
     """Update `status.mgr` after a failover. Omit the host, which only a full reconcile can find."""
-    before, mgr = status.get("mgr") or {}, cluster.mgr
+    previous = status.get("mgr") or {}
+    mgr = cluster.mgr
     current = {"active": mgr.active, "services": dict(sorted(mgr.services.items()))}
-    if not (before and mgr.available):
+    if not (previous and mgr.available):
         return status
-    if all(before.get(key, {}) == value for key, value in current.items()):
+    if all(previous.get(key, {}) == value for key, value in current.items()):
         return status
     fresh = {**current, "available": True, "standbys": sorted(mgr.standbys)}
     return {**status, "mgr": {name: value for name, value in fresh.items() if value}}

@@ -58,10 +58,12 @@ def serving(facts: Facts) -> dict[DaemonType, ServingById]:
     """Return which daemons of each type serve. Without a quorum, the result is empty."""
     if facts.cluster is None:
         return {}
-    return serving_by_maps(facts.cluster) | {
-        kind: {daemon.id: host.reachable and daemon.serves for host, daemon in facts.daemons(kind)}
-        for kind in SETS
-    }
+    serving_by_type = serving_by_maps(facts.cluster)
+    for kind in SETS:
+        serving_by_type[kind] = {
+            daemon.id: host.reachable and daemon.serves for host, daemon in facts.daemons(kind)
+        }
+    return serving_by_type
 
 
 def wanted_by_cluster(
@@ -76,7 +78,8 @@ def wanted_by_cluster(
         DaemonType.MON: spec.mon.count + len(spec.mon.external_ids),
         DaemonType.MGR: spec.mgr.count,
     }
-    if facts.cluster and (osds := serving_by_maps(facts.cluster).get(DaemonType.OSD)) is not None:
+    osds = serving_by_maps(facts.cluster).get(DaemonType.OSD) if facts.cluster else None
+    if osds is not None:
         blank_devices = (device.wanted for device in devices if device.state is State.SELECTED)
         pvc_osds = sum(group.count for group in spec.storage.storage_class_device_sets)
         new_osds = sum(device.osds_per_device for device in blank_devices if device)
@@ -86,10 +89,10 @@ def wanted_by_cluster(
 
 def wanted_by_resources(objects: Objects) -> dict[DaemonType, int]:
     """Return how many daemons of each type the filesystems and other resources ask for."""
-    return {
-        kind: sum(count(child.spec) for child in objects.of(name))
-        for kind, (name, count) in SETS.items()
-    }
+    wanted = {}
+    for daemon_type, (resource_kind, count_in_spec) in SETS.items():
+        wanted[daemon_type] = sum(count_in_spec(child.spec) for child in objects.of(resource_kind))
+    return wanted
 
 
 def after_gathering_facts(
@@ -166,12 +169,14 @@ def after_health_check(status: Status, cluster: Cluster, stamp: str) -> dict[str
 
 def _with_backfill_progress(overview: Status, cluster: Cluster, rate: int) -> dict[str, Any]:
     """Set the progress text of a throttled backfill and the recovery rate. Omit empty values."""
-    fresh = {
+    updates = {
         "move": pace.progress_text(cluster.move, cluster, rate) if cluster.move else None,
         pace.STATUS_FIELD: rate,
     }
     return {
-        name: value for name, value in {**overview, **fresh}.items() if value or name not in fresh
+        name: value
+        for name, value in {**overview, **updates}.items()
+        if value or name not in updates
     }
 
 
@@ -195,9 +200,10 @@ def _with_daemon_rows(status: Status, counts: Mapping[DaemonType, Status]) -> di
     """Merge new counts into `daemons`. A type with no wanted or running daemon gets no row."""
     if FIELD not in status:  # no facts were gathered yet, or the cluster is external
         return dict(status)
-    before = {row["type"]: row for row in status[FIELD].get("daemons", ())}
+    previous_rows = {row["type"]: row for row in status[FIELD].get("daemons", ())}
     rows = (
-        {"type": str(kind), **before.get(kind, {}), **counts.get(kind, {})} for kind in DaemonType
+        {"type": str(kind), **previous_rows.get(kind, {}), **counts.get(kind, {})}
+        for kind in DaemonType
     )
     daemons = [row for row in rows if row.get("wanted") or row.get("running")]
     return {**status, FIELD: {**status[FIELD], "daemons": daemons}}

@@ -23,8 +23,8 @@ class DaemonResources:
 
         Resource requests are left out, because systemd can't enforce them.
         """
-        given = {"memory_limit": self.memory_limit, "cpu_limit": self.cpu_limit}
-        return {name: amount for name, amount in given.items() if amount}
+        amounts = {"memory_limit": self.memory_limit, "cpu_limit": self.cpu_limit}
+        return {name: amount for name, amount in amounts.items() if amount}
 
 
 UNLIMITED = DaemonResources()

@@ -153,21 +153,23 @@ def addons(facts: Facts) -> list[Process]:
 
 def auxiliary_processes(facts: Facts) -> list[Process]:
     """Return the processes that are not Ceph daemons: crash collectors and add-ons."""
-    collectors = (
-        Process(
-            type=service.name,
-            id=host.name,
-            host=host.name,
-            state=_state(service),
-            serves=service.running,
-            age_seconds=int(service.uptime) if service.uptime >= 0 else None,
-            unit=service.unit,
-        )
-        for host in facts.hosts.values()
-        for service in host.services
-        # It is empty unless we set it up.
-        if service.name == "crash" and service.unit and (service.running or service.config_hash)
-    )
+    collectors = []
+    for host in facts.hosts.values():
+        for service in host.services:
+            if service.name != "crash" or not service.unit:
+                continue
+            if service.running or service.config_hash:  # it has a hash if we have set it up
+                collectors.append(
+                    Process(
+                        type=service.name,
+                        id=host.name,
+                        host=host.name,
+                        state=_state(service),
+                        serves=service.running,
+                        age_seconds=int(service.uptime) if service.uptime >= 0 else None,
+                        unit=service.unit,
+                    )
+                )
     return [*collectors, *addons(facts)]
 
 
@@ -178,10 +180,10 @@ def _state(unit: Supervised) -> str:
 
 
 def _container(host: Host, other: OtherContainer) -> Process:
-    kind, _, rest = other.name.partition(".")
+    kind, _, process_id = other.name.partition(".")
     return Process(
         type=kind,
-        id=rest,
+        id=process_id,
         host=host.name,
         state=_state(other),
         serves=None if other.running else False,
@@ -192,13 +194,13 @@ def _container(host: Host, other: OtherContainer) -> Process:
 
 
 def _addon(host: Host, addon: FoundAddon) -> Process:
-    program, _, rest = f"{addon.name}.{host.name}".partition(".")
+    program, _, process_id = f"{addon.name}.{host.name}".partition(".")
     # For keepalived, the stored settings (`hashed_settings`) name the virtual IP.
     address = addon.hashed_settings.get("address", "")
     has_address = program == "keepalived" and addon_requests.has_virtual_ip(host, address)
     return Process(
         type=program,
-        id=rest,
+        id=process_id,
         host=host.name,
         state=_state(addon),
         serves=addon.running and not addon.not_serving,
@@ -215,10 +217,9 @@ def _row(
 ) -> Row:
     """Build the row of a daemon on a host. `serving_by_id` is None if Ceph did not answer."""
     # In Kubernetes, `daemon.running` is true even if the Deployment still waits for its pod.
-    # Of the two ages, an unknown one is negative.
-    runs = daemon.running and not supervisor.awaits_process(host, daemon)
-    age = max(daemon.uptime, daemon.running_seconds)
-    if runs:
+    is_running = daemon.running and not supervisor.awaits_process(host, daemon)
+    age = max(daemon.uptime, daemon.running_seconds)  # an unknown age is negative
+    if is_running:
         state = "running"
         serves = None if serving_by_id is None else serving_by_id.get(daemon.id, False)
     else:
@@ -231,7 +232,7 @@ def _row(
         host=host.name,
         state=state,
         serves=serves,
-        detail=daemon.not_serving or daemon.problem or (_role(daemon, facts) if runs else ""),
+        detail=daemon.not_serving or daemon.problem or (_role(daemon, facts) if is_running else ""),
         version=daemon.version,
         cephadm_service=host.containers.services.get(daemon.name, ""),
         # `runs_image` means that the host runs its daemons in pods, which have no unit.
@@ -272,8 +273,9 @@ def _known_to_ceph(facts: Facts) -> Iterator[Row]:
         for kind in (DaemonType.MGR, DaemonType.MDS, DaemonType.RGW, DaemonType.NFS):
             # The start of the cephx user names of this daemon type, such as `mgr.`.
             prefix = kind.about.entity("")
-            for user in (user for user in facts.cluster.auth if user.entity.startswith(prefix)):
-                yield Row(type=kind, id=user.entity.removeprefix(prefix), detail=detail)
+            for user in facts.cluster.auth:
+                if user.entity.startswith(prefix):
+                    yield Row(type=kind, id=user.entity.removeprefix(prefix), detail=detail)
     # The mons list a dead standby for another 30 seconds, and nothing else would show its end.
     doubtful_mgrs = facts.cluster.mgr.standbys if unreachable else ()
     for kind, serving_by_id in overview.serving_by_maps(facts.cluster).items():

@@ -95,8 +95,8 @@ def has_running_pod(host: Host, daemon: Daemon) -> bool:
 
 
 def state_of(host: Host, daemon: Daemon) -> str:
-    waits = daemon.running and awaits_process(host, daemon)
-    return "without a running pod" if waits else daemon.state_text("unknown")
+    awaits_pod = daemon.running and awaits_process(host, daemon)
+    return "without a running pod" if awaits_pod else daemon.state_text("unknown")
 
 
 def can_run(host: Host, *programs: str) -> bool:

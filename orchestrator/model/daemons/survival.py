@@ -17,7 +17,7 @@ from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.mons import mon_zones
 from orchestrator.model.names import OsdId
 
-_DAMAGED = {
+_DAMAGED_STATES = {
     "recovery_unfound": "objects are unfound",
     "backfill_unfound": "objects are unfound",
     "incomplete": "PGs are incomplete",
@@ -27,10 +27,10 @@ _DAMAGED = {
 }
 """In these states, even an OSD of a PG's acting set may lack the data."""
 
-_DOUBTS = {
+_DOUBTFUL_STATES = {
     "undersized": "PGs lack replicas",
     "unknown": "PGs have not reported",
-    **_DAMAGED,
+    **_DAMAGED_STATES,
     "degraded": "PGs are degraded",
 }
 """PG states in which the CRUSH rules do not reliably give the number and location of replicas."""
@@ -52,7 +52,9 @@ def location(host: Host, cluster: Cluster) -> dict[str, str]:
     ids = {osd.id for osd in host.daemons_of(DaemonType.OSD)}
     bucket_candidates = (
         *(osd.host for osd in cluster.osds if str(osd.id) in ids),
-        *(host.name, host.name.replace(".", "-"), host.name.partition(".")[0]),
+        host.name,
+        host.name.replace(".", "-"),
+        host.name.partition(".")[0],
     )
     bucket = next((name for name in bucket_candidates if name in cluster.crush_hosts), host.name)
     labels = mon_zones.TOPOLOGY_LABELS.items()
@@ -100,7 +102,8 @@ class Rules:
 
     def __init__(self, cluster: Cluster) -> None:
         # `_osds` are those that CRUSH can choose: they are `in`, and their weight is not 0.
-        self._cluster, self._osds = cluster, rule_places.weighted_osds(cluster)
+        self._cluster = cluster
+        self._osds = rule_places.weighted_osds(cluster)
         self._down = {osd.id for osd in cluster.osds if not osd.up}
         rules = {rule.name: rule for rule in cluster.crush_rules}
         pools_by_layout = grouped(
@@ -119,8 +122,12 @@ class Rules:
             min(group.copies_on(self._osds), group.pools[0].size - missing_copies)
             for group in self.alike
         ]
-        self._doubt = next((_DOUBTS[state] for state in _DOUBTS if state in states), "")
-        self.damage_today = next((_DAMAGED[state] for state in _DAMAGED if state in states), "")
+        self._doubt = next(
+            (_DOUBTFUL_STATES[state] for state in _DOUBTFUL_STATES if state in states), ""
+        )
+        self.damage_today = next(
+            (_DAMAGED_STATES[state] for state in _DAMAGED_STATES if state in states), ""
+        )
         self.lacks_copies = "undersized" in states
         self._has_remapped_pgs = "remapped" in states
         self._short_pgs_by_loss: dict[tuple[tuple[str, str], ...], Mapping[str, int]] = {}
@@ -128,12 +135,13 @@ class Rules:
     def damage(self, lost: Collection[OsdId]) -> Damage:
         """Return the pools that may stop serving, or lose data, if these OSDs are lost."""
         unavailable = [osd for osd in self._osds if osd.id in lost or osd.id in self._down]
-        may_stop, may_lose = list[str](), list[str]()
+        may_stop: list[str] = []
+        may_lose: list[str] = []
         for group, copies in zip(self.alike, self._copies, strict=True):
-            copies_left, pool = copies - group.copies_on(unavailable), group.pools[0]
-            needed = redundancy.pool_redundancy(
-                pool, self._cluster
-            ).needed  # enough to read the data
+            copies_left = copies - group.copies_on(unavailable)
+            pool = group.pools[0]
+            # `needed` replicas or chunks are enough to read the data.
+            needed = redundancy.pool_redundancy(pool, self._cluster).needed
             if copies_left < needed:
                 may_lose += (pool.name for pool in group.pools)
             min_size = 1 if self._has_one_site(group, unavailable) else pool.min_size
@@ -152,8 +160,8 @@ class Rules:
         """
         pools = self._cluster.pools or ()
         # Only erasure-coded pools have `data_chunks`.
-        spare = (0 if pool.data_chunks else pool.size - pool.min_size for pool in pools)
-        return len(lost) <= min((1, *spare))
+        spare_copies = (0 if pool.data_chunks else pool.size - pool.min_size for pool in pools)
+        return len(lost) <= min((1, *spare_copies))
 
     def healing(self, lost: Collection[OsdId], unknown: str) -> Healing:
         """Return the pools with too few failure domains left to recover.
@@ -172,13 +180,11 @@ class Rules:
 
     def _short_pgs(self, lost: Collection[OsdId]) -> dict[str, int]:
         remaining = [osd for osd in self._osds if osd.id not in lost and osd.id not in self._down]
-        short = (
-            pool
-            for group in self.alike
-            if group.copies_on(remaining) < group.pools[0].size
-            for pool in group.pools
-        )
-        return {pool.name: pool.pg_num for pool in short}
+        short_pgs: dict[str, int] = {}
+        for group in self.alike:
+            if group.copies_on(remaining) < group.pools[0].size:
+                short_pgs |= {pool.name: pool.pg_num for pool in group.pools}
+        return short_pgs
 
     def _has_one_site(self, group: PoolGroup, unavailable: Sequence[Leaf]) -> bool:
         """Return whether one site of a stretch cluster is left. The mons then lower `min_size`."""

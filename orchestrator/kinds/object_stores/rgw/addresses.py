@@ -11,12 +11,11 @@ from orchestrator.shared.ips import bracket_ipv6
 
 def advertised_url(spec: ObjectStoreSpec) -> str:
     """Return the URL in `advertiseEndpoint`. Empty if the store has none."""
-    endpoint = spec.hosting and spec.hosting.advertise_endpoint
-    return (
-        f"http{'s' if endpoint.use_tls else ''}://{endpoint.dns_name}:{endpoint.port}"
-        if endpoint
-        else ""
-    )
+    endpoint = spec.hosting.advertise_endpoint if spec.hosting else None
+    if not endpoint:
+        return ""
+    scheme = "https" if endpoint.use_tls else "http"
+    return f"{scheme}://{endpoint.dns_name}:{endpoint.port}"
 
 
 def virtual_url(store: Child[ObjectStoreSpec], facts: Facts) -> str:
@@ -26,14 +25,16 @@ def virtual_url(store: Child[ObjectStoreSpec], facts: Facts) -> str:
     host that now has the address counts. The URL has the port with which that haproxy last started
     (from `hashed_settings`, its stored settings), or the annotation's HTTP port if that is unknown.
     """
-    address, name = addon_requests.address(store.annotations), f"haproxy.rgw.{store.key.name}"
-    holders = (
+    address = addon_requests.address(store.annotations)
+    proxy_name = f"haproxy.rgw.{store.key.name}"
+    hosts_with_address = (
         host for host in facts.hosts.values() if addon_requests.has_virtual_ip(host, address)
     )
-    for proxy in (addon for host in holders for addon in host.addons if addon.name == name):
-        if proxy.running and not proxy.not_serving:
-            wanted_port = addon_requests.ports(store.annotations)[0]
-            return url("http", address, ports.stored_port(proxy.hashed_settings) or wanted_port)
+    for host in hosts_with_address:
+        for addon in host.addons:
+            if addon.name == proxy_name and addon.running and not addon.not_serving:
+                wanted_port = addon_requests.ports(store.annotations)[0]
+                return url("http", address, ports.stored_port(addon.hashed_settings) or wanted_port)
     return ""
 
 

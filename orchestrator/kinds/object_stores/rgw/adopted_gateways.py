@@ -36,13 +36,17 @@ class AdoptedGateways(Gateways):
 
     @cached_property
     def existing(self) -> tuple[tuple[Host, Daemon], ...]:
-        adopted = (pair for pair in self.view.daemons(RGW) if pair[1].id in self.ids)
+        adopted = (
+            (host, daemon) for host, daemon in self.view.daemons(RGW) if daemon.id in self.ids
+        )
         return (*adopted, *self._created_by_us)
 
     @property
     def _created_by_us(self) -> tuple[tuple[Host, Daemon], ...]:
-        named = existing_gateways(self.store, self.view)
-        return tuple(pair for pair in named if pair[1].id not in self.ids)
+        named_after_store = existing_gateways(self.store, self.view)
+        return tuple(
+            (host, daemon) for host, daemon in named_after_store if daemon.id not in self.ids
+        )
 
     @cached_property
     def _adopted(self) -> list[ForeignGateway]:
@@ -119,7 +123,8 @@ class AdoptedGateways(Gateways):
         - If the manifest sets a realm or zone group, it must match `adopted`.
         - If `adopted` serves only TLS, the manifest must set `rgw_frontends`.
         """
-        new_options, adopted_options = self._conf_options, adopted.options
+        new_options = self._conf_options
+        adopted_options = adopted.options
         needed = {*adopted.own_options} - {*new_options}
         if adopted.has_only_tls and not options.custom_frontends(self.spec):
             needed.add(options.FRONTENDS)

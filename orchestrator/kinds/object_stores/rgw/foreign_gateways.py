@@ -18,7 +18,7 @@ from orchestrator.planning.handover import file_options
 REALM_OPTIONS = ("rgw_realm", "rgw_zonegroup")
 _SHARED_SECTIONS = ("global", "client", "client.rgw")
 _NOT_INHERITED = frozenset({FRONTENDS, "rgw_zone", "rgw_data"})
-_META = ".rgw.meta"  # a zone's metadata pool is named ZONE.rgw.meta
+_META_POOL_SUFFIX = ".rgw.meta"  # a zone's metadata pool is named ZONE.rgw.meta
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -82,14 +82,14 @@ def realm_input(store: str, facts: Facts, wanted: Objects | None = None) -> dict
         store_resource and store_resource.spec.gateway.external_rgw_endpoints
     ):
         return {"external": "true"}
-    wants_shared_pools = store_resource and shared_pools.metadata_pool(
+    wants_shared_pools = store_resource is not None and shared_pools.metadata_pool(
         store_resource.spec.shared_pools
     )
     # The store is on shared pools already, or asks for them and has no pools of its own.
     if sites.shared_pool(store, facts.cluster) or (
-        wants_shared_pools and f"{store}{_META}" not in known.pools(facts.cluster)
+        wants_shared_pools and f"{store}{_META_POOL_SUFFIX}" not in known.pools(facts.cluster)
     ):
-        return sites.Site(store, store, store).as_input
+        return sites.Site(realm=store, zonegroup=store, zone=store).as_input
     adopted = next((gateway for gateway in find_gateways(facts) if gateway.zone == store), None)
     if adopted is None:
         return {}
@@ -134,8 +134,9 @@ def was_created_by_us(daemon: Daemon) -> bool:
     Our ids begin with the store's name and a dot.
     """
     store = daemon.id.rpartition(".")[0]
-    ours = daemon.config_hash or not daemon.running  # an interrupted creation leaves no config hash
-    return bool(store and ours and belongs_to_store(store, daemon.id))
+    # An interrupted creation leaves no config hash.
+    looks_like_ours = daemon.config_hash or not daemon.running
+    return bool(store and looks_like_ours and belongs_to_store(store, daemon.id))
 
 
 def read_gateway(host: Host, daemon: Daemon, cluster: Cluster) -> ForeignGateway:
@@ -180,16 +181,18 @@ def _stored_options(cluster: Cluster, *sections: str) -> dict[str, str]:
 
     A later section overrides an earlier one.
     """
-    return {
-        option.name: option.value
-        for who in sections
-        for option in cluster.config
-        if option.who == who
-    }
+    options: dict[str, str] = {}
+    for section in sections:
+        options |= {option.name: option.value for option in cluster.config if option.who == section}
+    return options
 
 
 def zones_with_pools(cluster: Cluster | None) -> list[str]:
-    return [name.removesuffix(_META) for name in known.pools(cluster) if name.endswith(_META)]
+    return [
+        name.removesuffix(_META_POOL_SUFFIX)
+        for name in known.pools(cluster)
+        if name.endswith(_META_POOL_SUFFIX)
+    ]
 
 
 def _only_zone(cluster: Cluster) -> str:

@@ -42,12 +42,15 @@ def names(store: Child[ObjectStoreSpec]) -> tuple[str, ...]:
     certificate = (
         options.certificate_secret_name(store.spec) if store.spec.gateway.secure_port else ""
     )
-    return tuple(sorted({certificate, *(source.name for source in sources.values())} - {""}))
+    secret_names = {certificate, *(source.name for source in sources.values())}
+    return tuple(sorted(name for name in secret_names if name))
 
 
 def _vault_and_ca_files(spec: ObjectStoreSpec) -> dict[str, SecretValue]:
     files = {
-        name: source for use in vault.configured_vaults(spec) for name, source in use.files.items()
+        name: source
+        for vault_config in vault.configured_vaults(spec)
+        for name, source in vault_config.files.items()
     }
     if secret := spec.gateway.ca_bundle_ref:
         files[AUTHORITIES] = SecretValue(name=secret, key=AUTHORITIES)
@@ -96,15 +99,17 @@ class GatewaySecrets:
     def _certificate_files(self) -> dict[str, SecretValue]:
         name = self.spec.gateway.ssl_certificate_ref
         has_combined_pem = "cert" in known.secrets(self.facts).get(name, {})
+        if not options.has_https_on_hosts(self.spec):
+            return {}
         return {
-            file: SecretValue(name=name, key="cert" if has_combined_pem else key)
-            for file, key in (("certificate", "tls.crt"), ("key", "tls.key"))
-            if options.has_https_on_hosts(self.spec)
+            "certificate": SecretValue(name=name, key="cert" if has_combined_pem else "tls.crt"),
+            "key": SecretValue(name=name, key="cert" if has_combined_pem else "tls.key"),
         }
 
     def _files_of_mount(self, mount: VolumeMount) -> dict[str, SecretValue]:
         source = mapping_at(mount.volume_source, "secret")
-        name, optional = text_at(source, "secretName"), bool(source.get("optional"))
+        name = text_at(source, "secretName")
+        optional = bool(source.get("optional"))
         keys = {item["path"]: item["key"] for item in source.get("items") or ()}
         # Without `items`, all keys are mounted. The key "" stands in for those of a missing Secret,
         # so that `missing_secret_blockers` reports it.
@@ -170,7 +175,8 @@ class GatewaySecrets:
         """
         certificate = certificates.by_secret(self.facts).get(self._certificate_name, Certificate())
         note = {"digest": self._first_digest or self._current_digest}
-        note |= {"names": " ".join(certificate.names)} if certificate.names else {}
+        if certificate.names:
+            note["names"] = " ".join(certificate.names)
         if is_served and certificate.expires:
             note |= {"secret": self._certificate_name, "expires": certificate.expires}
         needs_note = not self._first_digest or (is_served and note != self._stored_note.document)
@@ -197,9 +203,9 @@ class GatewaySecrets:
         is_new = change.action is Action.CREATE or any(
             delta.name.endswith(("GIVEN_SECRETS", "certificate")) for delta in change.differs
         )
-        certificate_text = is_new and certificates.describe_if_new(
-            self._certificate_name, served, self.facts
-        )
+        if not is_new:
+            return change
+        certificate_text = certificates.describe_if_new(self._certificate_name, served, self.facts)
         return (
             replace(change, reason=f"{change.reason}; {certificate_text}")
             if certificate_text
@@ -214,14 +220,15 @@ class GatewaySecrets:
         if self._certificate_name:
             served = certificates.names_of_store(self.store, self.facts)
             served.update(self._stored_note.names)
-            user = f"object store {self.store}"
+            needed_by = f"object store {self.store}"
             yield from certificates.lost_names(
-                self._certificate_name, user, served, confirmed, self.facts
+                self._certificate_name, needed_by, served, confirmed, self.facts
             )
 
     def certificate_errors(self) -> Iterator[Reason]:
         """Yield the reasons why no gateway may start with the certificate."""
-        name, cluster = self._certificate_name, self.facts.cluster
+        name = self._certificate_name
+        cluster = self.facts.cluster
         yield from certificates.refusals(name, f"object store {self.store}", self.facts)
         is_gone = not (self._current_digest or unreadable_secrets.find(name, self.facts))
         if is_gone and (self._first_digest or self._adds_certificate_to_pods):
@@ -234,8 +241,8 @@ class GatewaySecrets:
     @property
     def _adds_certificate_to_pods(self) -> bool:
         """Whether the manifest names a Secret for gateways that serve without TLS so far."""
-        placed = pod_daemons.existing_daemons(DaemonType.RGW, self.facts)
-        _, gateway = placed.get(pod_gateway_id(self.store), (None, None))
+        deployments = pod_daemons.existing_daemons(DaemonType.RGW, self.facts)
+        _, gateway = deployments.get(pod_gateway_id(self.store), (None, None))
         is_named = self._certificate_name and self.spec.gateway.ssl_certificate_ref
         return bool(is_named and gateway and gateway.ready_pods and not gateway.served_secret)
 
@@ -243,8 +250,8 @@ class GatewaySecrets:
         """Yield a blocker for each needed value whose Secret or key is missing or unreadable."""
         platform = self.facts.platform
         for option_or_file, source in (self._options | self._files).items():
-            user = f"object store {self.store}"
-            if unreadable := unreadable_secrets.refusal(source.name, user, self.facts):
+            needed_by = f"object store {self.store}"
+            if unreadable := unreadable_secrets.refusal(source.name, needed_by, self.facts):
                 yield unreadable
             elif not self._digest(source):
                 key = f" with the key {source.key}" if source.key else ""
@@ -273,7 +280,8 @@ class GatewaySecrets:
         Our config-key entry `GatewaySecrets/STORE` lists the options that we set earlier, each as
         `SECTION/NAME`. In the facts, the value of such an option is replaced by its digest.
         """
-        wanted, cluster = self.settings(ids), self.facts.cluster
+        wanted = self.settings(ids)
+        cluster = self.facts.cluster
         recorded = takeover.stored_record(f"GatewaySecrets/{self.store}", cluster).split()
         config = cluster.config if cluster and wanted else ()
         present = {f"{setting.who}/{setting.name}": setting.value for setting in config}

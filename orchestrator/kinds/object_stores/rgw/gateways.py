@@ -118,12 +118,13 @@ class Gateways:
     @cached_property
     def plan(self) -> SetPlan:
         """The plan for the daemons. Each removal lists the options to delete from ceph.conf."""
-        plan, settings = self.on_hosts.plan, self._conf_options
+        plan = self.on_hosts.plan
+        settings = self._conf_options
         # `plan.to_remove` lists the gateways to remove. `role_input` is the input for the Ansible
         # role.
         surplus = (
-            replace(work, role_input={"id": work.id, "settings": settings})
-            for work in plan.to_remove
+            replace(removal, role_input={"id": removal.id, "settings": settings})
+            for removal in plan.to_remove
         )
         return replace(plan, to_remove=tuple(surplus))
 
@@ -148,13 +149,16 @@ class Gateways:
 
     def _new_ids(self, used: Collection[str]) -> list[str]:
         ids = (*used, *self._ids_with_keys)
-        taken = [name.rpartition(".")[2] for name in ids if belongs_to_store(self.store, name)]
-        letters = host_choice.next_daemon_ids(len(self.view.hosts), taken)
+        used_letters = [
+            name.rpartition(".")[2] for name in ids if belongs_to_store(self.store, name)
+        ]
+        letters = host_choice.next_daemon_ids(len(self.view.hosts), used_letters)
         return [f"{self.store}.{letter}" for letter in letters]
 
     def _changed_options(self, host: Host, daemon: Daemon) -> list[str]:
         """Return the options in the gateway's section of ceph.conf that must change."""
-        old, new = host.conf.sections.get(RGW.about.entity(daemon.id), {}), self._conf_options
+        old = host.conf.sections.get(RGW.about.entity(daemon.id), {})
+        new = self._conf_options
         names = sorted({*old, *new}) if old else []
         return [
             name
@@ -164,8 +168,8 @@ class Gateways:
 
     @cached_property
     def _limits(self) -> DaemonResources:
-        given = self.spec.gateway.resources
-        return resources.read(given.limits, given.requests)
+        wanted_resources = self.spec.gateway.resources
+        return resources.read(wanted_resources.limits, wanted_resources.requests)
 
     def _optional_fields(self, name: str) -> dict[str, Any]:
         """Return the optional parts of a gateway's description: environment, files and mounts."""
@@ -174,11 +178,10 @@ class Gateways:
         if self.spec.gateway.ca_bundle_ref:
             files = options.FILES_ON_HOSTS.replace("$id", f"rgw.{name}")
             environment["CURL_CA_BUNDLE"] = f"{files}{gateway_secrets.AUTHORITIES}"
-        mounts = {
-            gateway_secrets.mount_path(mount): path
-            for mount in self.spec.gateway.additional_volume_mounts
-            if (path := text_at(mount.volume_source, "hostPath", "path"))
-        }
+        mounts = {}
+        for mount in self.spec.gateway.additional_volume_mounts:
+            if host_path := text_at(mount.volume_source, "hostPath", "path"):
+                mounts[gateway_secrets.mount_path(mount)] = host_path
         parts = {"environment": environment, "given_files": secrets.files, "mounts": mounts}
         return {part: value for part, value in parts.items() if value}
 
@@ -194,13 +197,13 @@ class Gateways:
             **limits,
             **self._optional_fields(name),
         )
-        shown = {"port": str(options.http_port(self.spec)), **record.settings}
+        shown_settings = {"port": str(options.http_port(self.spec)), **record.settings}
         if options.has_https_on_hosts(self.spec):
-            shown["securePort"] = str(self.spec.gateway.secure_port)
-            shown["tls"] = options.tls_settings(self.spec) or "default"
+            shown_settings["securePort"] = str(self.spec.gateway.secure_port)
+            shown_settings["tls"] = options.tls_settings(self.spec) or "default"
         if not options.custom_frontends(self.spec):  # our default only repeats the above
-            shown.pop(options.FRONTENDS, None)
-        return Description(record, shown)
+            shown_settings.pop(options.FRONTENDS, None)
+        return Description(record, shown_settings)
 
     def role_input(self, name: str) -> dict[str, Any]:
         """Return one gateway as input for the Ansible role `rgw`."""
@@ -244,7 +247,6 @@ def belongs_to_store(store: str, gateway_id: str) -> bool:
 def existing_gateways(store: str, facts: Facts) -> Iterator[tuple[Host, Daemon]]:
     """Yield the store's gateways that have a data directory, run, or have a stored config hash."""
     for host, daemon in by_resource(RGW, ".", facts).get(store, ()):
-        if belongs_to_store(store, daemon.id) and (
-            daemon.data or daemon.running or daemon.config_hash
-        ):
+        exists = daemon.data or daemon.running or daemon.config_hash
+        if exists and belongs_to_store(store, daemon.id):
             yield host, daemon

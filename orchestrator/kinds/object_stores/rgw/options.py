@@ -24,7 +24,7 @@ _LOGGING = {
     "rgw_log_object_name_utc": "true",
 }
 """The logging options that Rook always sets for its gateways."""
-_WITHOUT_S3 = ("swift", "swift_auth", "admin", "sts", "iam", "notifications")
+_APIS_WITHOUT_S3 = ("swift", "swift_auth", "admin", "sts", "iam", "notifications")
 """The APIs to enable if S3 is disabled.
 
 Rook also lists `s3website`. We leave it out, because with it Ceph serves all of S3.
@@ -53,24 +53,26 @@ def given_options(spec: ObjectStoreSpec) -> dict[str, str]:
 def _plain_config(spec: ObjectStoreSpec) -> dict[str, str]:
     """Return the options in `rgwConfig`, except those that `rgwConfigFromSecret` also sets."""
     names_from_secrets = set(map(with_underscores, spec.gateway.rgw_config_from_secret))
-    given = _normalize_names(spec.gateway.rgw_config)
-    return {name: value for name, value in given.items() if name not in names_from_secrets}
+    rgw_config = _normalize_names(spec.gateway.rgw_config)
+    return {name: value for name, value in rgw_config.items() if name not in names_from_secrets}
 
 
 def secret_options(spec: ObjectStoreSpec) -> dict[str, SecretValue]:
     """Return the options whose values are in Secrets. Gateways read them from the mons."""
-    keystone, given = spec.auth.keystone, spec.gateway.rgw_config_from_secret
+    keystone = spec.auth.keystone
+    from_secrets = spec.gateway.rgw_config_from_secret
     login = {
         option: SecretValue(name=keystone.service_user_secret_name, key=key)
         for option, key in _KEYSTONE_LOGIN.items()
         if keystone and option not in given_options(spec)
     }
-    return login | {with_underscores(name): source for name, source in given.items()}
+    return login | {with_underscores(name): source for name, source in from_secrets.items()}
 
 
 def keystone_options(spec: ObjectStoreSpec) -> dict[str, str]:
-    keystone, s3 = spec.auth.keystone, spec.protocols.s3
-    options: dict[str, object] = {"rgw_s3_auth_use_keystone": s3 and s3.auth_use_keystone}
+    keystone = spec.auth.keystone
+    s3 = spec.protocols.s3
+    options: dict[str, object] = {"rgw_s3_auth_use_keystone": s3.auth_use_keystone if s3 else None}
     if keystone:
         options |= {
             "rgw_keystone_url": keystone.url,
@@ -102,7 +104,7 @@ def tls_settings(spec: ObjectStoreSpec) -> str:
     lists = {
         # Without any field in `sslOptions`, Ceph's own defaults apply.
         "ssl_options": [
-            name for name, on in ssl_flags.items() if on and ssl_options.model_fields_set
+            name for name, is_set in ssl_flags.items() if is_set and ssl_options.model_fields_set
         ],
         "ssl_ciphers": security.ciphers,
         "ssl_ciphersuites": security.cipher_suites,
@@ -118,7 +120,8 @@ def has_https_on_hosts(spec: ObjectStoreSpec) -> bool:
 
 def _frontends_on_hosts(spec: ObjectStoreSpec) -> str:
     tls_port = spec.gateway.secure_port if has_https_on_hosts(spec) else None
-    certificate, key = f"{FILES_ON_HOSTS}certificate", f"{FILES_ON_HOSTS}key"
+    certificate = f"{FILES_ON_HOSTS}certificate"
+    key = f"{FILES_ON_HOSTS}key"
     return rgw_frontends.build(spec.gateway.port, tls_port, certificate, key, tls_settings(spec))
 
 
@@ -139,7 +142,7 @@ def _options_at_start(spec: ObjectStoreSpec, files: str, log: str) -> Iterator[t
 def _apis(spec: ObjectStoreSpec) -> tuple[str, ...]:
     """Return the APIs to enable. Empty if Ceph's default applies."""
     s3 = spec.protocols.s3
-    return spec.protocols.enable_apis or (_WITHOUT_S3 if s3 and s3.enabled is False else ())
+    return spec.protocols.enable_apis or (_APIS_WITHOUT_S3 if s3 and s3.enabled is False else ())
 
 
 def http_port(spec: ObjectStoreSpec) -> int:
@@ -209,14 +212,15 @@ def health_probe_path(spec: ObjectStoreSpec) -> str:
 
     Return "" if the gateway has no such path.
     """
-    served, swift = _apis(spec) or ("s3", "swift"), spec.protocols.swift
+    served_apis = _apis(spec) or ("s3", "swift")
+    swift = spec.protocols.swift
     url_prefix = swift.url_prefix if swift else None
     prefix = (url_prefix or "swift").strip("/")
-    if "swift" in served and not prefix:  # Swift at the root takes the place of S3
+    if "swift" in served_apis and not prefix:  # Swift at the root takes the place of S3
         return "/info"
-    if "s3" in served:
+    if "s3" in served_apis:
         return "/"
-    return f"/{prefix}/info" if "swift" in served else ""
+    return f"/{prefix}/info" if "swift" in served_apis else ""
 
 
 def _normalize_names(options: Mapping[str, str]) -> dict[str, str]:

@@ -70,8 +70,8 @@ class PodGateways:
     @cached_property
     def existing(self) -> tuple[HostAndDaemon, ...]:
         """The existing Deployment as one (host, daemon) pair, or () if there is none."""
-        placed = pod_daemons.existing_daemons(RGW, self.view).get(self._id)
-        return (placed,) if placed else ()
+        host_and_daemon = pod_daemons.existing_daemons(RGW, self.view).get(self._id)
+        return (host_and_daemon,) if host_and_daemon else ()
 
     @cached_property
     def plan(self) -> SetPlan:
@@ -97,13 +97,16 @@ class PodGateways:
         changed_options = [*(name for _, name, _ in self.settings), *self._dropped_options()]
         if plan.to_set_up or not changed_options:
             return plan
+        return self._with_option_update(plan, changed_options)
+
+    def _with_option_update(self, plan: SetPlan, changed_options: list[str]) -> SetPlan:
         reason = f"options {', '.join(changed_options)}"
         # Changing options also rewrites the Deployment. So wait while the gateways are suspended,
         # or pinned to their version: only an upgrade may give them a new image.
-        directives = (pod_daemons.directive(self.view, *placed) for placed in self.existing)
-        if cause := next(map(postponed_edits.cause_of, directives), ""):
-            postponed = postponed_edits.reason(f"{RGW}.{self._id} ({reason})", cause)
-            return replace(plan, blocked=(*plan.blocked, postponed))
+        for host, gateway in self.existing:  # there is at most one
+            if cause := postponed_edits.cause_of(pod_daemons.directive(self.view, host, gateway)):
+                postponed = postponed_edits.reason(f"{RGW}.{self._id} ({reason})", cause)
+                return replace(plan, blocked=(*plan.blocked, postponed))
         change = Change(action=Action.UPDATE, subject=Subject(RGW, self._id), reason=reason)
         ansible_host = pod_daemons.ansible_host(self.view)
         return replace(
@@ -176,7 +179,8 @@ class PodGateways:
 
     def _optional_settings(self) -> dict[str, Any]:
         """Return the settings that only some stores have. The caller drops the empty ones."""
-        gateway, ops_log = self.spec.gateway, None
+        gateway = self.spec.gateway
+        ops_log = None
         if sidecar := gateway.ops_log_sidecar:
             resources = sidecar.resources.model_dump(mode="json", by_alias=True, exclude_unset=True)
             ops_log = {"resources": resources}

@@ -91,7 +91,10 @@ def listener(host: Host, gateway: Daemon, spec: ObjectStoreSpec) -> Listener:
     """Return where a gateway on a host listens. HTTP is preferred to HTTPS."""
     tls_ports = _tls_ports(host, gateway)
     port = ports.served_port(host, gateway, options.http_port(spec), ignored=tls_ports)
-    scheme, port = ("http", port) if port or not tls_ports else ("https", min(tls_ports))
+    scheme = "http"
+    if tls_ports and not port:
+        scheme = "https"
+        port = min(tls_ports)
     bound_addresses = (
         held_port.address
         for held_port in host.held_ports
@@ -106,7 +109,8 @@ def _tls_ports(host: Host, gateway: Daemon) -> set[int]:
     endpoints = frontends.endpoints(section.get(options.FRONTENDS, ""))
     # `hashed_settings` has the settings of the gateway's last successful start.
     last_started = ports.stored_port(gateway.hashed_settings, "securePort")
-    return {last_started, *(endpoint.port for endpoint in endpoints if endpoint.tls)} - {0}
+    in_conf = (endpoint.port for endpoint in endpoints if endpoint.tls)
+    return {port for port in (last_started, *in_conf) if port}  # 0 means that it is unknown
 
 
 def advertised_on_hosts(store: Store, facts: Facts) -> str:
@@ -114,10 +118,10 @@ def advertised_on_hosts(store: Store, facts: Facts) -> str:
 
     That is the case if gateways exist, but none has the port and DNS name that the URL relies on.
     """
-    placed = list(gateways.existing_gateways(store.key.name, facts))
+    existing = list(gateways.existing_gateways(store.key.name, facts))
     checks = [
         _is_advertised_endpoint_served(store.spec, _ports_on_host(host, gateway, store), gateway)
-        for host, gateway in placed
+        for host, gateway in existing
     ]
     return addresses.advertised_url(store.spec) if any(checks) or not checks else ""
 
@@ -134,7 +138,7 @@ def _is_advertised_endpoint_served(
 
     The endpoint itself is the user's, such as an Ingress, so we cannot probe it.
     """
-    endpoint = spec.hosting and spec.hosting.advertise_endpoint
+    endpoint = spec.hosting.advertise_endpoint if spec.hosting else None
     if not endpoint:
         return True
     scheme = "https" if endpoint.use_tls else "http"

@@ -27,8 +27,8 @@ class Vault:
 
     @property
     def _details(self) -> dict[str, str]:
-        given = self.spec.connection_details.items()
-        return {name: value.strip() for name, value in given if value.strip()}
+        raw_details = self.spec.connection_details.items()
+        return {name: value.strip() for name, value in raw_details if value.strip()}
 
     @property
     def _prefix(self) -> str:
@@ -69,7 +69,8 @@ class Vault:
 
     def mistakes(self) -> Iterator[Finding]:
         """Yield the errors in these settings. `allowed_values` has (name, default, choices)."""
-        details, path = self._details, ("security", self.field, "connectionDetails")
+        details = self._details
+        path = ("security", self.field, "connectionDetails")
         allowed_values = [
             ("KMS_PROVIDER", "", ["vault"]),
             (_ENGINE, "", ["transit", "kv"] if self.field == "kms" else ["transit"]),
@@ -83,7 +84,8 @@ class Vault:
                 yield Finding((*path, name), problem, f"write {' or '.join(allowed)}", value)
         general_details = {name: details[name] for name in details.keys() - {_ENGINE, _METHOD}}
         yield from key_store_rules.check_details("vault", general_details, path)
-        uses_agent, has_token = details.get(_METHOD) == "agent", bool(self.spec.token_secret_name)
+        uses_agent = details.get(_METHOD) == "agent"
+        has_token = bool(self.spec.token_secret_name)
         if uses_agent == has_token:  # exactly one of the two is needed
             remedy = f"either name a Secret with the key token, or set {_METHOD}: agent"
             yield Finding((*path[:2], "tokenSecretName"), f"does not fit {_METHOD}", remedy)
@@ -93,12 +95,16 @@ class Vault:
         suffixes = {"VAULT_NAMESPACE": "namespace", "VAULT_SKIP_VERIFY": "verify_ssl"}
         if self._details.get(_ENGINE) == "transit" and self._details.get(_PATH) != "transit":
             suffixes[_PATH] = "prefix"
-        for name in (name for name in suffixes if name in self._details):
+        for name, suffix in suffixes.items():
+            if name not in self._details:
+                continue
             path = ("security", self.field, "connectionDetails", name)
-            remedy = f"remove it, or set {self._prefix}{suffixes[name]} in gateway.rgwCommandFlags"
+            remedy = f"remove it, or set {self._prefix}{suffix} in gateway.rgwCommandFlags"
             yield Finding(path, "has no effect on RGWs, as in Rook", remedy)
 
 
 def configured_vaults(spec: ObjectStoreSpec) -> list[Vault]:
     uses = {"kms": spec.security.kms, "s3": spec.security.s3} if spec.security else {}
-    return [Vault(field, given) for field, given in uses.items() if given.connection_details]
+    return [
+        Vault(field, settings) for field, settings in uses.items() if settings.connection_details
+    ]

@@ -15,7 +15,8 @@ from orchestrator.model.objects import Child, Objects
 
 def user_access(child: Child[ObjectStoreUserSpec], wanted: Objects, facts: Facts) -> Access:
     """Return the connection details for a user, if we have created it or taken it over."""
-    name, store = child.key.name, child.spec.store
+    name = child.key.name
+    store = child.spec.store
     if not facts.cluster or users.record_key(child) not in users.stored_records(facts.cluster):
         text = f"object store {store} has no user {name} yet; `orchestrator run` makes it"
         return Access(problem=text)

@@ -11,15 +11,19 @@ IAM_NAME = r"[\w+=,.@-]+"
 
 Only a few special characters are allowed, because IAM policies refer to users by this name.
 """
-_NAME = matching(
+_VALID_ACCOUNT_NAME = matching(
     "[a-zA-Z0-9 ._-]+", "has a forbidden character", "use letters, digits, spaces and . _ -"
 )
-_ID = matching(r"RGW\d{17}", "must be RGW and 17 digits", "correct it, or remove it")
-_SHOWN = matching(IAM_NAME, "has a forbidden character", "use letters, digits and _ + = , . @ -")
+_VALID_ACCOUNT_ID = matching(r"RGW\d{17}", "must be RGW and 17 digits", "correct it, or remove it")
+_VALID_DISPLAY_NAME = matching(
+    IAM_NAME, "has a forbidden character", "use letters, digits and _ + = , . @ -"
+)
 
 
 class RootUser(Section):
-    display_name: Annotated[str, Field(min_length=1, max_length=64), _SHOWN] | None = None
+    display_name: Annotated[str, Field(min_length=1, max_length=64), _VALID_DISPLAY_NAME] | None = (
+        None
+    )
     skip_create: bool = False
 
 
@@ -30,10 +34,10 @@ class AccountSpec(Section):
     """
 
     store: Annotated[str, Field(min_length=1, max_length=253)]
-    account_id: Annotated[str, Field(min_length=20, max_length=20), _ID] | None = Field(
-        default=None, alias="accountID"
+    account_id: Annotated[str, Field(min_length=20, max_length=20), _VALID_ACCOUNT_ID] | None = (
+        Field(default=None, alias="accountID")
     )
-    name: Annotated[str, Field(min_length=1, max_length=2048), _NAME] | None = None
+    name: Annotated[str, Field(min_length=1, max_length=2048), _VALID_ACCOUNT_NAME] | None = None
     root_user: RootUser = RootUser()
 
 

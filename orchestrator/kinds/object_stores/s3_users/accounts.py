@@ -57,8 +57,8 @@ def records(cluster: Cluster | None) -> Mapping[str, MultisiteEntry]:
     `was_taken_over` means that somebody else created the account, and we took it over.
     """
     return {
-        name: MultisiteEntry(tuple(text.split("/")), was_taken_over=taken)
-        for name, text, taken in sites.records_in_stores(KIND, cluster)
+        name: MultisiteEntry(tuple(text.split("/")), was_taken_over=was_taken_over)
+        for name, text, was_taken_over in sites.records_in_stores(KIND, cluster)
     }
 
 
@@ -71,7 +71,8 @@ def ids(account: Account, facts: Facts) -> tuple[str, str]:
         return record.parts[1], record.parts[2]
     # In Kubernetes, the resource has a uid.
     if facts.platform.has_api_server and account.uid:
-        digits, root = account.uid[-12:] + account.uid[:2], account.uid
+        digits = account.uid[-12:] + account.uid[:2]
+        root = account.uid
     else:
         digits = hashlib.sha256(qualified_name(account).encode()).hexdigest()[:14]
         root = f"root-{account.key.name}"
@@ -89,7 +90,9 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     }
     changes: list[Change] = []
     variables: dict[str, list[Any]] = {}
-    for account in (child for child in children if not blocked[child.key]):
+    for account in children:
+        if blocked[account.key]:
+            continue
         account_changes, account_variables = _plan_account(account, wanted, view)
         changes += about(account.key, account_changes)
         for name, entries in account_variables.items():
@@ -116,7 +119,8 @@ def blocking_reasons(
 
     `usable` says for each object store whether it is usable now, soon (`COMING`), or not at all.
     """
-    spec, subject = account.spec, f"account {account.key.name}"
+    spec = account.spec
+    subject = f"account {account.key.name}"
     if facts.cluster and (facts.cluster.creation_markers is None or facts.cluster.pools is None):
         yield UNKNOWN
     elif spec.store not in usable:
@@ -129,7 +133,7 @@ def blocking_reasons(
             code="ObjectUserWaits", message=text, transient=usable[spec.store] is Usability.COMING
         )
     else:
-        current_id = ids(account, facts)[0]
+        current_id, _ = ids(account, facts)
         if spec.account_id not in {None, current_id}:
             text = (
                 f"{subject} has the id {current_id}, which cannot change; "
@@ -150,7 +154,8 @@ def _plan_account(
     secret = _plan_secret(account, wanted, facts, renewed=bool(changes)).postpone_removals_during(
         changes
     )
-    needs_root_keys = secret.entries and entry["root_display_name"]
+    has_root_user = bool(entry["root_display_name"])
+    needs_root_keys = bool(secret.entries) and has_root_user
     return [*changes, *secret.changes], {
         "object_users_accounts": [entry] if changes else [],
         "object_users_secrets": list(secret.entries),
@@ -160,7 +165,8 @@ def _plan_account(
 
 
 def _module_input(account: Account, facts: Facts) -> dict[str, Any]:
-    name, root = account.key.name, account.spec.root_user
+    name = account.key.name
+    root = account.spec.root_user
     account_id, user = ids(account, facts)
     display_name = root.display_name or f"root-{name}"[:_LONGEST_DISPLAY_NAME]
     values = {
@@ -191,14 +197,15 @@ def _changes(account: Account, entry: Mapping[str, Any], facts: Facts) -> Iterat
         yield Change(
             action=Action.UPDATE, subject=_subject(account), reason=reason, differs=differs
         )
-    elif reason := "; ".join(_drift(entry, facts, taken=stored.was_taken_over)):
+    elif reason := "; ".join(_drift(entry, facts, was_taken_over=stored.was_taken_over)):
         yield Change(action=Action.UPDATE, subject=_subject(account), reason=reason)
 
 
 def _edits(entry: Mapping[str, Any], facts: Facts) -> tuple[Delta, ...]:
     """Return the fields in which the edited manifest differs from the account in Ceph."""
     store = contents.store_contents(entry["store"], facts)
-    account, root = store.accounts.get(entry["id"]), store.users.get(entry["root_user"])
+    account = store.accounts.get(entry["id"])
+    root = store.users.get(entry["root_user"])
     name_deltas = (
         Delta("name", entry["display_name"], account.name if account else None),
         Delta(
@@ -208,10 +215,11 @@ def _edits(entry: Mapping[str, Any], facts: Facts) -> tuple[Delta, ...]:
     return tuple(delta for delta in name_deltas if delta.wanted != delta.was)
 
 
-def _drift(entry: Mapping[str, Any], facts: Facts, *, taken: bool) -> Iterator[str]:
-    """Yield a text for each manual change in Ceph. `taken` means that we took the account over."""
+def _drift(entry: Mapping[str, Any], facts: Facts, *, was_taken_over: bool) -> Iterator[str]:
+    """Yield a text for each manual change in Ceph."""
     store = contents.store_contents(entry["store"], facts)
-    account, root = store.accounts.get(entry["id"]), store.users.get(entry["root_user"])
+    account = store.accounts.get(entry["id"])
+    root = store.users.get(entry["root_user"])
     if account and account.name != entry["display_name"]:
         yield contents.drift_reason(["name"])
     if not entry["root_display_name"]:
@@ -220,7 +228,7 @@ def _drift(entry: Mapping[str, Any], facts: Facts, *, taken: bool) -> Iterator[s
         yield "its root user is gone from Ceph, and comes back with new keys"
     if root and root.display_name != entry["root_display_name"]:
         yield contents.drift_reason(["rootUser.displayName"])
-    if root and not root.keys and not taken:
+    if root and not root.keys and not was_taken_over:
         yield "its root user has no key left, and gets a new one"
 
 
@@ -235,7 +243,7 @@ def _plan_secret(
     store = sites.find(planning.KIND, account.spec.store, wanted)
     if not facts.platform.has_secrets or store is None or account.spec.root_user.skip_create:
         return user_secrets.plan_removal(account, facts)
-    user = ids(account, facts)[1]
+    _, user = ids(account, facts)
     secret = WantedSecret(
         name=_secret_name(account),
         public_values=secrets.public_values(store, facts),
@@ -264,7 +272,8 @@ def plan_removal(account: Account, facts: Facts) -> ObjectPlan:
 
     Later, the Ansible role refuses the removal if the account still has buckets or users.
     """
-    cluster, store = facts.cluster, account.spec.store
+    cluster = facts.cluster
+    store = account.spec.store
     if cluster is None or cluster.creation_markers is None or cluster.pools is None:
         return ObjectPlan(blocked=(UNKNOWN,))
     if qualified_name(account) not in records(cluster):

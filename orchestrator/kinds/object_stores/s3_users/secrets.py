@@ -97,9 +97,13 @@ def endpoint(store: Child[ObjectStoreSpec]) -> str:
 
     Prefer `advertiseEndpoint`, then HTTPS, then HTTP.
     """
-    plain, secure = reported.endpoints(store)
-    advertised = store.spec.hosting and store.spec.hosting.advertise_endpoint
-    ordered = (*plain, *secure) if advertised and not advertised.use_tls else (*secure, *plain)
+    http_urls, https_urls = reported.endpoints(store)
+    advertised = store.spec.hosting.advertise_endpoint if store.spec.hosting else None
+    ordered = (
+        (*http_urls, *https_urls)
+        if advertised and not advertised.use_tls
+        else (*https_urls, *http_urls)
+    )
     return next(iter(ordered), "")
 
 

@@ -15,7 +15,7 @@ from orchestrator.model.objects import Child
 
 MOST_KEYS = 16
 """The maximum length of `spec.keys`. Each key costs the operator two requests in every pass."""
-MOST_FIELDS = 64
+MAX_SECRET_FIELDS = 64
 """The maximum number of fields read from a Secret. A tenant could add thousands of them."""
 
 
@@ -42,23 +42,23 @@ def secret_name(store: str, user: str) -> str:
     return f"rook-ceph-object-user-{store}-{user}"
 
 
-def cluster_namespace(raw: Raw, _around: Surroundings) -> str:
+def cluster_namespace(raw: Raw, _surroundings: Surroundings) -> str:
     return text_at(raw, "spec", "clusterNamespace") or text_at(raw, "metadata", "namespace")
 
 
-def read(raw: Raw, around: Surroundings) -> Context:
-    pairs = _items(raw, "spec", "keys")[:MOST_KEYS]
-    sources = (mapping_at(pair, f"{part}KeyRef") for pair in pairs for part in ("access", "secret"))
-    given = {
-        (secret_value.secret, text_at(source, "key")): secret_value
-        for source in sources
-        if (secret_value := given_secrets.read(raw, source, around))
-    }
+def read(raw: Raw, surroundings: Surroundings) -> Context:
+    digests_by_source = {}
+    for pair in _items(raw, "spec", "keys")[:MOST_KEYS]:
+        for source in (mapping_at(pair, "accessKeyRef"), mapping_at(pair, "secretKeyRef")):
+            if secret_value := given_secrets.read(raw, source, surroundings):
+                digests_by_source[secret_value.secret, text_at(source, "key")] = secret_value
     namespace = text_at(raw, "metadata", "namespace")
-    if not around.platform.has_tenants or namespace == cluster_namespace(raw, around):
-        return Context(given_keys=given)
+    if not surroundings.platform.has_tenants or namespace == cluster_namespace(raw, surroundings):
+        return Context(given_keys=digests_by_source)
     return Context(
-        given_keys=given, tenant_namespace=namespace, delivered_secret=_delivered(raw, around)
+        given_keys=digests_by_source,
+        tenant_namespace=namespace,
+        delivered_secret=_delivered_secret(raw, surroundings),
     )
 
 
@@ -67,15 +67,15 @@ def _items(raw: Raw | None, *path: str) -> list[Raw]:
     return list(listed) if isinstance(listed, list | tuple) else []
 
 
-def _delivered(user: Raw, around: Surroundings) -> tuple[UserSecret, ...]:
+def _delivered_secret(user: Raw, surroundings: Surroundings) -> tuple[UserSecret, ...]:
     """Return the digests of the Secret that we wrote for this user. Empty if there is none."""
     name = secret_name(text_at(user, "spec", "store"), text_at(user, "metadata", "name"))
-    secret = given_secrets.secret_in_same_namespace(user, name, around)
+    secret = given_secrets.secret_in_same_namespace(user, name, surroundings)
     uid = text_at(user, "metadata", "uid")
     owner_uids = [text_at(owner, "uid") for owner in _items(secret, "metadata", "ownerReferences")]
     if uid not in owner_uids:
         return ()
-    fields = islice(texts_at(secret, "data").items(), MOST_FIELDS)
+    fields = islice(texts_at(secret, "data").items(), MAX_SECRET_FIELDS)
     values = {key: contents.digest_of_data(text) for key, text in fields}
     written_digest = text_at(secret, "metadata", "annotations", "orchestrator.ceph.io/record")
     intact = written_digest == _digest(texts_at(secret, "data"))

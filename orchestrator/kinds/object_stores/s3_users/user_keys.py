@@ -1,6 +1,7 @@
 """The keys that a CephObjectStoreUser takes from Secrets. A plan has only their digests."""
 
 from collections.abc import Iterator
+from itertools import chain
 
 from orchestrator.kinds import known
 from orchestrator.kinds.object_stores import given_secrets
@@ -53,10 +54,9 @@ def as_input(user: User) -> list[dict[str, dict[str, str]]]:
 def missing_secret_blockers(user: User, facts: Facts) -> Iterator[Reason]:
     """Yield a blocker for each key whose Secret is missing or unreadable."""
     place = facts.platform.place_of_secrets(user.key.namespace)
-    may_follow = (
-        facts.platform.missing_objects_may_appear
-    )  # in Kubernetes, the Secret may be applied later
-    for source in (source for pair in _pairs(user) for source in pair):
+    # In Kubernetes, the Secret may be applied later.
+    may_appear = facts.platform.missing_objects_may_appear
+    for source in chain.from_iterable(_pairs(user)):
         secret_value = user_context.context_of(user).given_keys.get((source.name, source.key))
         if refused := given_secrets.unusable_reason(
             source.name, secret_value, f"user {user.key.name}", facts
@@ -64,7 +64,7 @@ def missing_secret_blockers(user: User, facts: Facts) -> Iterator[Reason]:
             yield refused
         elif not _digest(user, source, facts):
             text = f"user {user.key.name} needs the Secret {source.name} with the key {source.key}"
-            yield Reason(code="SecretMissing", message=f"{text} in {place}", transient=may_follow)
+            yield Reason(code="SecretMissing", message=f"{text} in {place}", transient=may_appear)
 
 
 def _check(spec: ObjectStoreUserSpec) -> Iterator[Finding]:

@@ -21,7 +21,7 @@ TRUSTED = "ceph-orchestrator/trusted-namespaces"
 RESERVED = frozenset({"rgw-admin-ops-user", "anonymous", "dashboard", "dashboard-admin", "cosi"})
 
 
-def _name(user: User) -> str:
+def _qualified_name(user: User) -> str:
     return f"{user.spec.store}/{user.key.name}"
 
 
@@ -42,18 +42,22 @@ def _owners(cluster: Cluster | None) -> Mapping[str, str]:
 
 
 def is_owner(user: User, cluster: Cluster | None) -> bool:
-    return _owners(cluster).get(_name(user)) == user_context.context_of(user).tenant_namespace
+    return (
+        _owners(cluster).get(_qualified_name(user))
+        == user_context.context_of(user).tenant_namespace
+    )
 
 
 def is_restricted(user: User, store: Child[ObjectStoreSpec]) -> bool:
     """Return whether the user belongs to a tenant that the store does not list as trusted."""
     trusted = store.annotations.get(TRUSTED, "").replace(",", " ").split()
-    return user_context.context_of(user).tenant_namespace not in {"", *trusted}
+    tenant = user_context.context_of(user).tenant_namespace
+    return bool(tenant) and tenant not in trusted
 
 
 def _is_allowed(user: User, store: Child[ObjectStoreSpec]) -> bool:
     allowed = {store.key.namespace, *store.spec.allow_users_in_namespaces}
-    return not allowed.isdisjoint({user.key.namespace, "*"})
+    return user.key.namespace in allowed or "*" in allowed
 
 
 def _wins_name(user: User, store: Child[ObjectStoreSpec], wanted: Objects, facts: Facts) -> bool:
@@ -63,13 +67,13 @@ def _wins_name(user: User, store: Child[ObjectStoreSpec], wanted: Objects, facts
     then a user that already has its Secret, and then the first namespace by name.
     """
     # Only Kubernetes has tenants.
-    if facts.platform.has_tenants and _name(user) in _owners(facts.cluster):
+    if facts.platform.has_tenants and _qualified_name(user) in _owners(facts.cluster):
         return is_owner(user, facts.cluster)
     users_of_this_name = wanted.named(KIND, user.key.name)
     competitors = [
         rival
         for rival in users_of_this_name
-        if _name(rival) == _name(user) and _is_allowed(rival, store)
+        if _qualified_name(rival) == _qualified_name(user) and _is_allowed(rival, store)
     ]
 
     def rank(rival: User) -> tuple[bool, bool, str]:

@@ -25,7 +25,8 @@ def plan(child: Child[ObjectStoreUserSpec], facts: Facts) -> ObjectPlan:
     # not answer.
     if cluster is None or cluster.creation_markers is None or cluster.pools is None:
         return ObjectPlan(blocked=(users.UNKNOWN,))
-    name, store = child.key.name, child.spec.store
+    name = child.key.name
+    store = child.spec.store
     subject = Subject(Noun.USER, name, Subject(Noun.OBJECT_STORE, store))
     if not user_namespaces.is_owner(child, cluster):
         # The RGW user is not managed for this resource. Leave it, and say how to revoke its keys.
@@ -48,10 +49,8 @@ def qualified_name(child: Child[ObjectStoreUserSpec]) -> str:
     A tenant is a Kubernetes namespace other than the cluster's. Without the prefix, a tenant's
     resource with the same name could block the deletion of another namespace's user.
     """
-    name, tenant = (
-        f"{child.spec.store}/{child.key.name}",
-        user_context.context_of(child).tenant_namespace,
-    )
+    name = f"{child.spec.store}/{child.key.name}"
+    tenant = user_context.context_of(child).tenant_namespace
     return f"{tenant}:{name}" if tenant else name
 
 

@@ -46,7 +46,7 @@ from orchestrator.shared import quantities
 from orchestrator.shared.stored import NEW_MARK
 
 KIND = user_namespaces.KIND
-MOST_BUCKETS = 1000
+DEFAULT_MAX_BUCKETS = 1000
 """How many buckets a user may have by default, in Ceph and in Rook."""
 NO_LIMIT = -1
 CAP_NAMES = {"bucket": "buckets", "userInfoWithoutKeys": "user-info-without-keys"}
@@ -98,18 +98,15 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     }
     changed = [user for user in unblocked if changes[user.key]]
     changed_keys = {user.key for user in changed}
-    secret_plans = [
-        (
-            user,
-            secrets.plan_secret(
-                user, stores[user.spec.store], view, renewed=user.key in changed_keys
-            ),
-        )
-        for user in unblocked
+    secret_plans = []
+    for user in unblocked:
+        is_changing = user.key in changed_keys
         # Write a tenant's Secret only in a later run, after the mons' config-key store says that
         # this tenant owns the user.
-        if not (user_context.context_of(user).tenant_namespace and user.key in changed_keys)
-    ]
+        if is_changing and user_context.context_of(user).tenant_namespace:
+            continue
+        secret_plan = secrets.plan_secret(user, stores[user.spec.store], view, renewed=is_changing)
+        secret_plans.append((user, secret_plan))
     variables = _variables(changed, secret_plans, wanted, view)
     return ObjectPlan(
         changes=(
@@ -152,24 +149,21 @@ def _variables(
         | foreign_gateways.realm_input(user.spec.store, facts, objects)
         for user in changed_users
     ]
-    return {
-        **({"object_users_wanted": user_entries} if user_entries else {}),
-        **(
-            {"object_users_secrets": secret_entries, "object_users_shown": users_needing_keys}
-            if secret_entries
-            else {}
-        ),
-    }
+    variables: dict[str, Any] = {}
+    if user_entries:
+        variables["object_users_wanted"] = user_entries
+    if secret_entries:
+        variables["object_users_secrets"] = secret_entries
+        variables["object_users_shown"] = users_needing_keys
+    return variables
 
 
 def _access_options(
     user: Child[ObjectStoreUserSpec], objects: Objects, facts: Facts
 ) -> dict[str, Any]:
     """Return the module options that say which Secrets to read, and when a takeover is allowed."""
-    store, tenant = (
-        objects.named(planning.KIND, user.spec.store)[0],
-        user_context.context_of(user).tenant_namespace,
-    )
+    store = objects.named(planning.KIND, user.spec.store)[0]
+    tenant = user_context.context_of(user).tenant_namespace
     key_options = {
         "namespace": user.key.namespace if facts.platform.has_secrets and user.spec.keys else "",
         "keys_from": user_keys.as_input(user),
@@ -211,12 +205,11 @@ def _change(
     `NEW_MARK` stands for a user that we have not finished creating. `losses.mark` labels a change
     as recreating something that Ceph has lost, here at the cost of new keys.
     """
-    name, store = child.key.name, child.spec.store
+    name = child.key.name
+    store = child.spec.store
     change = partial(Change, subject=Subject(Noun.USER, name, Subject(Noun.OBJECT_STORE, store)))
-    stored_hash, store_contents = (
-        records.get(record_key(child), NEW_MARK),
-        contents.store_contents(store, facts),
-    )
+    stored_hash = records.get(record_key(child), NEW_MARK)
+    store_contents = contents.store_contents(store, facts)
     if stored_hash == NEW_MARK:
         reason = f"it was not made by this manifest yet; {takeover.if_exists_message(child)}"
         return change(action=Action.CREATE, reason=reason)
@@ -244,7 +237,8 @@ def _change(
 
 
 def _notices(child: Child[ObjectStoreUserSpec], facts: Facts) -> Iterator[Reason]:
-    name, store = child.key.name, child.spec.store
+    name = child.key.name
+    store = child.spec.store
     yield from contents.suspension_notices(name, store, facts)
     user = contents.store_contents(store, facts).users.get(name)
     if user and user.account_id and not child.spec.account_ref:
@@ -260,7 +254,8 @@ def _blocking_reasons(
     wanted: Objects,
     facts: Facts,
 ) -> Iterator[Reason]:
-    spec, label = child.spec, f"user {child.key.name}"
+    spec = child.spec
+    label = f"user {child.key.name}"
     if store is None:
         text = f"{label}: no manifest describes its object store {spec.store or '(none is named)'}"
         yield Reason(
@@ -285,8 +280,9 @@ def _blocking_reasons(
     else:
         for text in user_namespaces.blockers(child, store, wanted, facts):
             yield Reason(code="ObjectUserImpossible", message=f"{label}: {text}")
-        asked = spec.default_placement or "", spec.default_storage_class or ""
-        for text, is_coming in placements.blockers(*asked, store, facts):
+        placement = spec.default_placement or ""
+        storage_class = spec.default_storage_class or ""
+        for text, is_coming in placements.blockers(placement, storage_class, store, facts):
             code = "ObjectUserWaits" if is_coming else "ObjectUserImpossible"
             yield Reason(code=code, message=f"{label}: {text}", transient=is_coming, dangling=True)
     yield from user_keys.missing_secret_blockers(child, facts)
@@ -297,8 +293,8 @@ def _blocking_reasons(
 
 
 def _account_of(child: Child[ObjectStoreUserSpec], wanted: Objects) -> accounts.Account | None:
-    named = child.spec.account_ref
-    return sites.find(accounts.KIND, named.name, wanted) if named else None
+    reference = child.spec.account_ref
+    return sites.find(accounts.KIND, reference.name, wanted) if reference else None
 
 
 def _account_blockers(
@@ -307,7 +303,9 @@ def _account_blockers(
     usability_by_store: Mapping[str, Usability],
     facts: Facts,
 ) -> Iterator[Reason]:
-    spec, label, account = child.spec, f"user {child.key.name}", _account_of(child, wanted)
+    spec = child.spec
+    label = f"user {child.key.name}"
+    account = _account_of(child, wanted)
     if spec.account_ref is None:
         return
     if account is None or account.spec.store != spec.store:
@@ -336,9 +334,11 @@ def _entry(child: Child[ObjectStoreUserSpec], wanted: Objects, facts: Facts) -> 
 
 def module_input(child: Child[ObjectStoreUserSpec], account_id: str = "") -> dict[str, Any]:
     """Return the user as input for the Ansible module `ceph_object_user`."""
-    spec, quotas = child.spec, child.spec.quotas
+    spec = child.spec
+    quotas = child.spec.quotas
     caps = spec.capabilities.model_dump(by_alias=True, exclude_none=True)
-    size, objects = quotas.max_size, quotas.max_objects
+    size = quotas.max_size
+    objects = quotas.max_objects
     values: dict[str, Any] = {
         "name": child.key.name,
         "store": spec.store,
@@ -349,7 +349,7 @@ def module_input(child: Child[ObjectStoreUserSpec], account_id: str = "") -> dic
             for operation in ("read", "write", "delete")
             if spec.op_mask is None or operation in spec.op_mask
         ),
-        "max_buckets": MOST_BUCKETS if quotas.max_buckets is None else quotas.max_buckets,
+        "max_buckets": DEFAULT_MAX_BUCKETS if quotas.max_buckets is None else quotas.max_buckets,
         "max_size": NO_LIMIT if size is None else quantities.whole(size),
         "max_objects": NO_LIMIT if objects is None else objects,
         **({"account_id": account_id} if account_id else {}),
