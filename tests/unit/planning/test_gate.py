@@ -35,9 +35,9 @@ OUTDATED = facts.with_daemon_fields(three_host_facts(), "store-a", DaemonType.MO
 CORDON = "node.kubernetes.io/unschedulable"
 
 
-def in_maintenance(found, host="store-c"):
+def in_maintenance(base_facts, host="store-c"):
     """Return the facts after a maintenance of the host was requested."""
-    return host_requests.maintenance(found, host).predict_facts(found)
+    return host_requests.maintenance(base_facts, host).predict_facts(base_facts)
 
 
 def with_store_c_cordoned(cluster_facts):
@@ -51,14 +51,14 @@ def with_mons(cluster_facts, members, quorum):
     return with_ceph_state(cluster_facts, mons=mons, quorum_names=tuple(quorum))
 
 
-def stop_refusal_code(found, name, **given):
+def stop_refusal_code(base_facts, name, spec=None, **gate_fields):
     """Return the code of the gate's reason why the daemon must not stop, or None if it may."""
-    objection = Gate(spec=given.pop("spec", facts.make_spec()), view=found, **given).blocker(name)
-    return objection and objection.code
+    blocker = Gate(spec=spec or facts.make_spec(), view=base_facts, **gate_fields).blocker(name)
+    return blocker.code if blocker else None
 
 
 @pytest.mark.parametrize(
-    ("found", "members", "quorum", "allowed"),
+    ("base_facts", "members", "quorum", "allowed"),
     [
         (three_host_facts(), "abc", "abc", "abc"),
         (three_host_facts(), "abc", "ab", "c"),  # two of three: neither can be spared
@@ -73,15 +73,11 @@ def stop_refusal_code(found, name, **given):
         (with_store_c_cordoned(three_host_facts()), "abcde", "abcde", "abde"),
     ],
 )
-def test_a_mon_that_the_quorum_needs_is_not_restarted(found, members, quorum, allowed):
-    cluster_facts = with_mons(found, members, quorum)
+def test_a_mon_that_the_quorum_needs_is_not_restarted(base_facts, members, quorum, allowed):
+    cluster_facts = with_mons(base_facts, members, quorum)
     spec = facts.make_spec(mon={"count": len(members)})
-    assert (
-        "".join(
-            mon for mon in members if not stop_refusal_code(cluster_facts, f"mon.{mon}", spec=spec)
-        )
-        == allowed
-    )
+    may_stop = [mon for mon in members if not stop_refusal_code(cluster_facts, f"mon.{mon}", spec)]
+    assert "".join(may_stop) == allowed
 
 
 @pytest.mark.parametrize("members", ["a", "ab"])
@@ -158,7 +154,7 @@ def test_no_mon_leaves_if_the_quorum_would_then_need_one_in_maintenance():
 @pytest.mark.parametrize("mode", [None, planner.Restarts()])
 @pytest.mark.parametrize("name", ["mon.a", "osd.0"])
 @pytest.mark.parametrize(
-    ("found", "why"),
+    ("base_facts", "code"),
     [
         (in_maintenance(three_host_facts()), "HostInMaintenance"),
         (with_store_c_cordoned(three_host_facts()), "NodeCordoned"),
@@ -168,14 +164,16 @@ def test_no_mon_leaves_if_the_quorum_would_then_need_one_in_maintenance():
         ),
     ],
 )
-def test_a_requested_restart_passes_the_gate_too(found, why, name, mode):
-    queue = requested_restarts.in_order({name}, found)
-    assert requested_restarts.why_blocked(Gate(spec=facts.make_spec(), view=found), queue)
-    cluster_facts = with_ceph_state(found, intents={**found.cluster.intents, f"restart/{name}": {}})
-    wanted = Objects(cluster=clusters.make_ceph_cluster(**BASE_SPEC), children=())
-    planned = planner.plan(wanted, cluster_facts, planner.Memory(mode=mode))
+def test_a_requested_restart_passes_the_gate_too(base_facts, code, name, mode):
+    queue = requested_restarts.in_order({name}, base_facts)
+    assert requested_restarts.why_blocked(Gate(spec=facts.make_spec(), view=base_facts), queue)
+    cluster_facts = with_ceph_state(
+        base_facts, intents={**base_facts.cluster.intents, f"restart/{name}": {}}
+    )
+    objects = Objects(cluster=clusters.make_ceph_cluster(**BASE_SPEC), children=())
+    planned = planner.plan(objects, cluster_facts, planner.Memory(mode=mode))
     assert not [step for step in planned.steps if step.stops]
-    (message,) = (reason.message for reason in planned.blocked if reason.code == why)
+    (message,) = [reason.message for reason in planned.blocked if reason.code == code]
     assert message.endswith("To give up: orchestrator restart --cancel") == (name in message)
 
 
@@ -211,19 +209,18 @@ def test_a_wrong_ceph_conf_waits_until_the_host_is_back(active):
         three_host_facts(), conf=replace(three_host_facts().hosts["store-c"].conf, present=False)
     )
     assert planned_changes(wrong) == ["repair /etc/ceph/ceph.conf"]
-    resting = facts.with_daemon_fields(
+    maintained = facts.with_daemon_fields(
         in_maintenance(wrong), "store-c", DaemonType.MON, active=active
     )
-    assert planned_changes(resting) == []
+    assert planned_changes(maintained) == []
 
 
 def test_the_mgr_outside_a_maintenance_is_not_removed():
     def removals(cluster_facts):
         """Return the daemons that a plan for one mgr removes, and the codes of its obstacles."""
         planned = plan_for(facts.make_spec(**{**BASE_SPEC, "mgr": {"count": 1}}), cluster_facts)
-        return [change.subject for change in planned.changes if change.ends], [
-            reason.code for reason in planned.blocked
-        ]
+        removed = [change.subject for change in planned.changes if change.ends]
+        return removed, [reason.code for reason in planned.blocked]
 
     assert removals(three_host_facts()) == (["mgr.b"], [])
     assert removals(in_maintenance(three_host_facts(), "store-a")) == ([], ["HostInMaintenance"])
@@ -245,15 +242,17 @@ def test_no_restart_upgrades_a_daemon_before_its_turn():
 
 
 @pytest.mark.parametrize(
-    ("answers", "asks", "is_admitted"),
+    ("answers", "requests_ok_to_stop", "is_admitted"),
     [
         (None, True, False),
         ((StopAnswer(osd=0, ok=False, reason="pg 1.0 would become inactive"),), False, False),
         ((StopAnswer(osd=0, ok=True),), False, True),
     ],
 )
-def test_while_copies_are_missing_a_look_counts_them_before_a_rotation(answers, asks, is_admitted):
-    """While an OSD is down, another one's key rotation needs ok-to-stop; `asks` requests it."""
+def test_while_copies_are_missing_a_look_counts_them_before_a_rotation(
+    answers, requests_ok_to_stop, is_admitted
+):
+    """While an OSD is down, another one's key rotation needs ok-to-stop."""
     change = Change(action=Action.ROTATE, subject="osd.0", reason="", stops="osd.0")
     step = KeyStep(
         phase=Phase.KEYS,
@@ -266,5 +265,5 @@ def test_while_copies_are_missing_a_look_counts_them_before_a_rotation(answers, 
     )
     cluster_facts = with_ceph_state(with_osd2(three_host_facts(), up=False), ok_to_stop=answers)
     planned = admit(Plan(steps=(step,)), planner_inputs(cluster_facts))
-    assert (planned.needs_ok_to_stop, bool(planned.steps)) == (asks, is_admitted)
-    assert [reason.code for reason in planned.blocked] == ["RestartWaits"] * (not is_admitted)
+    assert (planned.needs_ok_to_stop, bool(planned.steps)) == (requests_ok_to_stop, is_admitted)
+    assert [reason.code for reason in planned.blocked] == ([] if is_admitted else ["RestartWaits"])

@@ -14,7 +14,6 @@ roll is a rolling restart of OSDs. To overtake is to run before a step that wait
 import re
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
-from functools import reduce
 
 import pytest
 
@@ -51,93 +50,115 @@ NEW_KEYS = {"cephx": {"daemon": {"keyRotationPolicy": "KeyGeneration", "keyGener
 TOLERANT = {"all": {"tolerations": [{"operator": "Exists"}]}}
 DEGRADED = set_pg_states("active+undersized+degraded")
 EVICTED = (run_as_pods, cordon("c"), osd_down(2), set_daemon_fields("osd.2", running_seconds=-1.0))
-FOUR_HOSTS, FIVE = make_facts("abcd"), make_facts("abcde", mons="abcde")
+FOUR_HOSTS = make_facts("abcd")
+FIVE_MONS = make_facts("abcde", mons="abcde")
 THREE_MGRS = make_facts(mgrs="abc")
 
 
-def make_plan(*edits, seen=None, mode=None, **spec):
-    """Plan for a cluster with as many mons and mgrs as `seen` has, unless `spec` differs."""
-    seen = seen or make_facts()
-    counts = {kind: {"count": len(seen.daemons(DaemonType(kind)))} for kind in ("mon", "mgr")}
+def make_plan(*edits, cluster_facts=None, mode=None, **spec):
+    """Plan for a cluster with as many mons and mgrs as the facts have, unless `spec` differs."""
+    cluster_facts = cluster_facts or make_facts()
+    counts = {
+        kind: {"count": len(cluster_facts.daemons(DaemonType(kind)))} for kind in ("mon", "mgr")
+    }
     manifest = clusters.make_ceph_cluster(**{**counts, **spec})
-    edited = reduce(lambda facts, edit: edit(facts), edits, seen)
-    return planner.plan(Objects(cluster=manifest, children=()), edited, planner.Memory(mode=mode))
+    for edit in edits:
+        cluster_facts = edit(cluster_facts)
+    return planner.plan(
+        Objects(cluster=manifest, children=()), cluster_facts, planner.Memory(mode=mode)
+    )
 
 
 def daemon_changes_text(changes):
     """Return the changes of mons, mgrs and OSDs as one text: "remove mon.b, create mon.d"."""
-    named = ((change.action, DAEMON.search(change.subject)) for change in changes)
-    return ", ".join(f"{action} {name[0]}" for action, name in named if name)
+    texts = []
+    for change in changes:
+        match = DAEMON.search(change.subject)
+        if match:
+            texts.append(f"{change.action} {match[0]}")
+    return ", ".join(texts)
 
 
 def gate_delays(planned):
     """Return the gate's reasons, such as `mon.a: HostInMaintenance`."""
-    matches = ((DELAY.match(reason.message), reason.code) for reason in planned.blocked)
-    return "; ".join(f"{match[1]}: {code}" for match, code in matches if match)
+    texts = []
+    for reason in planned.blocked:
+        match = DELAY.match(reason.message)
+        if match:
+            texts.append(f"{match[1]}: {reason.code}")
+    return "; ".join(texts)
 
 
 @dataclass
 class Case:
-    """`now` has the changes of daemons that are admitted, and `waits` the gate's reasons.
-
-    `seen` has the facts before the `edits`, or is None for `make_facts()`. `spec` has manifest
-    fields.
-    """
+    """A situation, and what the gate must do in it."""
 
     edits: list
-    now: str = ""
-    waits: str = ""
-    seen: object = None
+    now: str = ""  # The changes of daemons that are admitted.
+    waits: str = ""  # The gate's reasons for those that are delayed.
+    cluster_facts: object = None  # The facts before the edits, by default `make_facts()`.
     spec: dict = field(default_factory=dict)
 
 
-def forced_removal(seen):
+def forced_removal(cluster_facts):
     """Request the removal of osd.2 with force, and mark it out."""
-    return with_osd2_out(with_osd2_request("remove", seen, force=True))
+    return with_osd2_out(with_osd2_request("remove", cluster_facts, force=True))
 
 
-def remove_osd1_too(seen):
+def remove_osd1_too(cluster_facts):
     """Let osd.1 be removed too, without force. Its data has left it."""
-    seen = set_ceph_state(pools=(replace(seen.cluster.pools[0], size=1),))(seen)
-    seen = osd_requests.decommission(seen, [1], OsdGoal.REMOVE).predict_facts(seen)
+    cluster_facts = set_ceph_state(pools=(replace(cluster_facts.cluster.pools[0], size=1),))(
+        cluster_facts
+    )
+    cluster_facts = osd_requests.decommission(cluster_facts, [1], OsdGoal.REMOVE).predict_facts(
+        cluster_facts
+    )
     return set_ceph_state(
-        osds=tuple(replace(osd, in_=osd.id == 0) for osd in seen.cluster.osds),
+        osds=tuple(replace(osd, in_=osd.id == 0) for osd in cluster_facts.cluster.osds),
         crush_weights={0: 0.01, 1: 0, 2: 0},
-        request_states=dict.fromkeys(seen.cluster.intents, RequestState(objection="")),
-    )(seen)
+        request_states=dict.fromkeys(cluster_facts.cluster.intents, RequestState(objection="")),
+    )(cluster_facts)
 
 
 def put_mon_on_claim(*, deleting):
     """Return an edit that puts mon.a on a PVC, which may be in deletion."""
     volume = VolumeClaim(name="rook-ceph-mon-a", mon="a", volume="pv", deleting=deleting)
-    return lambda seen: set_host_fields("a", claims=(volume,))(
-        set_daemon_fields("mon.a", claim=volume.name)(seen)
+    use_claim = set_daemon_fields("mon.a", claim=volume.name)
+    add_claim = set_host_fields("a", claims=(volume,))
+    return lambda cluster_facts: add_claim(use_claim(cluster_facts))
+
+
+def rejected_mon(cluster_facts):
+    """Since the monmap changed, mon.c finds no peer that lets it in."""
+    for _, mon in cluster_facts.daemons(DaemonType.MON):
+        cluster_facts = set_daemon_fields(mon.name, running_seconds=3600.0, monmap_age=100.0)(
+            cluster_facts
+        )
+    outage = Outage(since=datetime(2030, 1, 1, tzinfo=UTC), seconds=100.0)
+    return replace(
+        set_daemon_fields("mon.c", mon_state="probing")(cluster_facts), outages={"c": outage}
     )
 
 
-def rejected_mon(seen):
-    """Since the monmap changed, mon.c finds no peer that lets it in."""
-    for _, mon in seen.daemons(DaemonType.MON):
-        seen = set_daemon_fields(mon.name, running_seconds=3600.0, monmap_age=100.0)(seen)
-    outage = Outage(since=datetime(2030, 1, 1, tzinfo=UTC), seconds=100.0)
-    return replace(set_daemon_fields("mon.c", mon_state="probing")(seen), outages={"c": outage})
-
-
-def no_quorum(seen):
+def no_quorum(cluster_facts):
     """Remove Ceph's answers from the facts, as when the mons have no quorum."""
-    return replace(seen, cluster=None)
+    return replace(cluster_facts, cluster=None)
 
 
-def new_packages(seen):
+def new_packages(cluster_facts):
     """Let all hosts have the packages of 20.2.5, while the daemons still run 20.2.4."""
-    for placed in seen.hosts.values():
-        daemons = tuple(replace(running, version="20.2.4") for running in placed.daemons)
-        seen = set_host_fields(placed.name[-1], ceph_version="20.2.5", daemons=daemons)(seen)
-    seen = set_host_fields("abc", package_policy=Policy.UNMANAGED)(seen)
+    for host in cluster_facts.hosts.values():
+        daemons = tuple(replace(daemon, version="20.2.4") for daemon in host.daemons)
+        cluster_facts = set_host_fields(host.name[-1], ceph_version="20.2.5", daemons=daemons)(
+            cluster_facts
+        )
+    cluster_facts = set_host_fields("abc", package_policy=Policy.UNMANAGED)(cluster_facts)
     counts = {"mon": 3, "mgr": 2, "osd": 3, "overall": 8}
     versions = {kind: {"ceph version 20.2.4 (a)": count} for kind, count in counts.items()}
-    status = {**seen.cluster.status, "health": {"status": "HEALTH_OK"}}
-    return set_ceph_state(versions=versions, status=status, required_osd_release="tentacle")(seen)
+    status = {**cluster_facts.cluster.status, "health": {"status": "HEALTH_OK"}}
+    return set_ceph_state(versions=versions, status=status, required_osd_release="tentacle")(
+        cluster_facts
+    )
 
 
 MONMAP = {
@@ -149,14 +170,14 @@ MONMAP = {
     "an addition does not overtake that removal": Case(
         [mons_belong_on("cd"), start_maintenance("c")],
         waits="mon.b, mon.a: HostInMaintenance",
-        seen=FOUR_HOSTS,
+        cluster_facts=FOUR_HOSTS,
         spec={"mon": {"count": 2}},
     ),
     "other work does overtake it": Case(
         [mons_belong_on("ac"), start_maintenance("c")],
         now="create mgr.b",
         waits="mon.b: HostInMaintenance",
-        seen=make_facts(mgrs="a"),
+        cluster_facts=make_facts(mgrs="a"),
         spec={"mon": {"count": 2}, "mgr": {"count": 2}},
     ),
     "the repair of a mon overtakes it too": Case(
@@ -168,45 +189,45 @@ MONMAP = {
     "a mon that is added first counts for the removal": Case(
         [mons_belong_on("acd"), start_maintenance("c")],
         now="create mon.d, remove mon.b",
-        seen=FOUR_HOSTS,
+        cluster_facts=FOUR_HOSTS,
     ),
     "an addition overtakes a restart that waits": Case(
         [mons_belong_on("acd"), start_maintenance("c"), make_outdated("mon.a")],
         now="create mon.d, remove mon.b",
         waits="mon.a: HostInMaintenance",
-        seen=FOUR_HOSTS,
+        cluster_facts=FOUR_HOSTS,
     ),
     "a quorum that depends on a maintenance already may lose a mon that is out": Case(
         [start_maintenance("c")],
         now="remove mon.e, remove mon.d",
-        seen=make_facts("abcde", mons="abcde", out_of_quorum="de"),
+        cluster_facts=make_facts("abcde", mons="abcde", out_of_quorum="de"),
         spec={"mon": {"count": 3}},
     ),
     "a mon that is stopped does not count for a removal": Case(
         [start_maintenance("c"), set_daemon_fields("mon.d", active="inactive")],
         waits="mon.e: HostInMaintenance",
-        seen=make_facts("abcde", mons="abcde", out_of_quorum="d"),
+        cluster_facts=make_facts("abcde", mons="abcde", out_of_quorum="d"),
         spec={"mon": {"count": 3}},
     ),
     "a new mon does not make up for one that is out": Case(
         [mons_belong_on("acd"), start_maintenance("c")],
         now="create mon.d, remove mon.b",
-        seen=make_facts("abcd", out_of_quorum="b"),
+        cluster_facts=make_facts("abcd", out_of_quorum="b"),
     ),
 }
 MONS = {
     "a mon restarts to let another into the quorum": Case(
-        [rejected_mon], now="restart mon.b", seen=make_facts(out_of_quorum="c")
+        [rejected_mon], now="restart mon.b", cluster_facts=make_facts(out_of_quorum="c")
     ),
     "but not while its host is in maintenance": Case(
         [rejected_mon, start_maintenance("b")],
         waits="mon.b: HostInMaintenance",
-        seen=make_facts(out_of_quorum="c"),
+        cluster_facts=make_facts(out_of_quorum="c"),
     ),
     "even if the quorum could spare it": Case(
         [rejected_mon, start_maintenance("b")],
         waits="mon.b: HostInMaintenance",
-        seen=make_facts("abcde", mons="abcde", out_of_quorum="c"),
+        cluster_facts=make_facts("abcde", mons="abcde", out_of_quorum="c"),
     ),
     "without a quorum no mon is needed": Case(
         [make_outdated("mon.a"), no_quorum], now="update mon.a"
@@ -214,43 +235,49 @@ MONS = {
     "a lone mon does not hold up a mgr": Case(
         [mons_belong_on("a"), request_restart("mgr.a")],
         now="restart mgr.a",
-        seen=make_facts(mons="a"),
+        cluster_facts=make_facts(mons="a"),
         spec={"mon": {"count": 3}},
     ),
     "but it does not restart before the others are made": Case(
         [mons_belong_on("a"), request_restart("mon.a")],
         waits="mon.a: RestartWaits",
-        seen=make_facts(mons="a"),
+        cluster_facts=make_facts(mons="a"),
         spec={"mon": {"count": 3}},
     ),
     "two do not either": Case(
         [mons_belong_on("ab"), request_restart("mon.a")],
         waits="mon.a: RestartWaits",
-        seen=make_facts(mons="ab"),
+        cluster_facts=make_facts(mons="ab"),
         spec={"mon": {"count": 3}},
     ),
     "two do if no more are wanted": Case(
-        [request_restart("mon.a")], now="restart mon.a", seen=make_facts(mons="ab")
+        [request_restart("mon.a")], now="restart mon.a", cluster_facts=make_facts(mons="ab")
     ),
     "three do while two more are wanted": Case(
         [request_restart("mon.a")], now="restart mon.a", spec={"mon": {"count": 5}}
     ),
     "two of three in quorum stay": Case(
-        [make_outdated("mon.a")], waits="mon.a: MonOutOfQuorum", seen=make_facts(out_of_quorum="c")
+        [make_outdated("mon.a")],
+        waits="mon.a: MonOutOfQuorum",
+        cluster_facts=make_facts(out_of_quorum="c"),
     ),
     "the third may restart": Case(
-        [request_restart("mon.c")], now="restart mon.c", seen=make_facts(out_of_quorum="c")
+        [request_restart("mon.c")], now="restart mon.c", cluster_facts=make_facts(out_of_quorum="c")
     ),
     "half of the mons are no majority": Case(
         [start_maintenance("c"), request_restart("mon.a")],
         waits="mon.a: HostInMaintenance",
-        seen=make_facts("abcd", mons="abcd"),
+        cluster_facts=make_facts("abcd", mons="abcd"),
     ),
     "five can spare two": Case(
-        [start_maintenance("c"), request_restart("mon.a")], now="restart mon.a", seen=FIVE
+        [start_maintenance("c"), request_restart("mon.a")],
+        now="restart mon.a",
+        cluster_facts=FIVE_MONS,
     ),
     "but not the one on a cordoned node": Case(
-        [run_as_pods, cordon("c"), request_restart("mon.c")], waits="mon.c: NodeCordoned", seen=FIVE
+        [run_as_pods, cordon("c"), request_restart("mon.c")],
+        waits="mon.c: NodeCordoned",
+        cluster_facts=FIVE_MONS,
     ),
     "a cordon that it tolerates is none": Case(
         [cordon("c"), request_restart("mon.a")], now="restart mon.a", spec={"placement": TOLERANT}
@@ -289,7 +316,9 @@ MGRS = {
         [start_maintenance("a")], waits="mgr.b: HostInMaintenance", spec={"mgr": {"count": 1}}
     ),
     "a third mgr stands in": Case(
-        [start_maintenance("b"), make_outdated("mgr.a")], now="update mgr.a", seen=THREE_MGRS
+        [start_maintenance("b"), make_outdated("mgr.a")],
+        now="update mgr.a",
+        cluster_facts=THREE_MGRS,
     ),
     "unless Ceph does not list it": Case(
         [
@@ -298,7 +327,7 @@ MGRS = {
             set_ceph_state(mgr=Mgr(available=True, active="a", standbys=("b",))),
         ],
         waits="mgr.a: HostInMaintenance",
-        seen=THREE_MGRS,
+        cluster_facts=THREE_MGRS,
     ),
     "the OSDs in maintenance do not keep a surplus mgr": Case(
         [start_maintenance("c")], now="remove mgr.b", spec={"mgr": {"count": 1}}
@@ -316,7 +345,9 @@ MGRS = {
 }
 OSDS = {
     "a maintenance without OSDs holds up none": Case(
-        [start_maintenance("d"), request_restart("osd.0")], now="restart osd.0", seen=FIVE
+        [start_maintenance("d"), request_restart("osd.0")],
+        now="restart osd.0",
+        cluster_facts=FIVE_MONS,
     ),
     "the request names the OSDs of a node in maintenance": Case(
         [run_as_pods, start_maintenance("c"), request_restart("osd.0")],
@@ -447,35 +478,44 @@ KEYS = {
 }
 NEW_CEPH = {"cephVersion": {"image": "example.test/ceph:v20.2.5"}}
 MONS_UPGRADE = "upgrade mon.a, upgrade mon.b, upgrade mon.c"
-BEGUN_KEY = [
+UNFINISHED_ROTATION = [
     make_keys_old("mgr"),
     store_requests({"keys/mgr/mgr.b": {"keyGeneration": 2, "oldKey": "old"}}),
 ]
 UPGRADE = {
     "a daemon restarts in its turn": Case([new_packages], now=MONS_UPGRADE, spec=NEW_CEPH),
     "and not before, for its key": Case(
-        [*BEGUN_KEY, new_packages], now=MONS_UPGRADE, waits="mgr.b: RestartWaits", spec=NEW_CEPH
+        [*UNFINISHED_ROTATION, new_packages],
+        now=MONS_UPGRADE,
+        waits="mgr.b: RestartWaits",
+        spec=NEW_CEPH,
     ),
     "unless it does not serve": Case(
-        [*BEGUN_KEY, new_packages, set_ceph_state(mgr=Mgr(available=True, active="a"))],
+        [*UNFINISHED_ROTATION, new_packages, set_ceph_state(mgr=Mgr(available=True, active="a"))],
         now=f"rotate mgr.b, {MONS_UPGRADE}",
         spec=NEW_CEPH,
     ),
 }
-TABLES = {"monmap": MONMAP, "mons": MONS, "mgrs": MGRS, "OSDs": OSDS, "keys": KEYS}
-TABLES["upgrade"] = UPGRADE
+TABLES = {
+    "monmap": MONMAP,
+    "mons": MONS,
+    "mgrs": MGRS,
+    "OSDs": OSDS,
+    "keys": KEYS,
+    "upgrade": UPGRADE,
+}
 CASES = {f"{topic}: {name}": table[name] for topic, table in TABLES.items() for name in table}
 
 
 @pytest.mark.parametrize("case", CASES.values(), ids=CASES)
 def test_what_the_gate_admits(case):
-    planned = make_plan(*case.edits, seen=case.seen, **case.spec)
+    planned = make_plan(*case.edits, cluster_facts=case.cluster_facts, **case.spec)
     assert (daemon_changes_text(planned.changes), gate_delays(planned)) == (case.now, case.waits)
 
 
 def test_changes_of_the_monmap_that_wait_keep_their_order():
     planned = make_plan(
-        mons_belong_on("cd"), start_maintenance("c"), seen=FOUR_HOSTS, mon={"count": 2}
+        mons_belong_on("cd"), start_maintenance("c"), cluster_facts=FOUR_HOSTS, mon={"count": 2}
     )
     assert daemon_changes_text(planned.postponed) == "remove mon.b, create mon.d, remove mon.a"
 
@@ -496,15 +536,19 @@ def test_a_request_that_cannot_be_read_is_told_once(name):
 
 def test_a_mon_that_is_not_in_the_monmap_is_no_lone_mon():
     edits = (request_restart("mon.b"), set_ceph_state(mons=make_facts(mons="a").cluster.mons))
-    seen = make_facts(mons="ab", out_of_quorum="b")
-    planned = make_plan(*edits, seen=seen, mode=planner.Restarts(), mon={"count": 3})
+    cluster_facts = make_facts(mons="ab", out_of_quorum="b")
+    planned = make_plan(
+        *edits, cluster_facts=cluster_facts, mode=planner.Restarts(), mon={"count": 3}
+    )
     assert daemon_changes_text(planned.changes) == "restart mon.b"
 
 
-@pytest.mark.parametrize(("edit", "is_told"), [(request_restart, True), (make_outdated, False)])
-def test_only_a_requested_restart_can_be_given_up(edit, is_told):
+@pytest.mark.parametrize(
+    ("edit", "mentions_cancel"), [(request_restart, True), (make_outdated, False)]
+)
+def test_only_a_requested_restart_can_be_given_up(edit, mentions_cancel):
     (reason,) = make_plan(start_maintenance("c"), edit("mon.a")).blocked
-    assert reason.message.endswith("orchestrator restart --cancel") is is_told
+    assert reason.message.endswith("orchestrator restart --cancel") is mentions_cancel
 
 
 def test_the_reason_has_cephs_answer():
@@ -513,7 +557,7 @@ def test_the_reason_has_cephs_answer():
 
 
 @pytest.mark.parametrize(
-    ("pgmap", "words"),
+    ("pgmap", "expected_text"),
     [
         ({"num_pgs": 2}, "no state known, of 2"),
         ({"num_pgs": 2, "pgs_by_state": [{"count": 2}]}, "no state known, of 2"),
@@ -521,13 +565,13 @@ def test_the_reason_has_cephs_answer():
         ({"num_pgs": 0.0}, "Ceph did not tell their states"),
     ],
 )
-def test_pgs_of_unknown_state_are_not_clean(pgmap, words):
+def test_pgs_of_unknown_state_are_not_clean(pgmap, expected_text):
     edits = (set_ceph_state(status={"pgmap": pgmap}), request_restart("osd.0"))
     (reason,) = make_plan(*edits, upgradeOSDRequiresHealthyPGs=True).blocked
-    assert f"placement groups are not clean ({words})" in reason.message
+    assert f"placement groups are not clean ({expected_text})" in reason.message
 
 
-ROLL = make_outdated("osd.1")
+OUTDATED_OSD1 = make_outdated("osd.1")
 QUESTIONS = {
     "nothing is in doubt": ([request_restart("osd.0")], (), False),
     "a restart asks": ([DEGRADED, request_restart("osd.0")], (0,), True),
@@ -541,26 +585,26 @@ QUESTIONS = {
         (0,),
         True,
     ),
-    "a roll asks first": ([DEGRADED, ROLL, request_restart("osd.0")], (1,), True),
-    "and goes on": ([DEGRADED, ROLL, may_stop(1), request_restart("osd.0")], (1,), False),
+    "a roll asks first": ([DEGRADED, OUTDATED_OSD1, request_restart("osd.0")], (1,), True),
+    "and goes on": ([DEGRADED, OUTDATED_OSD1, may_stop(1), request_restart("osd.0")], (1,), False),
     "unless it is refused": (
-        [DEGRADED, ROLL, may_not_stop(1), request_restart("osd.0")],
+        [DEGRADED, OUTDATED_OSD1, may_not_stop(1), request_restart("osd.0")],
         (0,),
         True,
     ),
 }
 
 
-@pytest.mark.parametrize(("edits", "osds", "asks"), QUESTIONS.values(), ids=QUESTIONS)
-def test_for_which_osd_the_next_look_counts_the_copies(edits, osds, asks):
-    """`osds` has the OSDs to check next, and `asks` says whether the plan requests that check."""
+@pytest.mark.parametrize(("edits", "osds", "requests_check"), QUESTIONS.values(), ids=QUESTIONS)
+def test_for_which_osd_the_next_look_counts_the_copies(edits, osds, requests_check):
+    """`osds` has the OSDs to check next."""
     planned = make_plan(*edits)
-    assert (planned.restarts.waiting, planned.needs_ok_to_stop) == (osds, asks)
+    assert (planned.restarts.waiting, planned.needs_ok_to_stop) == (osds, requests_check)
 
 
 @pytest.mark.parametrize(("groups", "osd"), [(["osd"], 0), (["mon", "osd"], 2)])
 def test_the_count_is_for_the_first_step_that_could_run(groups, osd):
     """The keys of the OSDs come after those of the mons, which wait for the cordon."""
     edits = (run_as_pods, make_keys_old(*groups), cordon("d"), DEGRADED, request_restart("osd.2"))
-    planned = make_plan(*edits, seen=make_facts("abcd", mons="abd"), security=NEW_KEYS)
+    planned = make_plan(*edits, cluster_facts=make_facts("abcd", mons="abd"), security=NEW_KEYS)
     assert (planned.restarts.waiting, planned.needs_ok_to_stop) == ((osd,), True)

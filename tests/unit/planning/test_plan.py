@@ -59,15 +59,15 @@ def test_options_come_between_mons_and_mgrs():
 
 
 @pytest.mark.parametrize(
-    ("spec", "found", "code"),
+    ("spec", "cluster_facts", "code"),
     [
         ({"cleanupPolicy": {"confirmation": "yes-really-destroy-data"}}, None, "CleanupConfirmed"),
         ({"external": {"enable": True}}, None, "ExternalCluster"),
         ({}, Facts(hosts=MappingProxyType({})), "NoHosts"),
     ],
 )
-def test_fields_that_this_release_cannot_apply_are_refused(spec, found, code):
-    plan = plan_for(facts.make_spec(**spec), found or facts.healthy_cluster())
+def test_fields_that_this_release_cannot_apply_are_refused(spec, cluster_facts, code):
+    plan = plan_for(facts.make_spec(**spec), cluster_facts or facts.healthy_cluster())
 
     assert blockers(plan) == [(code, None)]
     assert plan.steps == ()
@@ -133,8 +133,10 @@ def test_missing_answers_are_put_down_to_an_election_only_while_the_quorum_chang
     state, quorum, errors, electing
 ):
     cluster_facts = facts.healthy_cluster()
-    for host, own in (("store-a", "leader"), ("store-b", "peon"), ("store-c", state)):
-        cluster_facts = facts.with_daemon_fields(cluster_facts, host, DaemonType.MON, mon_state=own)
+    for host, mon_state in (("store-a", "leader"), ("store-b", "peon"), ("store-c", state)):
+        cluster_facts = facts.with_daemon_fields(
+            cluster_facts, host, DaemonType.MON, mon_state=mon_state
+        )
     cluster_facts = replace(
         cluster_facts, cluster=facts.ceph_state(quorum_names=tuple(quorum), errors=errors)
     )
@@ -155,11 +157,11 @@ def test_a_silent_host_is_reported_and_the_others_continue():
 
 
 def test_a_machine_with_another_name_is_refused_under_its_own_code():
-    strange = replace(
+    misnamed = replace(
         facts.unreachable_host("store-c"), refusal="HostnameMismatch", error="calls itself x"
     )
 
-    plan = plan_for(SPEC, facts.with_changes(facts.healthy_cluster(), strange))
+    plan = plan_for(SPEC, facts.with_changes(facts.healthy_cluster(), misnamed))
 
     assert blockers(plan) == [("HostnameMismatch", "store-c")]
     assert plan.blocked[0].message == "nothing is done on this host: calls itself x"
@@ -206,9 +208,9 @@ def test_if_no_host_of_a_mon_is_known_the_message_asks_for_them():
 
 
 def test_missing_answers_of_ceph_are_awaited():
-    view = facts.ceph_state(unanswered=("osds", "config"), errors=("osd dump: timed out",))
+    ceph_state = facts.ceph_state(unanswered=("osds", "config"), errors=("osd dump: timed out",))
 
-    plan = plan_for(SPEC, replace(facts.healthy_cluster(), cluster=view))
+    plan = plan_for(SPEC, replace(facts.healthy_cluster(), cluster=ceph_state))
 
     assert blockers(plan) == [("CephUnanswered", None)]
     assert plan.blocked[0].transient
@@ -240,20 +242,11 @@ def test_disks_outside_a_group_that_looks_like_osds_are_not_used():
 
     plan = plan_for(spec, Facts(hosts=facts.hosts_by_name(manager, *stores)))
 
-    made = {
-        (change.subject.partition(" ")[0], change.host) for change in plan.changes if change.host
-    }
-    assert [host for what, host in sorted(made) if what == "osd"] == [
-        "store-b",
-        "store-c",
-        "store-d",
-    ]
-    assert {host for what, host in made if what.startswith("mon.")} == {
-        "store-b",
-        "store-c",
-        "store-d",
-    }
-    (unused,) = (device for device in plan.devices if device.host == "mgmt-a")
+    osd_hosts = {change.host for change in plan.changes if change.subject.startswith("osd ")}
+    mon_hosts = {change.host for change in plan.changes if change.subject.startswith("mon.")}
+    assert osd_hosts == {"store-b", "store-c", "store-d"}
+    assert mon_hosts == {"store-b", "store-c", "store-d"}
+    (unused,) = [device for device in plan.devices if device.host == "mgmt-a"]
     assert unused.reason == "it is not in the inventory's group ceph_osd"
 
 

@@ -39,9 +39,8 @@ STATES = {
 def facts_without_quorum(states):
     """Return facts without a quorum. `states` has one word each for mon.a, mon.b and mon.c."""
     cluster_facts = replace(facts.healthy_cluster(), cluster=None)
-    for number, (name, state) in enumerate(
-        zip(list(cluster_facts.hosts), states.split(), strict=True), 1
-    ):
+    state_by_host = dict(zip(cluster_facts.hosts, states.split(), strict=True))
+    for number, (name, state) in enumerate(state_by_host.items(), start=1):
         if state == "silent":
             cluster_facts = facts.with_changes(
                 cluster_facts, replace(facts.unreachable_host(name), address=f"192.0.2.{number}")
@@ -51,13 +50,17 @@ def facts_without_quorum(states):
             cluster_facts, name, DaemonType.MON, **STATES[state]
         )
         if state == "moved":
-            new = f"198.51.100.{number}"
-            host = replace(cluster_facts.hosts[name], address=new, addresses=(f"{new}/24",))
+            new_address = f"198.51.100.{number}"
+            host = replace(
+                cluster_facts.hosts[name], address=new_address, addresses=(f"{new_address}/24",)
+            )
             cluster_facts = facts.with_changes(cluster_facts, host)
     return cluster_facts
 
 
-def plan_recovery(found, lost=(), versions=(5, 5, 5), osds=({}, {}, {}), begun=False, **given):  # noqa: FBT002
+def plan_recovery(
+    cluster_facts, lost=(), versions=(5, 5, 5), osds=({}, {}, {}), *, begun=False, **inputs
+):
     """Return the recovery plan. `lost` has the names that the admin gives with `--lost`.
 
     For each host, `versions` has the Paxos version of its mon's store, and `osds` has fields of its
@@ -69,10 +72,10 @@ def plan_recovery(found, lost=(), versions=(5, 5, 5), osds=({}, {}, {}), begun=F
             mons=(ScannedStore(name=name[-1], version=versions[number], epoch=70),),
             osds=(ScannedOsd(id=number, uuid=f"u{number}", **{"epoch": 70, **osds[number]}),),
         )
-        for number, (name, host) in enumerate(found.hosts.items())
+        for number, (name, host) in enumerate(cluster_facts.hosts.items())
         if host.reachable
     }
-    return on_hosts.plan(SPEC, found, scans, RecoveryInputs(lost=lost, **given))
+    return on_hosts.plan(SPEC, cluster_facts, scans, RecoveryInputs(lost=lost, **inputs))
 
 
 def arguments_by_step(recovery):
@@ -181,15 +184,13 @@ def test_a_majority_of_old_stores_is_not_called_whole():
 
 
 def test_a_rebuild_needs_each_host_and_osd():
-    cluster_facts, osds = (
-        facts_without_quorum("gone gone silent"),
-        ({}, {"epoch": 0, "problem": "I/O error"}, {}),
-    )
+    cluster_facts = facts_without_quorum("gone gone silent")
+    osds = ({}, {"epoch": 0, "problem": "I/O error"}, {})
     assert refusal_text(plan_recovery(cluster_facts, osds=osds)).endswith(
         "--lost store-c --lost osd.1"
     )
     assert StepKind.REBUILD in arguments_by_step(
-        plan_recovery(cluster_facts, ["store-c", "osd.1"], osds=osds)
+        plan_recovery(cluster_facts, lost=["store-c", "osd.1"], osds=osds)
     )
 
 
@@ -197,7 +198,7 @@ def test_mons_that_the_inventory_lacks_may_be_well():
     cluster_facts = facts_without_quorum("gone gone gone")
     cluster_facts = replace(cluster_facts, hosts={"store-a": cluster_facts.hosts["store-a"]})
     assert refusal_text(plan_recovery(cluster_facts)).endswith("--lost 192.0.2.2 --lost 192.0.2.3")
-    rebuilt = arguments_by_step(plan_recovery(cluster_facts, ["192.0.2.2", "192.0.2.3"]))[
+    rebuilt = arguments_by_step(plan_recovery(cluster_facts, lost=["192.0.2.2", "192.0.2.3"]))[
         StepKind.REBUILD
     ]
     assert "osd.1" not in rebuilt["store-a"]["known_osds"]
@@ -226,10 +227,8 @@ def test_no_later_run_restarts_such_an_osd():
         cluster_facts, cluster=facts.ceph_state(auth=(AuthEntity(entity="osd.0", caps={}),))
     )
     waiting = osd_restarts.plan_round(facts.planner_context(cluster_facts), [0], 3, None)
-    assert ([reason.code for reason in waiting.blocked], waiting.batch.osds) == (
-        ["PassphraseLost"],
-        (),
-    )
+    assert [reason.code for reason in waiting.blocked] == ["PassphraseLost"]
+    assert waiting.batch.osds == ()
 
 
 def test_a_lost_mon_that_runs_again_goes_before_a_new_one_takes_its_ports():

@@ -12,17 +12,19 @@ from orchestrator.model.mons.recovery import HostScan, MonStore, RecoveryInputs,
 from orchestrator.planning.recovery.choice import RefusedError
 from orchestrator.planning.recovery.on_nodes import NodeFacts, plan
 
-HOMES = {mon: f"node-{mon}" for mon in "abc"}
+NODE_BY_MON = {mon: f"node-{mon}" for mon in "abc"}
 
 
 def mon_store(mon, members="abc", **fields):
     """Return the store of a mon on its own node, with `members` in its monmap."""
-    usual = {"node": f"node-{mon}", "fsid": "ours", "epoch": 3, "commits": 100, "osd_epoch": 20}
-    return MonStore(mon=mon, members=dict.fromkeys(members, ("10.0.0.1", 6789)), **usual | fields)
+    defaults = {"node": f"node-{mon}", "fsid": "ours", "epoch": 3, "commits": 100, "osd_epoch": 20}
+    return MonStore(
+        mon=mon, members=dict.fromkeys(members, ("10.0.0.1", 6789)), **defaults | fields
+    )
 
 
-def node_facts(epoch=20, answering="abc", **fields):
-    """Return what the namespace knows, and an OSD on each node that answers.
+def scan_fields(epoch=20, answering="abc", **fields):
+    """Return the fields of `NodeFacts` for three mons, with an OSD on each node that answers.
 
     `epoch` is that of the OSDs' newest map, and `fields` are further fields of the OSDs.
     """
@@ -30,33 +32,39 @@ def node_facts(epoch=20, answering="abc", **fields):
         f"node-{mon}": HostScan(osds=(ScannedOsd(id=number, uuid=mon, epoch=epoch, **fields),))
         for number, mon in enumerate(answering)
     }
-    unreachable = [node for node in HOMES.values() if node not in scans]
-    known = {"mon_nodes": HOMES, "listed": "abc", "used": "abc", "fsid": "ours"}
+    unreachable = [node for node in NODE_BY_MON.values() if node not in scans]
+    known = {"mon_nodes": NODE_BY_MON, "listed": "abc", "used": "abc", "fsid": "ours"}
     return {"scans": scans, "unreachable": unreachable, **known}
 
 
-A, B, C = map(mon_store, "abc")
+STORE_A = mon_store("a")
+STORE_B = mon_store("b")
+STORE_C = mon_store("c")
 
 
 @pytest.mark.parametrize(
     ("stores", "lost", "expected"),
     [
-        ([A, B, C], "", ("abc", "", False)),
-        ([A, mon_store("b", commits=101)], "", ("ba", "c", False)),
-        ([A, mon_store("b", epoch=0), mon_store("c", fsid="theirs")], "bc", ("a", "bc", True)),
-        ([A, B, C], "ac", ("b", "ac", True)),
+        ([STORE_A, STORE_B, STORE_C], "", ("abc", "", False)),
+        ([STORE_A, mon_store("b", commits=101)], "", ("ba", "c", False)),
+        (
+            [STORE_A, mon_store("b", epoch=0), mon_store("c", fsid="theirs")],
+            "bc",
+            ("a", "bc", True),
+        ),
+        ([STORE_A, STORE_B, STORE_C], "ac", ("b", "ac", True)),
         (
             [mon_store("a", "abcde"), mon_store("d", "abcde", commits=101)],
             "bce",
             ("d", "abce", True),
         ),
         (
-            [mon_store("a", "a", epoch=4), B, C],
+            [mon_store("a", "a", epoch=4), STORE_B, STORE_C],
             "bc",
             ("a", "", False),
         ),  # killed after the new monmap
         (
-            [B, C, mon_store("d", "ade", epoch=7), mon_store("e", "ade", epoch=7)],
+            [STORE_B, STORE_C, mon_store("d", "ade", epoch=7), mon_store("e", "ade", epoch=7)],
             "",
             ("de", "a", False),
         ),
@@ -64,85 +72,87 @@ A, B, C = map(mon_store, "abc")
 )
 def test_the_newest_stores_are_kept(stores, lost, expected):
     """`expected` has the kept mons, the other mons, and whether a new monmap is forced."""
-    recovery = plan(NodeFacts(stores=stores, fsid="ours"), RecoveryInputs(lost=[*lost]))
-    kept = "".join(store.mon for store in recovery.kept)
-    assert (kept, "".join(recovery.others), recovery.forced) == expected
+    recovery = plan(NodeFacts(stores=stores, fsid="ours"), RecoveryInputs(lost=list(lost)))
+    kept_mons = "".join(store.mon for store in recovery.kept)
+    assert (kept_mons, "".join(recovery.others), recovery.forced) == expected
 
 
 def test_a_store_that_is_seen_to_be_gone_needs_no_word():
     """`--lost` is not needed for a mon whose node answers and has no store."""
-    assert plan(NodeFacts(stores=[A], **node_facts()), RecoveryInputs()).forced
+    assert plan(NodeFacts(stores=[STORE_A], **scan_fields()), RecoveryInputs()).forced
 
 
 def test_a_node_stands_for_its_mon():
     """`--lost` accepts the name of the mon's node."""
     assert plan(
-        NodeFacts(stores=[A], **node_facts(answering="ab")), RecoveryInputs(lost=["node-c"])
+        NodeFacts(stores=[STORE_A], **scan_fields(answering="ab")), RecoveryInputs(lost=["node-c"])
     ).forced
 
 
 @pytest.mark.parametrize(
-    ("seen", "expected"),
+    ("cluster_facts", "expected"),
     [
-        (NodeFacts(stores=[B], **node_facts(21)), ("b", "node-b", True)),
+        (NodeFacts(stores=[STORE_B], **scan_fields(epoch=21)), ("b", "node-b", True)),
         (
-            NodeFacts(stores=[A, mon_store("b", commits=101)], **node_facts(22)),
+            NodeFacts(stores=[STORE_A, mon_store("b", commits=101)], **scan_fields(epoch=22)),
             ("b", "node-b", True),
         ),
         (
-            NodeFacts(stores=[mon_store("c", osd_epoch=1, answers=True)], **node_facts()),
+            NodeFacts(stores=[mon_store("c", osd_epoch=1, answers=True)], **scan_fields()),
             ("a", "node-a", False),
         ),
-        (NodeFacts(stores=[], **node_facts()), ("a", "node-a", False)),
-        (NodeFacts(stores=[mon_store("x", "xyz")], **node_facts()), ("a", "node-a", False)),
+        (NodeFacts(stores=[], **scan_fields()), ("a", "node-a", False)),
+        (NodeFacts(stores=[mon_store("x", "xyz")], **scan_fields()), ("a", "node-a", False)),
     ],
 )
-def test_without_a_current_store_the_osds_give_one(seen, expected):
+def test_without_a_current_store_the_osds_give_one(cluster_facts, expected):
     """`expected` has the rebuilt mon, the source node, and whether it starts from an old store."""
-    rebuild = plan(seen, RecoveryInputs())
+    rebuild = plan(cluster_facts, RecoveryInputs())
     assert (rebuild.mon, rebuild.source_node, rebuild.outdated) == expected
 
 
 def test_a_majority_may_lack_the_last_map():
-    assert plan(NodeFacts(stores=[A, B], **node_facts(21)), RecoveryInputs()).kept == (A, B)
+    assert plan(
+        NodeFacts(stores=[STORE_A, STORE_B], **scan_fields(epoch=21)), RecoveryInputs()
+    ).kept == (STORE_A, STORE_B)
 
 
 @pytest.mark.parametrize(
-    ("seen", "lost", "words"),
+    ("cluster_facts", "lost", "message_pattern"),
     [
-        (NodeFacts(stores=[A, mon_store("b", answers=True)]), "bc", "have a quorum"),
-        (NodeFacts(stores=[A, B], is_whole=True), "c", "The operator starts them"),
-        (NodeFacts(stores=[A]), "b", ": --lost mon.c$"),
+        (NodeFacts(stores=[STORE_A, mon_store("b", answers=True)]), "bc", "have a quorum"),
+        (NodeFacts(stores=[STORE_A, STORE_B], is_whole=True), "c", "The operator starts them"),
+        (NodeFacts(stores=[STORE_A]), "b", ": --lost mon.c$"),
         (
-            NodeFacts(stores=[A], damaged="b", **node_facts(answering="ab")),
+            NodeFacts(stores=[STORE_A], damaged="b", **scan_fields(answering="ab")),
             "",
             "mon.b --lost mon.c$",
         ),
-        (NodeFacts(stores=[A]), "bx", "--lost x: no mon"),
-        (NodeFacts(stores=[A], is_stretched=True), "bc", "stretch"),
-        (NodeFacts(stores=[], is_stretched=True, **node_facts()), "", "stretch"),
+        (NodeFacts(stores=[STORE_A]), "bx", "--lost x: no mon"),
+        (NodeFacts(stores=[STORE_A], is_stretched=True), "bc", "stretch"),
+        (NodeFacts(stores=[], is_stretched=True, **scan_fields()), "", "stretch"),
         (NodeFacts(stores=[]), "", "still on the OSDs"),
-        (NodeFacts(stores=[B, C], listed="ade"), "", "still on the OSDs"),
-        (NodeFacts(stores=[], **node_facts(answering="ab")), "", ": --lost node-c$"),
-        (NodeFacts(stores=[], **node_facts(locked=True, runs=True)), "", "Bring a backup"),
-        (NodeFacts(stores=[], **node_facts(on_claim=True)), "", "PVCs must be read by hand"),
+        (NodeFacts(stores=[STORE_B, STORE_C], listed="ade"), "", "still on the OSDs"),
+        (NodeFacts(stores=[], **scan_fields(answering="ab")), "", ": --lost node-c$"),
+        (NodeFacts(stores=[], **scan_fields(locked=True, runs=True)), "", "Bring a backup"),
+        (NodeFacts(stores=[], **scan_fields(on_claim=True)), "", "PVCs must be read by hand"),
         (
-            NodeFacts(stores=[], unconfirmed_folder="/var/lib/rok", **node_facts()),
+            NodeFacts(stores=[], unconfirmed_folder="/var/lib/rok", **scan_fields()),
             "",
             "dataDirHostPath",
         ),
-        (NodeFacts(stores=[A, B], fsid="theirs"), "", "another cluster"),
-        (NodeFacts(stores=[A, mon_store("b", fsid="theirs")]), "", "several clusters"),
-        (NodeFacts(stores=[A, mon_store("a", node="other")]), "", "the same mon"),
-        (NodeFacts(stores=[A, B], unreachable=["node-c"]), "", "mon.c may come back"),
+        (NodeFacts(stores=[STORE_A, STORE_B], fsid="theirs"), "", "another cluster"),
+        (NodeFacts(stores=[STORE_A, mon_store("b", fsid="theirs")]), "", "several clusters"),
+        (NodeFacts(stores=[STORE_A, mon_store("a", node="other")]), "", "the same mon"),
+        (NodeFacts(stores=[STORE_A, STORE_B], unreachable=["node-c"]), "", "mon.c may come back"),
     ],
 )
-def test_a_refusal_says_why(seen, lost, words):
-    with pytest.raises(RefusedError, match=words):
-        plan(seen, RecoveryInputs(lost=[*lost]))
+def test_a_refusal_says_why(cluster_facts, lost, message_pattern):
+    with pytest.raises(RefusedError, match=message_pattern):
+        plan(cluster_facts, RecoveryInputs(lost=list(lost)))
 
 
 @pytest.mark.parametrize("epochs", [(4, 20), (3, 21)])
 def test_stores_that_are_older_than_the_backup_are_refused(epochs):
     with pytest.raises(RefusedError, match="older than the backup"):
-        plan(NodeFacts(stores=[A, B]), RecoveryInputs(backup_epochs=epochs))
+        plan(NodeFacts(stores=[STORE_A, STORE_B]), RecoveryInputs(backup_epochs=epochs))

@@ -18,12 +18,12 @@ from tests.fakes.plans import plan_for
 HEALTHY = facts.healthy_cluster()
 
 
-def plan_restarts(seen, *names, **spec):
+def plan_restarts(cluster_facts, *names, **spec):
     """Return the plan of `orchestrator restart`, with a stored request for each named daemon."""
-    cluster = replace(seen.cluster, intents={f"restart/{name}": {} for name in names})
+    cluster = replace(cluster_facts.cluster, intents={f"restart/{name}": {} for name in names})
     return plan_for(
         facts.make_spec(mgr={"count": 2}, **spec),
-        replace(seen, cluster=cluster),
+        replace(cluster_facts, cluster=cluster),
         memory=planner.Memory(mode=planner.Restarts()),
     )
 
@@ -36,8 +36,10 @@ def test_the_active_mgr_follows_its_standby():
 
 def test_two_mgrs_of_one_name_each_have_their_own_change():
     host = HEALTHY.hosts["store-c"]
-    seen = facts.with_changes(HEALTHY, replace(host, daemons=(*host.daemons, facts.mgr("b"))))
-    planned = plan_restarts(seen, "mgr.b")
+    cluster_facts = facts.with_changes(
+        HEALTHY, replace(host, daemons=(*host.daemons, facts.mgr("b")))
+    )
+    planned = plan_restarts(cluster_facts, "mgr.b")
     assert [change.host for change in planned.changes] == [*planned.steps[0].hosts] == ["store-b"]
     assert [change.host for change in planned.postponed] == ["store-c"]
 
@@ -49,9 +51,9 @@ def test_only_the_mon_that_is_out_of_quorum_may_restart():
 
 
 def test_no_daemon_gets_a_version_out_of_turn_or_starts_in_maintenance():
-    held = replace(HEALTHY, directives={("store-a", "osd.0"): Directive(is_pinned=True)})
+    pinned = replace(HEALTHY, directives={("store-a", "osd.0"): Directive(is_pinned=True)})
     for cluster_facts in (
-        held,
+        pinned,
         facts.with_daemon_fields(HEALTHY, "store-a", DaemonType.OSD, left_alone=True),
     ):
         planned = plan_restarts(cluster_facts, "osd.0")
@@ -60,11 +62,11 @@ def test_no_daemon_gets_a_version_out_of_turn_or_starts_in_maintenance():
 
 REFUSAL = StopAnswer(osd=0, ok=False, reason="pg 1.0 would become inactive")
 ONE_AT_A_TIME = {"storage": {"osdMaxUpdatesInParallel": 1}}
-SERVED = "web"
+SERVED_CERTIFICATE = "web"
 
 
 @pytest.mark.parametrize(
-    ("answers", "spec", "stopped", "asked"),
+    ("answers", "spec", "stopped", "queried_osds"),
     [
         (None, {}, [], (0, 3, 4)),
         ((ok_to_stop_answer(0, 3, 4),), {}, [0, 3, 4], (0, 3, 4)),
@@ -78,16 +80,18 @@ SERVED = "web"
         (None, {"skipUpgradeChecks": True}, [0], ()),
     ],
 )
-def test_osds_of_one_host_stop_together_only_as_ceph_allows(answers, spec, stopped, asked):
-    seen = facts.with_more_osds(HEALTHY, "store-a", 3, 4)
-    seen = replace(seen, cluster=replace(seen.cluster, ok_to_stop=answers))
+def test_osds_of_one_host_stop_together_only_as_ceph_allows(answers, spec, stopped, queried_osds):
+    cluster_facts = facts.with_more_osds(HEALTHY, "store-a", 3, 4)
+    cluster_facts = replace(
+        cluster_facts, cluster=replace(cluster_facts.cluster, ok_to_stop=answers)
+    )
     names = [f"osd.{osd}" for osd in range(5)]
 
-    planned = plan_restarts(seen, *names, **spec)
+    planned = plan_restarts(cluster_facts, *names, **spec)
 
     assert [name for step in planned.steps for name in step.stops] == [names[n] for n in stopped]
     assert sorted(change.subject for change in (*planned.changes, *planned.postponed)) == names
-    assert (planned.restarts.query.osds_to_stop if planned.restarts else ()) == asked
+    assert (planned.restarts.query.osds_to_stop if planned.restarts else ()) == queried_osds
     for step in planned.steps:
         variables = step.roles["restart"]
         assert (variables["restart_daemon"], *variables["restart_other_osds"]) == step.stops
@@ -98,12 +102,16 @@ def test_osds_of_one_host_stop_together_only_as_ceph_allows(answers, spec, stopp
     [("web", "", True), ("web", "has a key that does not fit", False), ("other", "is bad", True)],
 )
 def test_no_rgw_pod_is_replaced_while_its_certificate_is_unusable(secret, problem, restarts):
-    gateways = replace(facts.gateway_pods("s3", https=443), record="r", served_secret=SERVED)
-    seen = facts.with_extra_daemons(HEALTHY, gateways)
+    gateways = replace(
+        facts.gateway_pods("s3", https=443), record="r", served_secret=SERVED_CERTIFICATE
+    )
+    cluster_facts = facts.with_extra_daemons(HEALTHY, gateways)
     with_secret = {"certificates": {secret: Certificate(problem=problem)}}
-    seen = facts.with_changes(seen, replace(seen.hosts["store-a"], **with_secret))
+    cluster_facts = facts.with_changes(
+        cluster_facts, replace(cluster_facts.hosts["store-a"], **with_secret)
+    )
 
-    planned = plan_restarts(seen, gateways.name)
+    planned = plan_restarts(cluster_facts, gateways.name)
 
     assert bool(planned.steps) == restarts
     assert any(f"web {problem}" in reason.message for reason in planned.blocked) != restarts

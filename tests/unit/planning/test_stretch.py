@@ -18,30 +18,30 @@ from orchestrator.planning.placement.host_rules import Rules
 from tests.fakes import clusters, facts
 from tests.fakes.plans import plan_for
 
-LABEL = "topology.kubernetes.io/zone"
+ZONE_LABEL = "topology.kubernetes.io/zone"
 SITES = [{"name": "x", "arbiter": True}, {"name": "y"}, {"name": "z"}]
-TAINT = {"key": "control-plane", "operator": "Exists"}
+TOLERATION = {"key": "control-plane", "operator": "Exists"}
 
 
-def stretch_spec(count=5, **more):
+def stretch_spec(count=5, **spec_fields):
     """Return the spec of a stretch cluster with `count` mons."""
     return clusters.make_ceph_cluster(
-        mon={"count": count, "stretchCluster": {"zones": SITES}}, **more
+        mon={"count": count, "stretchCluster": {"zones": SITES}}, **spec_fields
     ).spec
 
 
-def hosts_in_zones(zones, start=None):
+def hosts_in_zones(zones, base_facts=None):
     """Return the facts of hosts store-a, store-b and so on, one for each letter of `zones`.
 
-    The letter is the host's zone label. `start` has existing facts to build on.
+    The letter is the host's zone label.
     """
-    known = start.hosts if start else {}
+    existing_hosts = base_facts.hosts if base_facts else {}
     names = (f"store-{letter}" for letter in "abcdefgh")
     hosts = (
-        replace(known.get(name) or facts.host(name), labels={LABEL: zone})
+        replace(existing_hosts.get(name) or facts.host(name), labels={ZONE_LABEL: zone})
         for name, zone in zip(names, zones, strict=False)
     )
-    return facts.with_changes(start or Facts(hosts={}), *hosts)
+    return facts.with_changes(base_facts or Facts(hosts={}), *hosts)
 
 
 def test_a_new_cluster_gets_one_tiebreaker_and_two_mons_in_each_site():
@@ -59,7 +59,7 @@ def test_a_site_with_too_few_hosts_is_named():
     plan = plan_for(stretch_spec(), hosts_in_zones("yyyzx"))
     assert plan.steps == ()
     assert plan.blocked[0].message == (
-        f"no host is free for a mon in zone z; add a host with the label {LABEL}=z"
+        f"no host is free for a mon in zone z; add a host with the label {ZONE_LABEL}=z"
     )
 
 
@@ -70,7 +70,7 @@ def test_only_the_tiebreaker_uses_the_placement_of_the_arbiter():
         cluster_facts, replace(cluster_facts.hosts["store-c"], taints=taints)
     )
     assert plan_for(stretch_spec(3), cluster_facts).mons == ()
-    tolerant = stretch_spec(3, placement={"arbiter": {"tolerations": [TAINT]}})
+    tolerant = stretch_spec(3, placement={"arbiter": {"tolerations": [TOLERATION]}})
     assert plan_for(tolerant, cluster_facts).mons[0].host == "store-c"
 
 
@@ -92,18 +92,20 @@ def test_other_daemons_take_turns_between_the_sites_and_avoid_the_arbiter():
     chosen = host_choice.choose(
         5, list(cluster_facts.hosts.values()), load=lambda _: 0, per_host=1, rules=rules
     )
-    assert "".join(host.labels[LABEL] for host in chosen) == "yzyzx"
+    assert "".join(host.labels[ZONE_LABEL] for host in chosen) == "yzyzx"
 
 
-def facts_with_mons_and_osds(osd_zones="yyzz", **view):
+def facts_with_mons_and_osds(osd_zones="yyzz", **ceph_fields):
     """Return facts with a mon in each zone, and an OSD for each letter of `osd_zones`.
 
-    With the defaults, stretch mode can be turned on. `view` sets fields of Ceph's state.
+    With the defaults, stretch mode can be turned on.
     """
     osds = [Osd(id=n, uuid="", up=True, in_=True, host=f"h{n}") for n in range(len(osd_zones))]
-    above = {osd.host: {"zone": zone} for osd, zone in zip(osds, osd_zones, strict=True)}
-    view = facts.ceph_state(osds=osds, crush_hosts=above, **{"pools": (), **view})
-    cluster_facts = replace(hosts_in_zones("yxz", facts.healthy_cluster()), cluster=view)
+    crush_hosts = {osd.host: {"zone": zone} for osd, zone in zip(osds, osd_zones, strict=True)}
+    ceph_state = facts.ceph_state(
+        osds=osds, crush_hosts=crush_hosts, **{"pools": (), **ceph_fields}
+    )
+    cluster_facts = replace(hosts_in_zones("yxz", facts.healthy_cluster()), cluster=ceph_state)
     for mon, zone in zip(facts.MONS, "yxz", strict=True):
         record = mons.mon_config_hash(replace(mon, zone=zone, location=f"zone={zone}"))
         cluster_facts = facts.with_daemon_fields(
@@ -126,7 +128,7 @@ def test_stretch_mode_is_turned_on_when_both_sites_have_osds():
 
 
 @pytest.mark.parametrize(
-    ("found", "words"),
+    ("cluster_facts", "expected_text"),
     [
         (
             facts_with_mons_and_osds("yyz"),
@@ -141,10 +143,10 @@ def test_stretch_mode_is_turned_on_when_both_sites_have_osds():
         (facts_with_mons_and_osds(pools=(Pool(id=1, name="data"),)), "all their data would move"),
     ],
 )
-def test_otherwise_the_plan_says_what_is_missing(found, words):
-    plan = plan_stretch(found)
+def test_otherwise_the_plan_says_what_is_missing(cluster_facts, expected_text):
+    plan = plan_stretch(cluster_facts)
     assert plan.steps == ()
-    assert words in plan.blocked[0].message
+    assert expected_text in plan.blocked[0].message
 
 
 def test_a_pool_gets_two_copies_in_each_site_whatever_its_failure_domain():
@@ -156,18 +158,18 @@ def test_a_pool_gets_two_copies_in_each_site_whatever_its_failure_domain():
     assert crush_steps.in_stretch_mode(spec, replace(cluster, tiebreaker="")) is spec
 
 
-def plan_with_last_weight(version, last, **view):
-    """Return the plan for four OSDs of CRUSH weight 10, except that osd.3 weighs `last`."""
+def plan_with_last_weight(version, osd3_weight, **ceph_fields):
+    """Return the plan for four OSDs of CRUSH weight 10, except that osd.3 weighs `osd3_weight`."""
     versions = {"mon": {f"ceph version {version} (0) name (stable)": 3}}
     return plan_stretch(
         facts_with_mons_and_osds(
-            crush_weights={0: 10, 1: 10, 2: 10, 3: last}, versions=versions, **view
+            crush_weights={0: 10, 1: 10, 2: 10, 3: osd3_weight}, versions=versions, **ceph_fields
         )
     )
 
 
 @pytest.mark.parametrize(
-    ("version", "last", "begins"),
+    ("version", "osd3_weight", "is_turned_on"),
     [
         ("18.2.7", 10, True),
         ("18.2.7", 10.0001, False),
@@ -177,8 +179,8 @@ def plan_with_last_weight(version, last, **view):
         ("20.2.4", 12.1, False),
     ],
 )
-def test_each_release_has_its_limit_for_unequal_sites(version, last, begins):
-    assert bool(plan_with_last_weight(version, last).steps) is begins
+def test_each_release_has_its_limit_for_unequal_sites(version, osd3_weight, is_turned_on):
+    assert bool(plan_with_last_weight(version, osd3_weight).steps) is is_turned_on
 
 
 def test_unequal_sites_are_named_with_a_way_out():

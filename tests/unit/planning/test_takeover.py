@@ -47,10 +47,10 @@ def test_each_host_says_what_is_written_and_that_nothing_restarts():
 def test_a_host_without_a_mon_gets_no_keys():
     cluster_facts = facts_with_foreign_setup()
     host = cluster_facts.hosts["store-a"]
-    osd = tuple(daemon for daemon in host.daemons if daemon.type == "osd")
+    osds = tuple(daemon for daemon in host.daemons if daemon.type == "osd")
 
     ((_, _, text),) = takeover_notices(
-        facts.with_changes(cluster_facts, replace(host, daemons=osd))
+        facts.with_changes(cluster_facts, replace(host, daemons=osds))
     )
 
     assert "takes over osd.0 without" in text
@@ -64,8 +64,8 @@ def test_our_own_hosts_and_interrupted_creations_are_not_taken_over():
 
 def test_a_type_that_nothing_here_keeps_is_not_taken_over(monkeypatch):
     """With `kept=False`, the orchestrator does not manage daemons of that type."""
-    about = replace(DaemonType.MGR.about, kept=False)
-    monkeypatch.setitem(daemon_types.DESCRIPTIONS, DaemonType.MGR, about)
+    unmanaged_mgr = replace(DaemonType.MGR.about, kept=False)
+    monkeypatch.setitem(daemon_types.DESCRIPTIONS, DaemonType.MGR, unmanaged_mgr)
 
     ((_, _, text),) = takeover_notices(facts_with_foreign_setup())
 
@@ -77,6 +77,6 @@ def test_the_plan_shows_it_as_a_notice():
         facts.make_spec(mgr={"count": 2}), facts_with_foreign_setup(mon_host="192.0.2.1")
     )
 
-    (note,) = (notice for notice in plan.notices if notice.code == "TakenOver")
+    (note,) = [notice for notice in plan.notices if notice.code == "TakenOver"]
     assert note.host == "store-a"
     assert "mon_host, public_addrv of mon.a in /etc/ceph/ceph.conf" in note.message

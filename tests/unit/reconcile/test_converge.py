@@ -2,8 +2,7 @@
 
 `machines` simulates the hosts and Ansible. Its `runs` lists the playbooks that ran, `broken` names
 the hosts on which they fail, and `cut_after` makes the next one fail after that many operations.
-`world` has all that a reconcile depends on. A "look" is a run of facts.yml, and `patience` is the
-time limit for waiting.
+`world` has all that a reconcile depends on. A "look" is a run of facts.yml.
 """
 
 from dataclasses import replace
@@ -24,18 +23,18 @@ from tests.fakes.stores import make_world
 KEY = ClusterKey("rook-ceph", "test")
 
 
-class Naps:
+class FakeSleep:
     """A fake sleep that logs each pause and can call a function after it."""
 
     def __init__(self, seconds=10.0, after=None):
-        self.taken = []
+        self.pauses = []
         self.after = after
-        self.patience = WaitLimit(seconds=seconds, sleep=self._sleep)
+        self.wait_limit = WaitLimit(seconds=seconds, sleep=self._sleep)
 
     def _sleep(self, seconds):
-        self.taken.append(seconds)
+        self.pauses.append(seconds)
         if self.after:
-            self.after(len(self.taken))
+            self.after(len(self.pauses))
 
 
 @pytest.fixture
@@ -49,13 +48,13 @@ def world(machines):
 
 
 def test_a_new_cluster_takes_one_look_and_one_run(world, machines):
-    naps = Naps()
+    sleep = FakeSleep()
 
-    result = converge(KEY, world, naps.patience)
+    result = converge(KEY, world, sleep.wait_limit)
 
     assert result.plan.converged
     assert machines.runs == ["facts.yml", "site.yml"]
-    assert naps.taken == []
+    assert sleep.pauses == []
 
 
 def test_the_waits_of_an_upgrade_do_not_add_up(world, monkeypatch):
@@ -66,7 +65,7 @@ def test_the_waits_of_an_upgrade_do_not_add_up(world, monkeypatch):
     done = Result(plan=Plan())
     monkeypatch.setattr("orchestrator.reconcile.converge.reconcile", lambda *_: next(results, done))
 
-    assert converge(KEY, world, Naps().patience) is done
+    assert converge(KEY, world, FakeSleep().wait_limit) is done
 
 
 def test_a_failure_that_no_host_is_named_for_ends_it(world, machines):
@@ -79,7 +78,7 @@ def test_a_failure_that_no_host_is_named_for_ends_it(world, machines):
         release=machines.release,
     )
 
-    assert converge(KEY, world, Naps().patience).failed
+    assert converge(KEY, world, FakeSleep().wait_limit).failed
     assert machines.runs == ["facts.yml", "unlock.yml"]
 
 
@@ -87,7 +86,7 @@ def test_a_failed_host_does_not_stop_the_work_on_the_others(world, machines):
     machines.broken = {"store-3"}
     world.specs.cluster = make_ceph_cluster(mon={"count": 1}, mgr={"count": 1})
 
-    result = converge(KEY, world, Naps().patience)
+    result = converge(KEY, world, FakeSleep().wait_limit)
 
     assert machines.runs == ["facts.yml", "site.yml", "facts.yml", "unlock.yml"]
     assert machines.lock is None
@@ -105,19 +104,19 @@ def test_later_steps_go_on_without_a_failed_host(world, machines):
     world.specs.cluster = make_ceph_cluster(mon={"count": 1}, mgr={"count": 2})
     machines.broken = {"store-2"}
 
-    result = converge(KEY, world, Naps().patience)
+    result = converge(KEY, world, FakeSleep().wait_limit)
 
     assert result.failed
     assert len(machines.osds) == 2
     machines.broken = set()
-    assert converge(KEY, world, Naps().patience).plan.converged
+    assert converge(KEY, world, FakeSleep().wait_limit).plan.converged
     assert len(machines.osds) == 3
 
 
 def test_a_mon_host_that_fails_first_begins_no_second_cluster(world, machines):
     machines.broken = {"store-1"}
 
-    result = converge(KEY, world, Naps().patience)
+    result = converge(KEY, world, FakeSleep().wait_limit)
 
     assert result.failed
     assert len(machines.fsids) == 1
@@ -125,12 +124,12 @@ def test_a_mon_host_that_fails_first_begins_no_second_cluster(world, machines):
 
 def test_a_lasting_block_ends_the_run(world, machines):
     machines.machines["store-1"].reachable = False
-    naps = Naps()
+    sleep = FakeSleep()
 
-    result = converge(KEY, world, naps.patience)
+    result = converge(KEY, world, sleep.wait_limit)
 
     assert [reason.code for reason in result.plan.blocked] == ["ClusterStateUnknown"]
-    assert naps.taken == []
+    assert sleep.pauses == []
 
 
 def lose_quorum(machines, monkeypatch):
@@ -139,35 +138,35 @@ def lose_quorum(machines, monkeypatch):
 
 
 def test_mons_that_are_electing_are_waited_for(world, machines, monkeypatch):
-    converge(KEY, world, Naps().patience)
+    converge(KEY, world, FakeSleep().wait_limit)
     world.cache.facts.clear()
     lose_quorum(machines, monkeypatch)
-    naps = Naps(after=lambda count: monkeypatch.undo() if count == 2 else None)
+    sleep = FakeSleep(after=lambda count: monkeypatch.undo() if count == 2 else None)
 
-    result = converge(KEY, world, naps.patience)
+    result = converge(KEY, world, sleep.wait_limit)
 
     assert result.plan.converged
-    assert naps.taken == [2.0, 2.0]
+    assert sleep.pauses == [2.0, 2.0]
 
 
-def test_patience_ends(world, machines, monkeypatch):
-    converge(KEY, world, Naps().patience)
+def test_the_wait_ends_at_its_time_limit(world, machines, monkeypatch):
+    converge(KEY, world, FakeSleep().wait_limit)
     world.cache.facts.clear()
     lose_quorum(machines, monkeypatch)
-    naps = Naps(seconds=5)
+    sleep = FakeSleep(seconds=5)
 
-    result = converge(KEY, world, naps.patience)
+    result = converge(KEY, world, sleep.wait_limit)
 
     assert [reason.code for reason in result.plan.blocked] == ["NoQuorum"]
-    assert naps.taken == [2.0, 2.0, 2.0]
+    assert sleep.pauses == [2.0, 2.0, 2.0]
 
 
 def make_mgr_b_crash(monkeypatch, states):
     """Make mgr.b go down again right after each start."""
     real = daemons.start
 
-    def start(ceph, machine, kind, name, record, **more):
-        real(ceph, machine, kind, name, record, **more)
+    def start(ceph, machine, kind, name, record, **options):
+        real(ceph, machine, kind, name, record, **options)
         if (kind, name) == ("mgr", "b"):
             machine.units["mgr.b"].active = next(states)
 
@@ -177,7 +176,7 @@ def make_mgr_b_crash(monkeypatch, states):
 def test_work_without_effect_ends_after_a_second_try(world, machines, monkeypatch):
     make_mgr_b_crash(monkeypatch, iter(["failed", "activating", "failed", "activating"]))
 
-    result = converge(KEY, world, Naps().patience)
+    result = converge(KEY, world, FakeSleep().wait_limit)
 
     assert result.failed
     assert machines.runs == ["facts.yml", "site.yml", "mgr.yml", "facts.yml", "mgr.yml"]
@@ -191,7 +190,7 @@ def with_a_new_disk(world, machines, **config):
 
     The plan sets the option first.
     """
-    assert converge(KEY, world, Naps().patience).plan.converged
+    assert converge(KEY, world, FakeSleep().wait_limit).plan.converged
     machines.machines["store-1"].disks.append(Disk("sdz"))
     changed = {"mon": {"count": 3}, "mgr": {"count": 2}, "cephConfig": {"osd": config}}
     world.specs.cluster = make_ceph_cluster(**changed)
@@ -209,7 +208,7 @@ def test_an_option_that_osds_take_back_keeps_no_disk_unused(world, machines, mon
             real(store, setting)
 
     monkeypatch.setattr(type(machines.store), "set", take_back)
-    result = converge(KEY, world, Naps().patience)
+    result = converge(KEY, world, FakeSleep().wait_limit)
 
     assert len(machines.osds) == 4
     assert machines.config["osd", "debug_osd"] == "5"
@@ -234,14 +233,14 @@ def make_store_2_fail(
     """Make these playbooks fail on store-2 with this message and these causes."""
     real = type(machines).apply
 
-    def apply(self, found, *, check=False):
-        if found.playbook not in playbooks:
-            return real(self, found, check=check)
-        self.runs.append(found.playbook)
+    def apply(self, variables, *, check=False):
+        if variables.playbook not in playbooks:
+            return real(self, variables, check=check)
+        self.runs.append(variables.playbook)
         failure = Failure(
             host="store-2", task="Keep the cluster's settings", message=message, causes=causes
         )
-        return Outcome(ok=False, run="9", playbook=found.playbook, failures=(failure,))
+        return Outcome(ok=False, run="9", playbook=variables.playbook, failures=(failure,))
 
     monkeypatch.setattr(type(machines), "apply", apply)
 
@@ -250,7 +249,7 @@ def test_a_refusal_of_ceph_is_named_at_the_end_and_the_rest_is_done(world, machi
     with_a_new_disk(world, machines, osd_max_scrubs="2")
     make_store_2_fail(monkeypatch, machines, "config.yml")
 
-    result = converge(KEY, world, Naps().patience)
+    result = converge(KEY, world, FakeSleep().wait_limit)
 
     assert len(machines.osds) == 4
     assert machines.runs == ["facts.yml", "config.yml", "facts.yml", "osd.yml"]
@@ -267,7 +266,7 @@ def test_a_failure_that_comes_again_with_the_next_step_ends_the_run(world, machi
         monkeypatch, machines, "config.yml", "osd.yml", "mgr.yml", message="no answer"
     )
 
-    result = converge(KEY, world, Naps().patience)
+    result = converge(KEY, world, FakeSleep().wait_limit)
 
     assert machines.runs == ["facts.yml", "config.yml", "facts.yml", "osd.yml", "unlock.yml"]
     assert [failure.message for failure in result.outcome.failures] == ["no answer", "no answer"]
@@ -281,10 +280,11 @@ def test_the_lock_of_another_is_waited_for(world, machines):
     waited = []
     world.on_wait = lambda reason: waited.append(reason.code)
 
-    def end(naps):
-        machines.lock = None if naps == 2 else machines.lock
+    def release_lock(pause_count):
+        if pause_count == 2:
+            machines.lock = None
 
-    result = converge(KEY, world, Naps(after=end).patience)
+    result = converge(KEY, world, FakeSleep(after=release_lock).wait_limit)
 
     assert result.plan.converged
     assert waited == ["Locked", "Locked"]
@@ -295,7 +295,7 @@ def test_the_lock_of_another_is_waited_for(world, machines):
 def test_a_lock_that_does_not_end_is_a_refusal_with_its_owners_name(world, machines):
     machines.lock = dict(FOREIGN_LOCK)
 
-    result = converge(KEY, world, Naps(seconds=2.0).patience)
+    result = converge(KEY, world, FakeSleep(seconds=2.0).wait_limit)
 
     assert machines.runs == ["facts.yml", "facts.yml"]
     assert [reason.code for reason in result.plan.blocked] == ["Locked"]
@@ -307,46 +307,46 @@ def test_slow_looks_count_as_waiting(world, machines):
     """The clock advances 30 s at each reading, so the 120 s end after four pauses of 2 s."""
     machines.lock = dict(FOREIGN_LOCK)
     clock = iter(range(0, 1000, 30))
-    naps = Naps(seconds=120.0)
+    sleep = FakeSleep(seconds=120.0)
 
-    converge(KEY, world, replace(naps.patience, clock=lambda: next(clock)))
+    converge(KEY, world, replace(sleep.wait_limit, clock=lambda: next(clock)))
 
-    assert len(naps.taken) == 4
+    assert len(sleep.pauses) == 4
 
 
 def test_a_lock_taken_between_look_and_run_is_waited_for(world, machines):
     world.on_step = lambda _plan, _step: setattr(machines, "lock", dict(FOREIGN_LOCK))
-    naps = Naps(seconds=2.0)
+    sleep = FakeSleep(seconds=2.0)
 
-    result = converge(KEY, world, naps.patience)
+    result = converge(KEY, world, sleep.wait_limit)
 
     assert not machines.fsids
     assert [reason.code for reason in result.plan.blocked] == ["Locked"]
     assert world.identities.stored is None  # the other's cluster has another fsid
     world.on_step = lambda _plan, _step: None
     machines.lock = None
-    assert converge(KEY, world, Naps().patience).plan.converged
+    assert converge(KEY, world, FakeSleep().wait_limit).plan.converged
 
 
 def test_a_run_whose_lock_was_taken_over_waits_and_keeps_the_identity(world, machines, monkeypatch):
     apply = type(machines).apply
     other = Lock(**FOREIGN_LOCK)
 
-    def taken_over(self, found):
+    def taken_over(self, variables):
         self.cut_after = 2
-        outcome = apply(self, found)
+        outcome = apply(self, variables)
         self.lock = dict(FOREIGN_LOCK)
         return replace(outcome, ok=False, canceled=True, foreign_lock=other)
 
     monkeypatch.setattr(type(machines), "apply", taken_over)
-    result = converge(KEY, world, Naps(seconds=2.0).patience)
+    result = converge(KEY, world, FakeSleep(seconds=2.0).wait_limit)
     monkeypatch.undo()
 
     assert [reason.code for reason in result.plan.blocked] == ["Locked"]
     assert machines.lock == FOREIGN_LOCK
     assert world.identities.stored is not None  # hosts may have its fsid already
     machines.lock = None
-    assert converge(KEY, world, Naps().patience).plan.converged
+    assert converge(KEY, world, FakeSleep().wait_limit).plan.converged
     assert len(machines.fsids) == 1
 
 
@@ -354,42 +354,49 @@ def test_a_cut_run_keeps_its_lock_and_goes_on_with_it_at_once(world, machines, m
     """A canceled run leaves its lock, and the next run of the same owner does not wait for it."""
     machines.cut_after = 2
     apply = type(machines).apply
-    cut = lambda self, found: replace(apply(self, found), canceled=True)  # noqa: E731
-    monkeypatch.setattr(type(machines), "apply", cut)
 
-    assert converge(KEY, world, Naps().patience).failed
+    def apply_and_cancel(self, variables):
+        return replace(apply(self, variables), canceled=True)
+
+    monkeypatch.setattr(type(machines), "apply", apply_and_cancel)
+
+    assert converge(KEY, world, FakeSleep().wait_limit).failed
     assert machines.lock["id"] == "ours"
     monkeypatch.undo()
-    assert converge(KEY, world, Naps().patience).plan.converged
+    assert converge(KEY, world, FakeSleep().wait_limit).plan.converged
     assert machines.lock is None
 
 
-@pytest.mark.parametrize(("owner", "stays"), [("ours", False), ("theirs", True)])
-def test_a_run_with_nothing_to_do_releases_only_its_own_lock(world, machines, owner, stays):
-    converge(KEY, world, Naps().patience)
+@pytest.mark.parametrize(("owner", "lock_remains"), [("ours", False), ("theirs", True)])
+def test_a_run_with_nothing_to_do_releases_only_its_own_lock(world, machines, owner, lock_remains):
+    converge(KEY, world, FakeSleep().wait_limit)
     machines.lock = {"owner": "root@killed", "id": owner, "seconds_left": 200.0}
     machines.runs.clear()
     world.cache.facts.clear()
 
-    assert converge(KEY, world, Naps().patience).plan.converged
-    assert (machines.lock is not None, "unlock.yml" not in machines.runs) == (stays, stays)
+    assert converge(KEY, world, FakeSleep().wait_limit).plan.converged
+    assert (machines.lock is not None) == lock_remains
+    assert ("unlock.yml" in machines.runs) != lock_remains
 
 
 def test_a_failed_run_releases_the_lock(world, machines):
     machines.cut_after = 2
 
-    assert converge(KEY, world, Naps().patience).failed
+    assert converge(KEY, world, FakeSleep().wait_limit).failed
     assert machines.runs == ["facts.yml", "site.yml", "facts.yml", "unlock.yml"]
     assert machines.lock is None
 
 
 def test_a_blocked_run_releases_the_lock(world, machines, monkeypatch):
     world.specs.cluster = make_ceph_cluster(mon={"count": 3}, dashboard={"enabled": True})
-    world.on_step = lambda _plan, step: (
-        isinstance(step, CreationStep) and lose_quorum(machines, monkeypatch)
-    )
 
-    result = converge(KEY, world, Naps(seconds=2).patience)
+    def lose_quorum_at_creation(_plan, step):
+        if isinstance(step, CreationStep):
+            lose_quorum(machines, monkeypatch)
+
+    world.on_step = lose_quorum_at_creation
+
+    result = converge(KEY, world, FakeSleep(seconds=2).wait_limit)
 
     assert [reason.code for reason in result.plan.blocked] == ["NoQuorum"]
     assert machines.runs == ["facts.yml", "site.yml", "facts.yml", "unlock.yml"]
@@ -400,10 +407,13 @@ def test_a_run_interrupted_between_steps_releases_the_lock(world, machines, monk
     world.specs.cluster = make_ceph_cluster(mon={"count": 3}, dashboard={"enabled": True})
     lose_quorum(machines, monkeypatch)
     cut = Outcome(ok=False, run="3", playbook="facts.yml", canceled=True)
-    end = lambda _count: monkeypatch.setattr(type(machines), "observe", lambda *_: cut)  # noqa: E731
-    naps = Naps(after=end)
 
-    result = converge(KEY, world, naps.patience)
+    def cancel_next_run(_count):
+        monkeypatch.setattr(type(machines), "observe", lambda *_: cut)
+
+    sleep = FakeSleep(after=cancel_next_run)
+
+    result = converge(KEY, world, sleep.wait_limit)
 
     assert result.outcome == cut
     assert machines.runs == ["facts.yml", "site.yml", "unlock.yml"]
@@ -413,12 +423,12 @@ def test_a_run_interrupted_between_steps_releases_the_lock(world, machines, monk
 def test_a_mon_that_leads_on_a_host_that_left_moves_as_any_other():
     """The leading mon is replaced when its host is no longer in the inventory."""
     machines = simulated_hosts(hosts=4, disks=1)
-    the_world = make_world(make_ceph_cluster(mon={"count": 3}), machines)
-    converge(KEY, the_world, Naps().patience)
+    world = make_world(make_ceph_cluster(mon={"count": 3}), machines)
+    converge(KEY, world, FakeSleep().wait_limit)
     machines.machines[machines.leader()].listed = False
-    the_world.cache.facts.clear()
+    world.cache.facts.clear()
 
-    assert converge(KEY, the_world, Naps().patience).plan.converged
+    assert converge(KEY, world, FakeSleep().wait_limit).plan.converged
     assert sorted(machines.members_in_map) == ["b", "c", "d"]
     assert len(machines.quorum()) == 3
 
@@ -429,7 +439,7 @@ def test_each_failed_change_gets_only_its_own_error(world, machines, monkeypatch
     causes = tuple(Cause(subject, "", text) for subject, text in errors.items())
     make_store_2_fail(monkeypatch, machines, "config.yml", causes=causes)
 
-    blocked = converge(KEY, world, Naps().patience).plan.blocked
+    blocked = converge(KEY, world, FakeSleep().wait_limit).plan.blocked
 
     assert {reason.subject: reason.message.split(": ")[1] for reason in blocked} == errors
 
@@ -441,7 +451,8 @@ def results_of_a_roll(monkeypatch, subjects):
     for subject in subjects:
         step = SimpleNamespace(changes=(Change(action=Action.UPDATE, subject=subject, reason=""),))
         results += [Result(plan=waiting, step=step), Result(plan=waiting)]
-    remaining, done = iter(results), Result(plan=Plan())
+    remaining = iter(results)
+    done = Result(plan=Plan())
     monkeypatch.setattr(
         "orchestrator.reconcile.converge.reconcile", lambda *_: next(remaining, done)
     )
@@ -451,17 +462,17 @@ def results_of_a_roll(monkeypatch, subjects):
 def test_any_progress_starts_the_timeout_again(world, monkeypatch):
     done = results_of_a_roll(monkeypatch, [f"osd.{osd}" for osd in range(200)])
 
-    assert converge(KEY, world, Naps().patience) is done
+    assert converge(KEY, world, FakeSleep().wait_limit) is done
 
 
 def test_the_same_change_again_and_again_is_no_progress(world, monkeypatch):
     results_of_a_roll(monkeypatch, ["osd.0"] * 200)
 
-    assert converge(KEY, world, Naps().patience).plan.blocked[0].code == "NotOkToStop"
+    assert converge(KEY, world, FakeSleep().wait_limit).plan.blocked[0].code == "NotOkToStop"
 
 
 def test_an_osd_that_cannot_start_does_not_make_the_run_skip_its_host(world, machines):
-    converge(KEY, world, Naps().patience)
+    converge(KEY, world, FakeSleep().wait_limit)
     host = machines.machines["store-1"]
     host.units["osd.0"].active = "failed"
     dead_disk = Failure(host="store-1", task="Wait for the OSDs", message="osd.0 is not up")
@@ -481,7 +492,7 @@ def test_an_osd_that_cannot_start_does_not_make_the_run_skip_its_host(world, mac
     world.ansible = machines_with_dead_disk
     world.cache.facts.clear()
 
-    result = converge(KEY, world, Naps().patience)
+    result = converge(KEY, world, FakeSleep().wait_limit)
 
     assert result.outcome.failures == (dead_disk,)
     assert [(reason.code, reason.subject) for reason in result.plan.blocked] == [

@@ -25,19 +25,20 @@ def plan_with(edits, refused=(), **fields):
 
     `refused` names the daemons that could not start again. `fields` go into the cluster's spec.
     """
-    cluster_facts, asked = cases.make_facts(), []
+    cluster_facts = cases.make_facts()
+    checked_daemons = []
     for edit in edits:
         cluster_facts = edit(cluster_facts)
 
-    def ask(question):
-        asked.extend(question)
-        return {name: TAINT for name in question if name in refused}
+    def find_obstacles(daemon_names):
+        checked_daemons.extend(daemon_names)
+        return {name: TAINT for name in daemon_names if name in refused}
 
     plan_again = partial(plan_for, facts.make_spec(mgr={"count": 2}, **fields))
     _, plan = start_checks.plan_with_answers(
-        cluster_facts, plan_again(cluster_facts), plan_again, ask, all_steps=True
+        cluster_facts, plan_again(cluster_facts), plan_again, find_obstacles, all_steps=True
     )
-    return plan, asked
+    return plan, checked_daemons
 
 
 def stopped_daemons(plan):
@@ -64,11 +65,12 @@ def outdate_settings(name):
     ],
 )
 def test_no_operation_stops_a_daemon_that_could_not_start_again(name, edits, fields):
-    assert name in stopped_daemons(plan_with([cases.run_as_pods, *edits], **fields)[0])
-    plan, asked = plan_with([cases.run_as_pods, *edits], refused=[name], **fields)
-    (reason,) = (reason for reason in plan.blocked if reason.code == "CannotStartAgain")
+    unhindered_plan, _ = plan_with([cases.run_as_pods, *edits], **fields)
+    assert name in stopped_daemons(unhindered_plan)
+    plan, checked_daemons = plan_with([cases.run_as_pods, *edits], refused=[name], **fields)
+    (reason,) = [reason for reason in plan.blocked if reason.code == "CannotStartAgain"]
     assert name not in stopped_daemons(plan)
-    assert asked.count(name) == 1
+    assert checked_daemons.count(name) == 1
     assert f"{name} waits while it could not start again: {TAINT.message}" in reason.message
 
 
@@ -97,14 +99,16 @@ def test_the_other_mons_go_on():
     ids=["no stop", "on hosts", "repair", "already down"],
 )
 def test_kubernetes_is_not_asked(edits):
-    assert plan_with(edits, refused=["mgr.a"])[1] == []
+    _, checked_daemons = plan_with(edits, refused=["mgr.a"])
+    assert checked_daemons == []
 
 
 @pytest.mark.parametrize("name", ["mon.a", "mgr.a", "osd.0"])
 def test_on_hosts_the_facts_have_the_answer(name):
     masked = cases.set_daemon_fields(name, cannot_start="its unit is masked")
     for operation in (cases.request_restart(name), outdate_settings(name)):
-        assert name in stopped_daemons(plan_with([operation, cases.may_stop(0)])[0])
+        unhindered_plan, _ = plan_with([operation, cases.may_stop(0)])
+        assert name in stopped_daemons(unhindered_plan)
         plan, _ = plan_with([operation, cases.may_stop(0), masked])
         assert name not in stopped_daemons(plan)
         assert "could not start again: its unit is masked" in str(plan.blocked)

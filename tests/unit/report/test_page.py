@@ -18,8 +18,8 @@ from orchestrator.report import tasks
 from tests.fakes import reports
 
 RENDER_TIME = datetime(2030, 1, 2, 4, tzinfo=UTC)
-NAMES = ["store-1", "store-2"]
-VOID = {"meta", "rect"}
+HOST_NAMES = ["store-1", "store-2"]
+VOID_TAGS = {"meta", "rect"}
 CSS = (Path(pages.__file__).parent / "page.css").read_text()
 
 
@@ -31,19 +31,22 @@ class Page(HTMLParser):
 
     def __init__(self, text):
         super().__init__()
-        self.elements, self.texts, self.open, self.crossed = [], [], [], []
+        self.elements = []
+        self.texts = []
+        self.open = []
+        self.crossed = []
         self.feed(text)
 
     def handle_starttag(self, tag, attrs):
         self.elements.append((tag, dict(attrs)))
-        if tag not in VOID:
+        if tag not in VOID_TAGS:
             self.open.append(tag)
 
     def handle_startendtag(self, tag, attrs):
         self.elements.append((tag, dict(attrs)))
 
     def handle_endtag(self, tag):
-        if tag not in VOID and (not self.open or self.open.pop() != tag):
+        if tag not in VOID_TAGS and (not self.open or self.open.pop() != tag):
             self.crossed.append(tag)
 
     def handle_data(self, data):
@@ -55,7 +58,7 @@ class Page(HTMLParser):
         return [attrs for tag, attrs in self.elements if tag in tags]
 
 
-def render_report(tmp_path, names=NAMES, word="plain", record=None, status=None):
+def render_report(tmp_path, names=HOST_NAMES, word="plain", record=None, status=None):
     """Return the HTML of the report for the hosts `names`, with `word` in its texts."""
     record = record or reports.full_run_record(names, word)
     for run in record.runs:
@@ -65,9 +68,9 @@ def render_report(tmp_path, names=NAMES, word="plain", record=None, status=None)
     return pages.page(record, tasks_by_run, status, RENDER_TIME)
 
 
-def contrast(one, other):
+def contrast(colour, other):
     """Return the WCAG 2 contrast ratio of two colours such as #0a0b0c."""
-    light, dark = sorted((luminance(one), luminance(other)), reverse=True)
+    light, dark = sorted((luminance(colour), luminance(other)), reverse=True)
     return (light + 0.05) / (dark + 0.05)
 
 
@@ -83,7 +86,7 @@ def luminance(colour):
 def test_every_section_shows_its_data(tmp_path):
     text = " ".join(Page(render_report(tmp_path)).texts)
 
-    for words in (
+    for expected_text in (
         "rook-ceph/test",
         "failed",
         "1 min 00 s",
@@ -104,7 +107,7 @@ def test_every_section_shows_its_data(tmp_path):
         "HEALTH_WARN",
         "Tasks changed something on store-1, store-2.",
     ):
-        assert words in text, words
+        assert expected_text in text, expected_text
 
 
 def test_hostile_names_stay_text(tmp_path):
@@ -182,7 +185,7 @@ def test_codes_link_to_their_explanation_on_the_page(tmp_path):
 
 
 def test_a_code_without_an_explanation_has_no_link(tmp_path):
-    record = reports.full_run_record(NAMES)
+    record = reports.full_run_record(HOST_NAMES)
     other = replace(record.blocked[0], code="OfALaterRelease")
     page = Page(render_report(tmp_path, record=replace(record, blocked=(other,))))
 
@@ -243,6 +246,6 @@ def test_a_running_run_looks_different_from_a_killed_one():
         reports.make_run_record(), {}, {}, RENDER_TIME, running=True
     )
     assert "still goes on" not in pages.page(
-        reports.full_run_record(NAMES), {}, {}, RENDER_TIME, running=True
+        reports.full_run_record(HOST_NAMES), {}, {}, RENDER_TIME, running=True
     )
     assert "No playbook ran." in pages.page(reports.make_run_record(), {}, {}, RENDER_TIME)

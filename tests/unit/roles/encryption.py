@@ -9,10 +9,12 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.lookup import encryption
 exec(encryption_program.program().removesuffix("module.main()\n"), {})  # noqa: S102 - our own sources
 
 # `program` is the main module. `plain` is the program for OSDs on PVCs without encryption.
-program, https, stores, luks, plain, azure = (
-    sys.modules[f"ceph_osd_{name}"]
-    for name in ("encryption", "https", "key_stores", "luks", "on_claims", "azure")
-)
+program = sys.modules["ceph_osd_encryption"]
+plain = sys.modules["ceph_osd_on_claims"]
+https = sys.modules["ceph_osd_https"]
+stores = sys.modules["ceph_osd_key_stores"]
+luks = sys.modules["ceph_osd_luks"]
+azure = sys.modules["ceph_osd_azure"]
 
 CLAIM_NAME = "set1-data-0abcde"
 SECRET_NAME = f"rook-ceph-osd-encryption-key-{CLAIM_NAME}"
@@ -24,8 +26,8 @@ class FakeSecrets(stores.Secrets):
     `held` maps the name of each Secret to its data, which is not base64-encoded.
     """
 
-    def __init__(self, **given):
-        self.held = {SECRET_NAME: {}, **given}
+    def __init__(self, **other_secrets):
+        self.held = {SECRET_NAME: {}, **other_secrets}
 
     def get(self, name):
         data = {

@@ -1,6 +1,6 @@
 """An OSD is found by its uuid, even if the kernel has renamed its device.
 
-`UUID_4` and `FIVE` are the uuids of two OSDs, and `FOREIGN_FSID` is the fsid of another cluster.
+`UUID_4` and `UUID_5` are the uuids of two OSDs, and `FOREIGN_FSID` is the fsid of another cluster.
 The "hint" is the device on which the OSD was last seen. `script.ceph` returns the uid and gid of
 the user ceph; the tests replace them with -1, which makes chown change nothing.
 """
@@ -17,7 +17,7 @@ import pytest
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
 FOREIGN_FSID = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 UUID_4 = "44444444-0000-4000-8000-000000000004"
-FIVE = "55555555-0000-4000-8000-000000000005"
+UUID_5 = "55555555-0000-4000-8000-000000000005"
 KEY = "AQBvbmUAAAAAEAB0aGUga2V5IG9mIG9zZC40"
 DIGEST = "sha256:" + hashlib.sha256(KEY.encode()).hexdigest()
 SCRIPT = Path(__file__).parents[3] / "roles" / "osd" / "files" / "ceph_osd_activate.py"
@@ -59,7 +59,7 @@ def test_the_last_device_is_used_if_it_has_the_osd(script: ModuleType, devices_d
 def test_after_a_renaming_the_osd_is_found_by_its_label(
     script: ModuleType, devices_dir: Path
 ) -> None:
-    hint = write_labelled_disk(devices_dir, "sde", FIVE)
+    hint = write_labelled_disk(devices_dir, "sde", UUID_5)
     path = write_labelled_disk(devices_dir, "sdd", UUID_4)
     assert script.find(UUID_4, FSID, hint) == path
 
@@ -122,7 +122,7 @@ def volumes(script: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch)
 def test_an_osd_on_volumes_is_found_by_its_tags(script: ModuleType, volumes: list[str]) -> None:
     assert script.on_volumes(UUID_4, FSID)
     assert not script.on_volumes(UUID_4, FOREIGN_FSID)
-    assert not script.on_volumes(FIVE, FSID)
+    assert not script.on_volumes(UUID_5, FSID)
 
 
 def test_an_empty_answer_of_ceph_volume_is_an_error(
@@ -139,7 +139,8 @@ def test_volumes_are_not_read_for_an_osd_on_a_disk(
     script: ModuleType, volumes: list[str], devices_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     # `prime` would fill the OSD's folder from the label of the device.
-    path, primed = write_labelled_disk(devices_dir, "sde", UUID_4), []
+    path = write_labelled_disk(devices_dir, "sde", UUID_4)
+    primed: list[str] = []
     arguments = ["activate", "--id=4", f"--uuid={UUID_4}", f"--fsid={FSID}", f"--hint={path}"]
     monkeypatch.setattr(script.sys, "argv", arguments)
     monkeypatch.setattr(script, "prime", lambda device, _folder: primed.append(device))
@@ -152,10 +153,10 @@ def test_a_key_that_was_changed_in_ceph_replaces_that_of_the_label(
 ) -> None:
     monkeypatch.setattr(script, "ceph", lambda: (-1, -1))
     (tmp_path / "keyring").write_text("of the label")
-    (tmp_path / f"keyring.{FIVE}").write_text("of another OSD")
+    (tmp_path / f"keyring.{UUID_5}").write_text("of another OSD")
     script.rekey(tmp_path, "4", UUID_4)
     assert (tmp_path / "keyring").read_text() == "of the label"
-    script.rekey(tmp_path, "4", FIVE)
+    script.rekey(tmp_path, "4", UUID_5)
     assert (tmp_path / "keyring").read_text() == "of another OSD"
 
 
@@ -175,9 +176,14 @@ def test_in_a_pod_ceph_is_asked_for_the_key_but_need_not_answer(
     assert all(path.stat().st_mode & 0o77 == 0 for path in tmp_path.glob(f"keyring.{UUID_4}"))
 
 
-@pytest.mark.parametrize(("pod", "told"), [(True, DIGEST), (False, "")])
+@pytest.mark.parametrize(("pod", "expected_log"), [(True, DIGEST), (False, "")])
 def test_a_pod_alone_says_by_a_digest_which_key_it_has(
-    script: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, *, pod: bool, told: str
+    script: ModuleType,
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    *,
+    pod: bool,
+    expected_log: str,
 ) -> None:
     """Only in a pod does `tell` write the digest of the OSD's key to the termination log."""
     termination_log = tmp_path / "termination-log"
@@ -189,7 +195,7 @@ def test_a_pod_alone_says_by_a_digest_which_key_it_has(
     assert termination_log.read_text() == ""
     (tmp_path / "keyring").write_text(f'[osd.4]\n\tkey = {KEY}\n\tcaps mon = "allow"\n')
     script.tell(tmp_path)
-    assert termination_log.read_text() == told
+    assert termination_log.read_text() == expected_log
 
 
 def test_without_volumes_ceph_volume_is_not_asked(
@@ -217,28 +223,29 @@ def test_files_that_ceph_volume_makes_in_memory_are_copied(
 
     Ceph 20 mounts a tmpfs for an encrypted OSD. In this test another folder replaces it.
     """
-    # `memory` stands for the tmpfs, and `below` for the folder that the mount hides.
-    folder, below, memory = (tmp_path / name for name in ("ceph-4", "below", "memory"))
-    for path in (folder, memory):
+    folder = tmp_path / "ceph-4"
+    hidden_folder = tmp_path / "below"
+    tmpfs = tmp_path / "memory"
+    for path in (folder, tmpfs):
         path.mkdir()
     for name in ("keyring", "lockbox.keyring"):
         (folder / name).write_text("of an older OSD")
-    (memory / "keyring").write_text("the key")
-    (memory / "block").symlink_to("/dev/mapper/abc")
+    (tmpfs / "keyring").write_text("the key")
+    (tmpfs / "block").symlink_to("/dev/mapper/abc")
     programs = []
 
     def run(command: list[str], **_options: object) -> None:
         programs.append(command[0])
         if command[0] == "ceph-volume":
-            folder.rename(below)
-            memory.rename(folder)
+            folder.rename(hidden_folder)
+            tmpfs.rename(folder)
 
     monkeypatch.setattr(subprocess, "run", run)
     script.activate("4", UUID_4, folder)
     assert programs == ["ceph-volume", "umount"]
-    assert (below / "keyring").read_text() == "the key"
-    assert (below / "block").readlink() == Path("/dev/mapper/abc")
-    assert sorted(path.name for path in below.iterdir()) == ["block", "keyring"]
+    assert (hidden_folder / "keyring").read_text() == "the key"
+    assert (hidden_folder / "block").readlink() == Path("/dev/mapper/abc")
+    assert sorted(path.name for path in hidden_folder.iterdir()) == ["block", "keyring"]
 
 
 def test_the_osd_starts_if_growth_fails_or_its_program_is_missing(

@@ -13,7 +13,8 @@ from types import SimpleNamespace
 import pytest
 
 SCRIPT = Path(__file__).parents[3] / "roles" / "osd" / "files" / "ceph_osd_grow.py"
-GIB, EXTENT = 1 << 30, 4 << 20
+GIB = 1 << 30
+EXTENT = 4 << 20
 
 
 @pytest.fixture
@@ -34,22 +35,23 @@ class Lvm:
     """
 
     def __init__(self, disk):
-        self.disk, self.group = disk * GIB, 12 * GIB
+        self.disk = disk * GIB
+        self.group = 12 * GIB
         self.volumes = {
             name: SimpleNamespace(size=4 * GIB, tags="ceph.type=block") for name in "ab"
         }
         self.fails = ""
 
-    def run(self, name, *words):
+    def run(self, name, *arguments):
         """Carry out the LVM command `name`, and return a JSON report of the disk and volumes."""
         if name == self.fails:
             raise InterruptedError
         if name == "lvchange":
-            self.volumes[words[-1]].tags += f",{words[-2]}"
+            self.volumes[arguments[-1]].tags += f",{arguments[-2]}"
         elif name == "pvresize":
             self.group = self.disk
         elif name == "lvextend":
-            self.volumes[words[-1]].size += int(words[-2]) * EXTENT
+            self.volumes[arguments[-1]].size += int(arguments[-2]) * EXTENT
         disk = {"vg_name": "g", "pv_count": "1", "pv_size": self.group, "dev_size": self.disk}
         return json.dumps({"report": [{"pv": [disk], "lv": list(map(self.row, self.volumes))}]})
 
@@ -70,21 +72,22 @@ class Lvm:
         return [round(volume.size / GIB, 1) for volume in self.volumes.values()]
 
 
-@pytest.mark.parametrize(("disk", "each"), [(12, 4), (18, 6)])
-def test_each_volume_keeps_its_part_of_the_disk(program, disk, each):
+@pytest.mark.parametrize(("disk", "volume_gib"), [(12, 4), (18, 6)])
+def test_each_volume_keeps_its_part_of_the_disk(program, disk, volume_gib):
     lvm = Lvm(disk)
     program.run = lvm.run
     program.grow_volume("a", "/dev/sdb")
-    assert lvm.sizes() == [each, 4]
+    assert lvm.sizes() == [volume_gib, 4]
     for name in "bab":
         program.grow_volume(name, "/dev/sdb")
-    assert lvm.sizes() == [each, each]
+    assert lvm.sizes() == [volume_gib, volume_gib]
 
 
 @pytest.mark.parametrize("step", ["lvchange", "pvresize", "lvextend"])
 def test_the_next_start_continues_after_an_interruption(program, step):
     lvm = Lvm(18)
-    program.run, lvm.fails = lvm.run, step
+    program.run = lvm.run
+    lvm.fails = step
     with pytest.raises(InterruptedError):
         program.grow_volume("a", "/dev/sdb")
     lvm.fails = ""
@@ -95,7 +98,8 @@ def test_the_next_start_continues_after_an_interruption(program, step):
 def test_a_failure_is_noted_with_the_new_sizes(program, tmp_path, monkeypatch):
     # sysfs counts sectors of 512 bytes, so this is 2 GiB.
     (tmp_path / "size").write_text("4194304\n")
-    program.NOTES, program.links = tmp_path, lambda folder: [folder / "block"]
+    program.NOTES = tmp_path
+    program.links = lambda folder: [folder / "block"]
     program.find_layers = lambda link: program.Layers(link, tmp_path, tmp_path, None)
     program.grow = lambda *_arguments: program.run("sh", "-c", "echo no room >&2; exit 5")
     monkeypatch.setattr(Path, "is_block_device", lambda link: link.name == "block")
@@ -114,16 +118,20 @@ class Ceph:
     """
 
     def __init__(self, version, free):
-        self.version, self.free, self.expanded = version, free, []
+        self.version = version
+        self.free = free
+        self.expanded = []
 
-    def run(self, *words, output=None):
-        if words[0] == "ceph-osd":
+    def run(self, *arguments, output=None):
+        if arguments[0] == "ceph-osd":
             return f"ceph version {self.version} (0123) stable".encode()
-        if "free-dump" in words:
-            extents = [{"offset": hex(at), "length": hex(end - at)} for at, end in self.free]
+        if "free-dump" in arguments:
+            extents = [
+                {"offset": hex(start), "length": hex(end - start)} for start, end in self.free
+            ]
             output.write(json.dumps({"extents": extents}, indent=4).encode())
-        if "bluefs-bdev-expand" in words:
-            self.expanded.append(words[5:])
+        if "bluefs-bdev-expand" in arguments:
+            self.expanded.append(arguments[5:])
         return b""
 
 
@@ -133,7 +141,8 @@ def grow(program, tmp_path):
 
     def with_ceph(ceph, *, in_database=False):
         (tmp_path / "block").write_bytes(bytes(90) + b"bfm_size\x0a\0\0\0%d\x06" % (4 * GIB))
-        program.run, program.has_map_in_database = ceph.run, lambda _folder: in_database
+        program.run = ceph.run
+        program.has_map_in_database = lambda _folder: in_database
         program.grow_bluestore(tmp_path, 6 * GIB + 512)
 
     return with_ceph
@@ -185,13 +194,13 @@ def test_an_osd_whose_devices_did_not_grow_starts_no_program(program, tmp_path):
     # A BlueStore label has the device's size at byte 82.
     (tmp_path / "block").write_bytes(bytes(82) + (4 * GIB - EXTENT).to_bytes(8, "little"))
     started = []
-    program.run = lambda *words, **_options: started.append(words)
+    program.run = lambda *arguments, **_options: started.append(arguments)
     program.grow([program.Layers(tmp_path / "block", volume, volume, tmp_path)], tmp_path)
     assert started == []
 
 
 @pytest.mark.parametrize(
-    ("gibibytes", "free", "expansions", "told"),
+    ("gibibytes", "free", "expansions", "termination_message"),
     [
         (4, [], 0, ""),
         (6, [(GIB, 6 * GIB)], 1, ""),
@@ -199,21 +208,23 @@ def test_an_osd_whose_devices_did_not_grow_starts_no_program(program, tmp_path):
     ],
 )
 def test_a_pod_has_the_same_guard_and_starts_all_the_same(  # noqa: PLR0917
-    program, tmp_path, monkeypatch, gibibytes, free, expansions, told
+    program, tmp_path, monkeypatch, gibibytes, free, expansions, termination_message
 ):
     """In a pod, an unsafe expansion is skipped and reported, and the program does not fail."""
     with (tmp_path / "block").open("wb") as device:
         device.write(bytes(82) + (4 * GIB).to_bytes(8, "little"))
         device.truncate(gibibytes * GIB)
-    ceph, program.LAST_WORD = Ceph("20.2.4", free), tmp_path / "last word"
+    ceph = Ceph("20.2.4", free)
+    program.LAST_WORD = tmp_path / "last word"
     program.LAST_WORD.touch()
-    program.run, program.has_map_in_database = ceph.run, lambda _folder: False
+    program.run = ceph.run
+    program.has_map_in_database = lambda _folder: False
     monkeypatch.setattr("sys.argv", ["-c", "bluefs-bdev-expand", "--path", str(tmp_path)])
 
     program.main()
 
     assert len(ceph.expanded) == expansions
-    assert program.LAST_WORD.read_text().partition(",")[0] == told
+    assert program.LAST_WORD.read_text().partition(",")[0] == termination_message
 
 
 def test_a_number_in_the_label_ends_at_its_length(program):

@@ -36,7 +36,7 @@ class Store:
 def osd_map(monkeypatch):
     """Return the list of OSDs that the fake Ceph reports. It is empty at first."""
     osds = []
-    monkeypatch.setattr(plain, "ceph", lambda *_words: json.dumps({"osds": osds}))
+    monkeypatch.setattr(plain, "ceph", lambda *_arguments: json.dumps({"osds": osds}))
     return osds
 
 
@@ -101,7 +101,8 @@ def test_nothing_is_written_if_the_store_does_not_keep_the_key(volumes):
 
 def test_one_used_volume_keeps_all_unwritten(volumes):
     subprocess.run(["mkswap", "--quiet", volumes[1].encrypted], check=True, capture_output=True)
-    before, store = volume_bytes(volumes), Store()
+    before = volume_bytes(volumes)
+    store = Store()
 
     with pytest.raises(plain.RefusedError, match="the wal volume holds swap"):
         program.encrypt(volumes, store, OUR_FSID, osd_uuid(1))
@@ -133,9 +134,12 @@ def test_the_start_of_a_destroyed_osd_does_not_count_for_its_successor(osd_map):
 
 
 def test_a_rotation_replaces_our_key_and_keeps_a_recovery_key(volumes, key_store):
-    old, path = key_store.key, volumes[0].encrypted
-    with luks.in_memory(old) as ours, luks.in_memory("recovery") as theirs:
-        luks.cryptsetup("luksAddKey", *luks.QUICK_HASH, f"--key-file={ours}", path, theirs)
+    old = key_store.key
+    path = volumes[0].encrypted
+    with luks.in_memory(old) as our_key_file, luks.in_memory("recovery") as recovery_key_file:
+        luks.cryptsetup(
+            "luksAddKey", *luks.QUICK_HASH, f"--key-file={our_key_file}", path, recovery_key_file
+        )
 
     program.rotate(volumes, key_store)
 
@@ -145,7 +149,8 @@ def test_a_rotation_replaces_our_key_and_keeps_a_recovery_key(volumes, key_store
 
 
 def test_a_wrong_key_in_the_store_removes_no_slot(volumes, key_store):
-    before, key_store.key = volume_bytes(volumes), "wrong"
+    before = volume_bytes(volumes)
+    key_store.key = "wrong"
 
     with pytest.raises(luks.LuksError, match="does not open"):
         program.rotate(volumes, key_store)
@@ -156,16 +161,18 @@ def test_a_wrong_key_in_the_store_removes_no_slot(volumes, key_store):
 def test_the_stored_key_works_wherever_a_rotation_is_cut_off(
     volumes, key_store, monkeypatch, writes
 ):
-    writes_left = [writes]
+    writes_left = writes
 
     def counted(function):
         """Wrap `function` so that CutOffError follows write number `writes`."""
 
-        def call(*words, **options):
-            result = function(*words, **options)
+        def call(*arguments, **options):
+            nonlocal writes_left
+            result = function(*arguments, **options)
             # luksDump and open only read, so they do not count.
-            writes_left[0] -= words[0] not in {"luksDump", "open"}
-            if not writes_left[0]:
+            if arguments[0] not in {"luksDump", "open"}:
+                writes_left -= 1
+            if writes_left == 0:
                 raise CutOffError
             return result
 

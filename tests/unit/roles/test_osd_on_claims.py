@@ -26,8 +26,8 @@ GIB = 1 << 30
 def osd_label(number, fsid=""):
     """Return the BlueStore label of OSD `number`. Without `fsid`, the OSD is unfinished."""
     start = f"bluestore block device\n{osd_uuid(number)}\n"
-    rest = f"ceph_fsid$\0\0\0{fsid}ready\5\0\0\0readywhoami\1\0\0\0{number}" if fsid else ""
-    return (start + rest).encode()
+    metadata = f"ceph_fsid$\0\0\0{fsid}ready\5\0\0\0readywhoami\1\0\0\0{number}" if fsid else ""
+    return (start + metadata).encode()
 
 
 def write_volume(path, content):
@@ -41,7 +41,7 @@ def write_volume(path, content):
 
 
 @pytest.mark.parametrize(
-    ("content", "held"),
+    ("content", "description"),
     [
         ({}, ""),
         ({0: osd_label(1), 8192: b"half done"}, ""),
@@ -50,8 +50,8 @@ def write_volume(path, content):
         ({GIB: osd_label(2)}, f"a part of the OSD {osd_uuid(2)}"),
     ],
 )
-def test_only_zeros_and_our_own_attempt_are_blank(tmp_path, content, held):
-    assert program.content(write_volume(tmp_path / "data", content), osd_uuid(1)) == held
+def test_only_zeros_and_our_own_attempt_are_blank(tmp_path, content, description):
+    assert program.content(write_volume(tmp_path / "data", content), osd_uuid(1)) == description
 
 
 def test_a_used_log_volume_stops_the_whole_osd(tmp_path):

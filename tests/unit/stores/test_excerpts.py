@@ -18,7 +18,7 @@ from tests.fakes.bucket_claims import objects_bound_by_rook, unbound_claim
 from tests.fakes.clusters import make_ceph_cluster
 from tests.unit.stores.test_finder import store_on_fake_api
 
-MANY = {f"example.com/{number}": "a" for number in range(2000)}
+MANY_KEYS = {f"example.com/{number}": "a" for number in range(2000)}
 
 
 def test_an_ordinary_claim_stays_as_it_is():
@@ -38,14 +38,19 @@ def test_fields_that_are_too_large_only_together_are_refused():
 
 def test_our_own_marks_outlive_the_cut():
     """Of too many annotations and finalizers, those of the orchestrator are kept."""
-    claim, ours = unbound_claim(), {CLUSTER_NAMESPACE: "rook-ceph"}
-    claim["metadata"] |= {"annotations": MANY | ours, "finalizers": [*MANY, CLAIM.finalizer]}
+    claim = unbound_claim()
+    our_annotations = {CLUSTER_NAMESPACE: "rook-ceph"}
+    claim["metadata"] |= {
+        "annotations": MANY_KEYS | our_annotations,
+        "finalizers": [*MANY_KEYS, CLAIM.finalizer],
+    }
     meta = excerpts.trim_resource(CLAIM, claim)["metadata"]
-    assert (meta["annotations"], meta["finalizers"]) == (ours, [CLAIM.finalizer])
+    assert (meta["annotations"], meta["finalizers"]) == (our_annotations, [CLAIM.finalizer])
 
 
 def test_a_watch_sees_a_change_of_what_it_does_not_keep():
-    old, new = ({"metadata": {"labels": {**MANY, "a": text}}} for text in "xy")
+    old = {"metadata": {"labels": {**MANY_KEYS, "a": "x"}}}
+    new = {"metadata": {"labels": {**MANY_KEYS, "a": "y"}}}
     assert excerpts.trim_watched_object(old) != excerpts.trim_watched_object(new)
     assert len(json.dumps(excerpts.trim_watched_object(new))) < 200
 
@@ -60,6 +65,6 @@ def test_a_status_of_the_wrong_shape_counts_as_none(kind, status):
 
 def test_a_full_config_map_does_not_stay_in_the_context_of_its_claim():
     objects = objects_bound_by_rook()
-    objects["ConfigMap"]["data"] |= {**MANY, "BUCKET_HOST": "a" * 1_000_000}
+    objects["ConfigMap"]["data"] |= {**MANY_KEYS, "BUCKET_HOST": "a" * 1_000_000}
     (claim,) = store_on_fake_api(objects).found(make_ceph_cluster())
     assert len(json.dumps(claim.child.context.config_map)) < 2000

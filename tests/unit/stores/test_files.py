@@ -23,7 +23,7 @@ from tests.fakes.clusters import make_ceph_cluster
 from tests.fakes.facts import FOREIGN_FSID, OUR_FSID
 
 KEY = ClusterKey("rook-ceph", "test")
-ME_IS_ROOT = os.geteuid() == 0
+IS_ROOT = os.geteuid() == 0
 
 
 @pytest.fixture
@@ -60,8 +60,8 @@ def test_only_the_owner_can_read_the_files(home):
     finally:
         os.umask(before)
 
-    made = [home.root, *home.root.rglob("*")]
-    assert {path.name: oct(permission_bits(path)) for path in made} == {
+    created_paths = [home.root, *home.root.rglob("*")]
+    assert {path.name: oct(permission_bits(path)) for path in created_paths} == {
         "orchestrator": "0o700",
         "rook-ceph": "0o700",
         "test": "0o700",
@@ -87,10 +87,10 @@ def test_a_write_that_fails_leaves_the_old_file_and_nothing_else(home, monkeypat
     statuses = files.StatusFile(home)
     statuses.put(KEY, {"phase": "Ready"})
 
-    def full(_):
+    def fail_with_full_disk(_):
         raise OSError(28, "No space left on device")
 
-    monkeypatch.setattr(files.os, "fsync", full)
+    monkeypatch.setattr(files.os, "fsync", fail_with_full_disk)
     with pytest.raises(StoreError, match=r"cannot write .*status.json: No space left on device"):
         statuses.put(KEY, {"phase": "Progressing"})
 
@@ -118,7 +118,7 @@ def test_a_damaged_file_is_named_with_the_way_out(home, text, message):
     assert "restore or remove it" in str(caught.value)
 
 
-@pytest.mark.skipif(ME_IS_ROOT, reason="root may read everything")
+@pytest.mark.skipif(IS_ROOT, reason="root may read everything")
 def test_a_file_that_may_not_be_read_is_named(home):
     files.StatusFile(home).put(KEY, {})
     (home.cluster_folder(KEY) / "status.json").chmod(0)
@@ -222,22 +222,23 @@ def test_no_key_is_kept(home):
     assert set(stored) == {"fsid", "established"}
 
 
-def store_generation(home, found):
-    """Store the generation of the CephCluster `found`, and return its number."""
-    files.store_generation(home, found)
-    return files.with_generation(home, found).generation
+def store_generation(home, ceph_cluster):
+    """Store the generation of the CephCluster, and return its number."""
+    files.store_generation(home, ceph_cluster)
+    return files.with_generation(home, ceph_cluster).generation
 
 
 def test_the_generation_grows_with_the_spec_and_with_nothing_else(home):
-    three_mons, one_mon = make_ceph_cluster(mon={"count": 3}), make_ceph_cluster(mon={"count": 1})
+    three_mons = make_ceph_cluster(mon={"count": 3})
+    one_mon = make_ceph_cluster(mon={"count": 1})
 
     assert [
-        store_generation(home, each)
-        for each in (three_mons, three_mons, one_mon, one_mon, three_mons)
+        store_generation(home, ceph_cluster)
+        for ceph_cluster in (three_mons, three_mons, one_mon, one_mon, three_mons)
     ] == [1, 1, 2, 2, 3]
 
 
-def test_a_generation_is_written_only_by_accept(home):
+def test_a_generation_is_written_only_on_request(home):
     """`with_generation` computes the next generation; only `store_generation` writes it."""
     store_generation(home, make_ceph_cluster(mon={"count": 1}))
     before = (home.cluster_folder(KEY) / "generation.json").read_text()
@@ -252,7 +253,7 @@ def test_writing_out_a_default_gives_no_new_generation(home):
     assert store_generation(home, make_ceph_cluster(mon={"count": 3}, mgr={"count": 0})) == 1
 
 
-HOLD = """
+LOCK_HOLDER_SCRIPT = """
 import sys
 from pathlib import Path
 from orchestrator.model.names import ClusterKey
@@ -265,7 +266,7 @@ with files.FileLock(files.Home(Path(sys.argv[1]))).hold(ClusterKey("rook-ceph", 
 
 def test_a_lock_held_by_another_process_is_named_and_free_when_it_ends(home):
     lock = files.FileLock(home)
-    command = [sys.executable, "-c", HOLD, str(home.root)]
+    command = [sys.executable, "-c", LOCK_HOLDER_SCRIPT, str(home.root)]
     with subprocess.Popen(
         command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
     ) as other:
@@ -305,17 +306,17 @@ def test_an_owner_is_the_home_and_stays_the_same(home):
     """The id of the lock's owner is created once for a state folder, and then stays."""
     assert files.read_lock_owner(home, KEY).id == ""
 
-    mine = files.ensure_lock_owner(home, KEY)
+    owner = files.ensure_lock_owner(home, KEY)
 
-    assert files.read_lock_owner(home, KEY) == files.ensure_lock_owner(home, KEY) == mine
-    assert mine.name.partition("@")[2] == socket.gethostname()
+    assert files.read_lock_owner(home, KEY) == files.ensure_lock_owner(home, KEY) == owner
+    assert owner.name.partition("@")[2] == socket.gethostname()
 
 
 def test_a_copied_home_is_another_owner(home, tmp_path):
-    mine = files.ensure_lock_owner(home, KEY)
+    owner = files.ensure_lock_owner(home, KEY)
     shutil.copytree(home.root, tmp_path / "copy")
 
-    assert files.read_lock_owner(files.Home(tmp_path / "copy"), KEY).id not in {"", mine.id}
+    assert files.read_lock_owner(files.Home(tmp_path / "copy"), KEY).id not in {"", owner.id}
 
 
 def test_whether_a_run_is_at_work_is_asked_without_a_trace(home):

@@ -5,6 +5,7 @@ code. `ROWS` are the manifests that tests/laws runs on clusters.
 """
 
 from dataclasses import dataclass, field, replace
+from itertools import chain
 
 import pytest
 
@@ -30,8 +31,11 @@ from tests.fakes.new_clusters import (
 from tests.laws.cases import make_manifest, merge_patched
 from tests.laws.rows import ROWS
 
-MISTAKE, WARNING = "mistakes", "warnings"
-ADDRESS, ZONE, RACK = "192.0.2.100", "topology.kubernetes.io/zone", "topology.rook.io/rack"
+MISTAKE = "mistakes"
+WARNING = "warnings"
+ADDRESS = "192.0.2.100"
+ZONE = "topology.kubernetes.io/zone"
+RACK = "topology.rook.io/rack"
 FAST = {"matchExpressions": [{"key": "disk", "operator": "In", "values": ["fast"]}]}
 ON_FAST = {
     "nodeAffinity": {
@@ -48,9 +52,9 @@ CLAIM = "objectbucket.io/v1alpha1"
 
 @dataclass(frozen=True)
 class Case:
-    """`secrets` and `hosts` are those of the inventory. `pods` means Kubernetes.
+    """Documents for which `validate` must report `code`, in its result's field `verdict`.
 
-    `validate` must report `code` for `documents`, in the field of its result that `verdict` names.
+    `secrets` and `hosts` are those of the inventory. `pods` means Kubernetes.
     """
 
     code: str
@@ -63,7 +67,7 @@ class Case:
     @property
     def objects(self):
         """Return the parsed documents, with a default CephCluster unless the first is one."""
-        has_cluster = self.documents[:1] and self.documents[0]["kind"] == "CephCluster"
+        has_cluster = bool(self.documents) and self.documents[0]["kind"] == "CephCluster"
         documents = self.documents if has_cluster else [cluster_manifest(), *self.documents]
         return parse_objects(*documents, platform=self.platform)
 
@@ -78,7 +82,7 @@ class Case:
         }
         return inventory.read(parse_hosts({"_meta": {"hostvars": variables}}), variables)
 
-    def judge(self, *, with_inventory=True):
+    def validate(self, *, with_inventory=True):
         """Return the result of `validate`, which has `mistakes` and `warnings`."""
         known_inventory = self.inventory if with_inventory and not self.pods else None
         return reasons.validate(self.objects, self.platform, known_inventory)
@@ -92,6 +96,11 @@ class Case:
             gathered = {name: getattr(real, name) for name in gathered_fields}
             hosts[listed.name] = replace(listed, **gathered, pods=self.pods, mon_services=self.pods)
         return planner.plan(self.objects, Facts(hosts=hosts), planner.Memory())
+
+
+def plain_case(documents, **fields):
+    """Return a case that expects no particular code."""
+    return Case(code="", verdict="", documents=documents, **fields)
 
 
 def user_manifest(**spec):
@@ -112,10 +121,10 @@ def class_and_claim(**parameters):
         "provisioner": "rook-ceph.ceph.rook.io/bucket",
         "parameters": parameters,
     }
-    asked = make_manifest(
+    claim = make_manifest(
         "ObjectBucketClaim", "photos", storageClassName="buckets", bucketName="photos"
     )
-    return [bucket_class, asked | {"apiVersion": CLAIM}]
+    return [bucket_class, claim | {"apiVersion": CLAIM}]
 
 
 def with_notification(documents, value="events"):
@@ -139,7 +148,10 @@ def with_spec(manifest, **spec):
 
 def host_label_variables(*labels):
     """Return inventory variables that give each of the three hosts its labels."""
-    return {name: {"ceph_labels": own} for name, own in zip(HOST_NAMES, labels, strict=True)}
+    return {
+        name: {"ceph_labels": host_labels}
+        for name, host_labels in zip(HOST_NAMES, labels, strict=True)
+    }
 
 
 def cluster_with_tag(tag, **spec):
@@ -529,28 +541,30 @@ BEFORE_ANY_PLAN = {"VariableMistyped", "ImageUnusable", "SeveralClusters"}
 """The operator says these itself. See test_operator.py."""
 
 
+def is_decided_by_manifests(case):
+    return codes.NEEDS.get(case.code, Input.MANIFESTS) is Input.MANIFESTS
+
+
 def messages_with_code(code, *groups):
     """Return the host and the message of each reason with this code, from all groups."""
-    return {(why.host, why.message) for group in groups for why in group if why.code == code}
+    return {(reason.host, reason.message) for reason in chain(*groups) if reason.code == code}
 
 
 @pytest.mark.parametrize("case", [*CASES, *ONLY_WITH_INVENTORY], ids=lambda case: case.code)
 def test_validate_and_the_plan_say_the_same(case):
-    plan, validation_texts = (
-        case.plan(),
-        messages_with_code(case.code, getattr(case.judge(), case.verdict)),
-    )
+    plan = case.plan()
+    validation_texts = messages_with_code(case.code, getattr(case.validate(), case.verdict))
     assert validation_texts
     assert validation_texts == messages_with_code(case.code, plan.blocked, plan.notices)
 
 
 @pytest.mark.parametrize(
     "case",
-    [case for case in CASES if codes.NEEDS.get(case.code, Input.MANIFESTS) is Input.MANIFESTS],
+    [case for case in CASES if is_decided_by_manifests(case)],
     ids=lambda case: case.code,
 )
 def test_what_the_manifests_decide_needs_no_inventory(case):
-    without_inventory, with_inventory = case.judge(with_inventory=False), case.judge()
+    without_inventory, with_inventory = case.validate(with_inventory=False), case.validate()
     assert messages_with_code(
         case.code, getattr(without_inventory, case.verdict)
     ) == messages_with_code(case.code, getattr(with_inventory, case.verdict))
@@ -560,12 +574,12 @@ def test_what_the_manifests_decide_needs_no_inventory(case):
     "case",
     [
         *ONLY_WITH_INVENTORY,
-        *(c for c in CASES if codes.NEEDS.get(c.code, Input.MANIFESTS) is not Input.MANIFESTS),
+        *(case for case in CASES if not is_decided_by_manifests(case)),
     ],
     ids=lambda case: case.code,
 )
 def test_what_some_inventory_allows_is_valid_without_one(case):
-    assert case.judge(with_inventory=False) == reasons.ValidationResult()
+    assert case.validate(with_inventory=False) == reasons.ValidationResult()
 
 
 def test_each_code_has_a_case():
@@ -634,37 +648,38 @@ VAULT = {"__ansible_vault": "$ANSIBLE_VAULT;1.1;AES256\n6134"}
     ],
 )
 def test_what_is_right_on_some_hosts_raises_no_alarm(documents, secrets):
-    assert Case("", "", documents, secrets=secrets).judge() == reasons.ValidationResult()
+    assert plain_case(documents, secrets=secrets).validate() == reasons.ValidationResult()
 
 
 def test_a_variable_that_holds_a_secret_is_followed():
     hosts = {name: {"vault": {"ttl": "ENC[AES256_GCM,data:x]"}} for name in HOST_NAMES}
-    case = Case("", "", [], hosts=hosts, secrets={"options": {"ttl": "{{ vault.ttl }}"}})
-    assert [why.code for why in case.judge().mistakes] == ["SecretEncrypted"]
+    case = plain_case([], hosts=hosts, secrets={"options": {"ttl": "{{ vault.ttl }}"}})
+    assert [reason.code for reason in case.validate().mistakes] == ["SecretEncrypted"]
 
 
 def test_the_address_of_a_host_is_no_virtual_one():
     hosts = {name: {"ansible_host": f"192.0.2.{n}"} for n, name in enumerate(HOST_NAMES, start=100)}
-    case = Case("", "", [with_annotations(store_manifest(), virtual_address=ADDRESS)], hosts=hosts)
-    (mistake,) = case.judge().mistakes
+    case = plain_case([with_annotations(store_manifest(), virtual_address=ADDRESS)], hosts=hosts)
+    (mistake,) = case.validate().mistakes
     assert mistake.message.endswith("store-a has it already; choose a free address")
 
 
 def test_the_workstation_in_an_inventory_is_no_mistake():
     hosts = {"localhost": {"ansible_connection": "local"}, **{name: {} for name in HOST_NAMES}}
-    assert Case("", "", [pool_manifest()], hosts=hosts).judge() == reasons.ValidationResult()
+    assert plain_case([pool_manifest()], hosts=hosts).validate() == reasons.ValidationResult()
 
 
 def test_a_refused_cluster_hides_no_mistake_of_a_resource():
-    case = Case(
-        "",
-        "",
+    case = plain_case(
         [
             cluster_manifest(mon={"count": 5}),
             with_annotations(store_manifest(port=80), virtual_address=ADDRESS),
         ],
     )
-    assert [why.code for why in case.judge().mistakes] == ["MonPlacement", "VirtualAddressRefused"]
+    assert [reason.code for reason in case.validate().mistakes] == [
+        "MonPlacement",
+        "VirtualAddressRefused",
+    ]
 
 
 @pytest.mark.parametrize("pods", [False, True])
@@ -672,10 +687,10 @@ def test_a_refused_cluster_hides_no_mistake_of_a_resource():
     "row", [row for row in ROWS if row.kind != "CephCluster"], ids=lambda row: row.kind
 )
 def test_what_the_laws_have_run_on_real_clusters_has_no_mistake(row, pods):
-    case = Case("", "", [*row.needs, row.manifest, *row.served_by], pods=pods)
-    assert case.judge(with_inventory=False).mistakes == ()
+    case = plain_case([*row.needs, row.manifest, *row.served_by], pods=pods)
+    assert case.validate(with_inventory=False).mistakes == ()
 
 
 def test_a_mistyped_variable_is_a_warning():
     case = Case("VariableMistyped", WARNING, [], {name: {"ceph_lables": {}} for name in HOST_NAMES})
-    assert [warning.code for warning in case.judge().warnings] == [case.code]
+    assert [warning.code for warning in case.validate().warnings] == [case.code]

@@ -14,10 +14,10 @@ REASON = (
     "false instead of nothing: OSDs that Ceph 19.2.0 to 19.2.3 makes with it can lose data of "
     "erasure-coded pools"
 )
-WORDS = (SUBJECT, REASON)
+FEATURE_OFF_CHANGE = (SUBJECT, REASON)
 
 
-def facts_with_version(version, mons="", config=(), disks=("sdx",)):
+def facts_with_version(version, mon_version="", config=(), disks=("sdx",)):
     """Return facts with Ceph `version` installed and blank `disks`. The mons may run another."""
     cluster_facts = facts.healthy_cluster()
     hosts = {
@@ -28,7 +28,7 @@ def facts_with_version(version, mons="", config=(), disks=("sdx",)):
         )
         for name, host in cluster_facts.hosts.items()
     }
-    versions = {"mon": {f"ceph version {mons or version} (0123abcd) x (stable)": 3}}
+    versions = {"mon": {f"ceph version {mon_version or version} (0123abcd) x (stable)": 3}}
     cluster = replace(cluster_facts.cluster, versions=versions, config=config)
     return replace(cluster_facts, hosts=hosts, cluster=cluster)
 
@@ -36,17 +36,19 @@ def facts_with_version(version, mons="", config=(), disks=("sdx",)):
 def option_changes(cluster_facts, **spec):
     """Return (subject, reason) for each planned change of an option, given these facts."""
     steps = plan_for(facts.make_spec(**spec), cluster_facts).steps
-    return [
-        (change.subject, change.reason)
-        for step in steps
-        if isinstance(step, ConfigStep)
-        for change in step.changes
-    ]
+    config_steps = [step for step in steps if isinstance(step, ConfigStep)]
+    return [(change.subject, change.reason) for step in config_steps for change in step.changes]
 
 
 @pytest.mark.parametrize(
     ("version", "expected"),
-    [("18.2.7", []), ("19.2.0", [WORDS]), ("19.2.3", [WORDS]), ("19.2.4", []), ("20.2.4", [])],
+    [
+        ("18.2.7", []),
+        ("19.2.0", [FEATURE_OFF_CHANGE]),
+        ("19.2.3", [FEATURE_OFF_CHANGE]),
+        ("19.2.4", []),
+        ("20.2.4", []),
+    ],
 )
 def test_the_option_is_off_before_a_faulty_release_creates_an_osd(version, expected):
     assert option_changes(facts_with_version(version)) == expected
@@ -54,7 +56,7 @@ def test_the_option_is_off_before_a_faulty_release_creates_an_osd(version, expec
 
 def test_nothing_is_set_if_no_osd_is_created_or_the_mons_do_not_know_the_option():
     assert option_changes(facts_with_version("19.2.3", disks=())) == []
-    assert option_changes(facts_with_version("19.2.3", mons="18.2.7")) == []
+    assert option_changes(facts_with_version("19.2.3", mon_version="18.2.7")) == []
 
 
 def test_a_value_that_somebody_has_set_is_kept():

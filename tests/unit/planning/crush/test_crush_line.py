@@ -19,13 +19,15 @@ from tests.fakes.osds import USE_ALL_DEVICES
 FULL_HOSTNAME = "ceph-1.example.test"
 CUSTOM_LOCATION = "root=default rack=r1 host=ceph-1"
 HOOK = {"crush_location_hook": "/usr/local/bin/place"}
-SHORT = "root=default host=ceph-1"
+SHORT_NAME_LOCATION = "root=default host=ceph-1"
 
 
-def wanted_crush_location(osds, *, conf=None, config=(), name=FULL_HOSTNAME, **said):
+def wanted_crush_location(
+    bucket_by_osd, *, conf=None, config=(), name=FULL_HOSTNAME, **host_fields
+):
     """Return the desired `crush_location` of a host, or "" if ceph.conf stays as it is."""
-    host = crush.host_with_osds(name, osds, conf=conf, **said)
-    cluster_facts = crush.facts_with_crush_map(host, places={name: osds}, config=config)
+    host = crush.host_with_osds(name, bucket_by_osd, conf=conf, **host_fields)
+    cluster_facts = crush.facts_with_crush_map(host, places={name: bucket_by_osd}, config=config)
     return crush_line.desired_location(facts.make_spec(), Buckets(facts=cluster_facts), host)
 
 
@@ -41,15 +43,18 @@ def test_osds_stay_in_the_bucket_that_ceph_has_named():
         wanted_crush_location(
             {0: "ceph-1"}, conf=sections_with_location("root=default host=ceph-1-example-test")
         )
-        == SHORT
+        == SHORT_NAME_LOCATION
     )
 
 
 def test_our_own_cluster_with_whole_names_is_not_changed():
-    own = "root=default host=ceph-1-example-test"
+    full_name_location = "root=default host=ceph-1-example-test"
 
     assert (
-        wanted_crush_location({0: "ceph-1-example-test"}, conf=sections_with_location(own)) == own
+        wanted_crush_location(
+            {0: "ceph-1-example-test"}, conf=sections_with_location(full_name_location)
+        )
+        == full_name_location
     )
 
 
@@ -131,7 +136,7 @@ def test_an_initial_weight_has_a_place_even_if_no_line_is_written():
     blank = replace(host, devices=(*host.devices, facts.disk("sdx")))
     cluster_facts = crush.facts_with_crush_map(blank, places={"ceph-1": {0: "ceph-1"}})
 
-    for weight, place in (("0", SHORT), ("", "")):
+    for weight, place in (("0", SHORT_NAME_LOCATION), ("", "")):
         storage = {**USE_ALL_DEVICES, "config": {"initialWeight": weight}}
         (step,) = osds.plan_osds(facts.planner_context(cluster_facts, storage=storage)).steps
         assert [
@@ -160,25 +165,27 @@ def test_osds_that_will_move_at_their_start_are_named():
     )
 
     assert moving_osd_notices(places) == [("OsdMovesAtStart", text)]
-    assert moving_osd_notices(places, osd={"crush_location": SHORT}) == [("OsdMovesAtStart", text)]
+    assert moving_osd_notices(places, osd={"crush_location": SHORT_NAME_LOCATION}) == [
+        ("OsdMovesAtStart", text)
+    ]
 
 
 def test_the_data_of_a_disk_moves_with_it_to_another_host():
-    here, there = (
-        crush.host_with_osds("store-b", {1: "store-b"}),
-        crush.host_with_osds("store-a", {0: "store-a"}),
+    new_host = crush.host_with_osds("store-b", {1: "store-b"})
+    old_host = crush.host_with_osds("store-a", {0: "store-a"})
+    host_with_moved_disk = replace(
+        new_host, devices=(*new_host.devices, facts.osd_disk("sdx", osd_id=2))
     )
-    carried = replace(here, devices=(*here.devices, facts.osd_disk("sdx", osd_id=2)))
     places = {"store-a": {0: "store-a", 2: "store-a"}, "store-b": {1: "store-b"}}
     cluster_facts = crush.facts_with_crush_map(
-        there, carried, places=places, df={"total_used_raw_bytes": 3 * 1024**3}
+        old_host, host_with_moved_disk, places=places, df={"total_used_raw_bytes": 3 * 1024**3}
     )
     down = tuple(replace(osd, up=osd.id != 2) for osd in cluster_facts.cluster.osds)
     facts_with_osd_down = replace(cluster_facts, cluster=replace(cluster_facts.cluster, osds=down))
 
     (step,) = osds.plan_osds(facts.planner_context(facts_with_osd_down)).steps
 
-    (reason,) = (change.reason for change in step.changes if change.subject == "osd.2")
+    (reason,) = [change.reason for change in step.changes if change.subject == "osd.2"]
     assert reason == (
         "its disk is here and no unit starts it; in the CRUSH map it goes from host store-a to "
         "store-b"
@@ -186,11 +193,12 @@ def test_the_data_of_a_disk_moves_with_it_to_another_host():
 
 
 def test_osds_that_keep_their_place_are_not_mentioned():
-    places, own = {0: "ceph-1", 1: "ssd-1"}, {"crush_location": "root=default host=ssd-1"}
+    places = {0: "ceph-1", 1: "ssd-1"}
+    osd_section = {"crush_location": "root=default host=ssd-1"}
 
     assert moving_osd_notices({0: "ceph-1"}) == []
     assert moving_osd_notices(places, osd=HOOK) == []
-    assert moving_osd_notices(places, **{"osd.1": own}) == []
+    assert moving_osd_notices(places, **{"osd.1": osd_section}) == []
     assert moving_osd_notices(places, osd={"osd_crush_update_on_start": "false"}) == []
 
 
@@ -209,4 +217,4 @@ def test_a_taken_over_host_with_a_full_name_keeps_its_place():
         "its crush_location is root=default host=ceph-1-example-test, and should be "
         "root=default host=ceph-1"
     )
-    assert [osd_host.crush_location for osd_host in step.hosts] == [SHORT]
+    assert [osd_host.crush_location for osd_host in step.hosts] == [SHORT_NAME_LOCATION]

@@ -1,8 +1,8 @@
 """Test how hosts are matched to CRUSH buckets, whatever their inventory names are.
 
 `places` gives the CRUSH host bucket of each OSD, as `{host: {OSD id: bucket}}`.
-`Buckets.bucket_name` returns the bucket that a host has or will get, and `Buckets.places` those
-that hold its OSDs.
+`Buckets.bucket_name` returns the bucket that a host has or will get, and
+`Buckets.buckets_with_osds` those that hold its OSDs.
 """
 
 from dataclasses import replace
@@ -11,10 +11,12 @@ from orchestrator.planning.crush.crush_names import Buckets
 from tests.fakes import crush, facts
 
 
-def buckets_in_map(places, *, running=True, more=(), **view):
-    """Return the bucket of each host that is in the CRUSH map. `more` has additional hosts."""
+def buckets_in_map(places, *, running=True, extra_hosts=(), **ceph_fields):
+    """Return the bucket of each host that is in the CRUSH map."""
     hosts = [crush.host_with_osds(name, osds, running=running) for name, osds in places.items()]
-    cluster_facts = crush.facts_with_crush_map(*hosts, *more, places=places, up=running, **view)
+    cluster_facts = crush.facts_with_crush_map(
+        *hosts, *extra_hosts, places=places, up=running, **ceph_fields
+    )
     return dict(Buckets(facts=cluster_facts).bucket_by_host)
 
 
@@ -34,35 +36,42 @@ def test_buckets_with_whole_names_stay_with_their_hosts():
 
 def test_a_bucket_with_an_unrelated_name_is_found_by_its_osds():
     places = {"ceph-1": {0: "hall-7-left"}}
-    empty = {"hall-7-left": {"root": "default"}, "ceph-1": {"root": "default"}}
+    empty_buckets = {"hall-7-left": {"root": "default"}, "ceph-1": {"root": "default"}}
 
     assert buckets_in_map(places) == {"ceph-1": "hall-7-left"}
-    assert buckets_in_map(places, running=False, crush_hosts=empty) == {"ceph-1": "hall-7-left"}
+    assert buckets_in_map(places, running=False, crush_hosts=empty_buckets) == {
+        "ceph-1": "hall-7-left"
+    }
 
 
 def test_a_host_without_osds_has_the_bucket_that_only_fits_its_name():
-    empty = {"store-x": {"root": "default"}}
+    empty_buckets = {"store-x": {"root": "default"}}
     host = facts.host("Store-X.example.test")
 
-    assert buckets_in_map({}, more=(host,), crush_hosts=empty) == {
+    assert buckets_in_map({}, extra_hosts=(host,), crush_hosts=empty_buckets) == {
         "Store-X.example.test": "store-x"
     }
-    assert buckets_in_map({}, more=(host, facts.host("store-x.dc2")), crush_hosts=empty) == {}
+    assert (
+        buckets_in_map({}, extra_hosts=(host, facts.host("store-x.dc2")), crush_hosts=empty_buckets)
+        == {}
+    )
 
 
 def test_a_disk_from_another_host_does_not_bring_its_bucket():
-    there, here = (
-        crush.host_with_osds("store-a", {}),
-        crush.host_with_osds("store-b", {0: "store-a"}, running=False),
-    )
+    old_host = crush.host_with_osds("store-a", {})
+    new_host = crush.host_with_osds("store-b", {0: "store-a"}, running=False)
     places = {"store-b": {0: "store-a"}}
 
-    both = Buckets(facts=crush.facts_with_crush_map(there, here, places=places, up=False))
-    alone = Buckets(facts=crush.facts_with_crush_map(here, places=places, up=False))
+    with_old_host = Buckets(
+        facts=crush.facts_with_crush_map(old_host, new_host, places=places, up=False)
+    )
+    without_old_host = Buckets(facts=crush.facts_with_crush_map(new_host, places=places, up=False))
 
-    assert both.bucket_by_host == {"store-a": "store-a"}
-    assert both.buckets_with_osds(here) == frozenset()
-    assert alone.bucket_by_host == {"store-b": "store-a"}, "the machine was replaced: nothing moves"
+    assert with_old_host.bucket_by_host == {"store-a": "store-a"}
+    assert with_old_host.buckets_with_osds(new_host) == frozenset()
+    assert without_old_host.bucket_by_host == {"store-b": "store-a"}, (
+        "the machine was replaced: nothing moves"
+    )
 
 
 def test_a_new_host_gets_a_name_of_the_same_kind_as_the_others():
@@ -78,10 +87,8 @@ def test_a_new_host_gets_a_name_of_the_same_kind_as_the_others():
 
 
 def test_new_hosts_with_the_same_short_name_get_their_whole_names():
-    host, new = (
-        crush.host_with_osds("b.dc1", {0: "b"}),
-        [facts.host(f"a.dc{number}") for number in (1, 2)],
-    )
+    host = crush.host_with_osds("b.dc1", {0: "b"})
+    new = [facts.host("a.dc1"), facts.host("a.dc2")]
     buckets = Buckets(facts=crush.facts_with_crush_map(host, *new, places={"b.dc1": {0: "b"}}))
 
     assert [buckets.bucket_name(new_host) for new_host in new] == ["a-dc1", "a-dc2"]
@@ -92,10 +99,8 @@ def test_a_node_keeps_its_own_bucket_beside_those_of_osds_on_claims():
     node = crush.host_with_osds("node-1.example.test", {0: "set1-data-0"}, pods=True)
     buckets = Buckets(facts=crush.facts_with_crush_map(node, places={"node-1": {0: "set1-data-0"}}))
 
-    assert (buckets.bucket_name(node), buckets.hosts_sharing_a_bucket) == (
-        "node-1-example-test",
-        {},
-    )
+    assert buckets.bucket_name(node) == "node-1-example-test"
+    assert buckets.hosts_sharing_a_bucket == {}
 
 
 def shared_bucket_messages(*hosts, places=None):
@@ -116,10 +121,12 @@ def test_if_two_names_become_one_the_later_host_is_refused():
 
 
 def test_a_host_in_the_map_keeps_its_name_even_if_it_comes_later():
-    there = crush.host_with_osds("store-a", {0: "store-a"})
+    mapped_host = crush.host_with_osds("store-a", {0: "store-a"})
 
     assert list(
-        shared_bucket_messages(facts.host("store.a"), there, places={"store-a": {0: "store-a"}})
+        shared_bucket_messages(
+            facts.host("store.a"), mapped_host, places={"store-a": {0: "store-a"}}
+        )
     ) == ["store.a"]
 
 

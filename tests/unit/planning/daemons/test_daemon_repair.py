@@ -22,7 +22,7 @@ from orchestrator.planning.identity import identity
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
-FILE = "/etc/ceph/ceph.conf"
+CEPH_CONF_PATH = "/etc/ceph/ceph.conf"
 CONF = Conf(present=True, fsid=facts.OUR_FSID, mon_host=facts.MON_HOST)
 
 
@@ -51,7 +51,7 @@ def test_a_mon_that_cannot_start_is_in_no_step_even_if_ceph_conf_is_outdated():
 
 
 @pytest.mark.parametrize(
-    ("values", "action", "reason", "restarts"),
+    ("daemon_fields", "action", "reason", "restarts"),
     [
         ({"active": "inactive"}, "start", "ceph-mon@a is inactive", False),
         ({"active": "failed"}, "start", "ceph-mon@a is failed", False),
@@ -78,8 +78,8 @@ def test_a_mon_that_cannot_start_is_in_no_step_even_if_ceph_conf_is_outdated():
         ),
     ],
 )
-def test_the_fault_is_named(values, action, reason, restarts):
-    repair = repair_for(facts.mon("a", **{"record": "r", **values}))
+def test_the_fault_is_named(daemon_fields, action, reason, restarts):
+    repair = repair_for(facts.mon("a", **{"record": "r", **daemon_fields}))
 
     assert (repair.change.action, repair.change.subject, repair.change.reason) == (
         action,
@@ -132,48 +132,52 @@ def test_the_file_that_mons_of_a_host_share_has_one_line():
     """The plan lists the repair of ceph.conf once, although two mons on the host use it."""
     healthy = facts.healthy_cluster()
     host_a, host_b = healthy.hosts["store-a"], healthy.hosts["store-b"]
-    own = {"addresses": (*host_a.addresses, *host_b.addresses), "conf": Conf()}
-    host_with_two_mons = replace(host_a, daemons=(*host_a.daemons, facts.mon("b")), **own)
+    host_fields = {"addresses": (*host_a.addresses, *host_b.addresses), "conf": Conf()}
+    host_with_two_mons = replace(host_a, daemons=(*host_a.daemons, facts.mon("b")), **host_fields)
     others = tuple(daemon for daemon in host_b.daemons if daemon.type is not DaemonType.MON)
     cluster_facts = facts.with_changes(
         healthy, host_with_two_mons, replace(host_b, addresses=("192.0.2.9/24",), daemons=others)
     )
-    wanted = facts.make_spec(mon={"count": 3, "allowMultiplePerNode": True}, mgr={"count": 2})
+    spec = facts.make_spec(mon={"count": 3, "allowMultiplePerNode": True}, mgr={"count": 2})
 
-    (step,) = plan_for(wanted, cluster_facts).steps
+    (step,) = plan_for(spec, cluster_facts).steps
 
-    assert [(change.subject, change.host) for change in step.changes] == [(FILE, "store-a")]
+    assert [(change.subject, change.host) for change in step.changes] == [
+        (CEPH_CONF_PATH, "store-a")
+    ]
     assert [target.id for target in step.targets] == ["a", "b"]  # each has options of its own in it
 
 
 def test_the_file_that_mgrs_of_a_host_share_has_one_line():
     """The plan lists the repair of ceph.conf once, although two mgrs on the host use it."""
     host = facts.host("store-d", daemons=(facts.mgr("c"), facts.mgr("d")))
-    wanted = facts.make_spec(mgr={"count": 4, "allowMultiplePerNode": True})
+    spec = facts.make_spec(mgr={"count": 4, "allowMultiplePerNode": True})
 
-    plan = plan_for(wanted, facts.with_changes(facts.healthy_cluster(), host))
+    plan = plan_for(spec, facts.with_changes(facts.healthy_cluster(), host))
 
-    assert [change.host for change in plan.changes if change.subject == FILE] == ["store-d"]
+    assert [change.host for change in plan.changes if change.subject == CEPH_CONF_PATH] == [
+        "store-d"
+    ]
 
 
 def test_one_line_has_all_reasons_and_other_lines_stay_as_they_are():
     def change(subject, reason, host="store-a"):
         return Change(action=Action.REPAIR, subject=subject, host=host, reason=reason)
 
-    given = [
-        change(FILE, "no mons"),
+    changes = [
+        change(CEPH_CONF_PATH, "no mons"),
         change("mon.a", "x"),
-        change(FILE, "no mons"),
-        change(FILE, "no place"),
+        change(CEPH_CONF_PATH, "no mons"),
+        change(CEPH_CONF_PATH, "no place"),
         change("mon.a", "x"),
-        change(FILE, "no mons", "store-b"),
+        change(CEPH_CONF_PATH, "no mons", "store-b"),
     ]
 
-    assert list(merge_ceph_conf_changes(given)) == [
-        change(FILE, "no mons; no place"),
+    assert list(merge_ceph_conf_changes(changes)) == [
+        change(CEPH_CONF_PATH, "no mons; no place"),
         change("mon.a", "x"),
         change("mon.a", "x"),
-        change(FILE, "no mons", "store-b"),
+        change(CEPH_CONF_PATH, "no mons", "store-b"),
     ]
 
 
@@ -193,7 +197,7 @@ LOCATION = "root=default host=store-a zone=z"
 
 
 @pytest.mark.parametrize(
-    ("found", "reason"),
+    ("current_location", "reason"),
     [
         ("", f"its crush_location is missing, and should be {LOCATION}"),
         (
@@ -205,12 +209,14 @@ LOCATION = "root=default host=store-a zone=z"
     ],
     ids=["missing", "other", "same", "not-told"],
 )
-def test_the_crush_location_is_checked_even_if_a_mon_has_repaired_ceph_conf(found, reason):
+def test_the_crush_location_is_checked_even_if_a_mon_has_repaired_ceph_conf(
+    current_location, reason
+):
     daemon = facts.daemon(DaemonType.OSD, "0", record="r")
-    conf = replace(CONF, crush_location=found)
+    conf = replace(CONF, crush_location=current_location)
     host = facts.host("store-a", conf=conf, daemons=(facts.mon("a", record="r"), daemon))
 
-    need = needed_repair(
+    repair = needed_repair(
         host,
         daemon,
         Directive(),
@@ -220,12 +226,15 @@ def test_the_crush_location_is_checked_even_if_a_mon_has_repaired_ceph_conf(foun
         location=LOCATION,
     )
 
-    assert (need and need.change.reason) == reason
-    assert need is None or (need.conf_only, need.restarts) == (True, False)
+    if reason is None:
+        assert repair is None
+    else:
+        assert repair.change.reason == reason
+        assert (repair.conf_only, repair.restarts) == (True, False)
 
 
-BOTH_1 = {("v2", "192.0.2.1", 3300), ("v1", "192.0.2.1", 6789)}
-BOTH_6 = {("v2", "2001:db8::1", 3300), ("v1", "2001:db8::1", 6789)}
+IPV4_ENDPOINTS = {("v2", "192.0.2.1", 3300), ("v1", "192.0.2.1", 6789)}
+IPV6_ENDPOINTS = {("v2", "2001:db8::1", 3300), ("v1", "2001:db8::1", 6789)}
 
 
 @pytest.mark.parametrize(
@@ -233,15 +242,15 @@ BOTH_6 = {("v2", "2001:db8::1", 3300), ("v1", "2001:db8::1", 6789)}
     [
         (
             "[v2:192.0.2.1:3300,v1:192.0.2.1:6789],[v2:192.0.2.2:3300]",
-            BOTH_1 | {("v2", "192.0.2.2", 3300)},
+            IPV4_ENDPOINTS | {("v2", "192.0.2.2", 3300)},
         ),
-        ("[v2:[2001:db8::1]:3300,v1:[2001:db8::1]:6789]", BOTH_6),
-        ("v2:192.0.2.1:3300,v1:192.0.2.1:6789", BOTH_1),
+        ("[v2:[2001:db8::1]:3300,v1:[2001:db8::1]:6789]", IPV6_ENDPOINTS),
+        ("v2:192.0.2.1:3300,v1:192.0.2.1:6789", IPV4_ENDPOINTS),
         ("192.0.2.1:6789, 192.0.2.2:3300", {("v1", "192.0.2.1", 6789), ("v2", "192.0.2.2", 3300)}),
         ("[2001:db8::1]:6790", {("v1", "2001:db8::1", 6790)}),
-        ("192.0.2.1", BOTH_1),
-        ("192.0.2.1 2001:db8::1", BOTH_1 | BOTH_6),
-        ("192.0.2.1,[2001:db8::1]", BOTH_1 | BOTH_6),
+        ("192.0.2.1", IPV4_ENDPOINTS),
+        ("192.0.2.1 2001:db8::1", IPV4_ENDPOINTS | IPV6_ENDPOINTS),
+        ("192.0.2.1,[2001:db8::1]", IPV4_ENDPOINTS | IPV6_ENDPOINTS),
         ("", set()),
     ],
 )
@@ -254,10 +263,12 @@ def test_a_ceph_conf_with_the_old_messenger_is_outdated_if_mons_only_use_the_new
     mons = tuple(replace(mon, ports=Ports(v1=0)) for mon in facts.MONS)
     host = facts.host("store-a", conf=CONF, daemons=(daemon,))
 
-    need = needed_repair(host, daemon, Directive(), record="r", fsid=facts.OUR_FSID, mons=mons)
+    repair = needed_repair(host, daemon, Directive(), record="r", fsid=facts.OUR_FSID, mons=mons)
 
-    assert need is not None
-    assert need.change.reason == ("it has other ports for the mons 192.0.2.1, 192.0.2.2, 192.0.2.3")
+    assert repair is not None
+    assert repair.change.reason == (
+        "it has other ports for the mons 192.0.2.1, 192.0.2.2, 192.0.2.3"
+    )
 
 
 def test_pods_lose_secrets_and_not_files():

@@ -18,35 +18,35 @@ from tests.fakes.stores import make_world
 
 def test_a_mgr_that_ceph_does_not_list_yet_is_awaited() -> None:
     machines = simulated_hosts(hosts=3, disks=0)
-    the_world = make_world(make_ceph_cluster(mgr={"count": 2}), machines)
+    world = make_world(make_ceph_cluster(mgr={"count": 2}), machines)
     machines.unlisted_mgrs = {"b"}
     # Reconcile several times, so that the cluster is created and only the wait remains.
     for _ in range(3):
-        result = reconcile(the_world.specs.cluster.key, the_world)  # type: ignore[attr-defined]
+        result = reconcile(world.specs.cluster.key, world)  # type: ignore[attr-defined]
     assert [(reason.code, reason.transient) for reason in result.plan.blocked] == [
         ("MgrStarting", True)
     ]
     assert "mgr.b on store-2" in result.plan.blocked[0].message
     machines.unlisted_mgrs = set()
-    the_world.cache.facts.clear()
-    result = reconcile(the_world.specs.cluster.key, the_world)  # type: ignore[attr-defined]
+    world.cache.facts.clear()
+    result = reconcile(world.specs.cluster.key, world)  # type: ignore[attr-defined]
     assert plan_for(make_ceph_cluster(mgr={"count": 2}).spec, result.facts).converged  # type: ignore[arg-type]
 
 
 def with_an_osd_that_boots() -> tuple[Machines, World, ClusterKey]:
     """Build a converged cluster in which osd.1 is starting again."""
     machines = simulated_hosts(hosts=2, disks=1)
-    the_world = make_world(make_ceph_cluster(mon={"count": 1}), machines)
-    key = the_world.specs.cluster.key  # type: ignore[attr-defined]
-    converge(key, the_world, WaitLimit(seconds=0, sleep=lambda _seconds: None))
+    world = make_world(make_ceph_cluster(mon={"count": 1}), machines)
+    key = world.specs.cluster.key  # type: ignore[attr-defined]
+    converge(key, world, WaitLimit(seconds=0, sleep=lambda _seconds: None))
     machines.osds[1]["up"] = False
-    the_world.cache.facts.clear()
-    return machines, the_world, key
+    world.cache.facts.clear()
+    return machines, world, key
 
 
 def test_an_osd_that_is_starting_is_awaited() -> None:
-    _, the_world, key = with_an_osd_that_boots()
-    result = reconcile(key, the_world)
+    _, world, key = with_an_osd_that_boots()
+    result = reconcile(key, world)
     assert not result.plan.steps
     assert [(reason.code, reason.transient) for reason in result.plan.blocked] == [
         ("OsdStarting", True)
@@ -57,24 +57,22 @@ def test_an_osd_that_is_starting_is_awaited() -> None:
 
 
 def test_a_run_ends_when_the_osd_is_up() -> None:
-    machines, the_world, key = with_an_osd_that_boots()
+    machines, world, key = with_an_osd_that_boots()
 
     def boot(_seconds: float) -> None:
         machines.osds[1]["up"] = True
 
-    result = converge(key, the_world, WaitLimit(seconds=10, sleep=boot))
+    result = converge(key, world, WaitLimit(seconds=10, sleep=boot))
     assert result.plan.converged
 
 
 def test_an_osd_in_maintenance_is_not_said_to_start() -> None:
-    _, the_world, key = with_an_osd_that_boots()
-    facts = reconcile(key, the_world).facts
-    hosts = {
-        name: replace(
-            host, daemons=tuple(replace(daemon, left_alone=True) for daemon in host.daemons)
-        )
-        for name, host in facts.hosts.items()
-    }
+    _, world, key = with_an_osd_that_boots()
+    facts = reconcile(key, world).facts
+    hosts = {}
+    for name, host in facts.hosts.items():
+        daemons = tuple(replace(daemon, left_alone=True) for daemon in host.daemons)
+        hosts[name] = replace(host, daemons=daemons)
     plan = plan_for(make_ceph_cluster(mon={"count": 1}).spec, replace(facts, hosts=hosts))
-    (reason,) = (reason for reason in plan.blocked if reason.code == "OsdStarting")
+    (reason,) = [reason for reason in plan.blocked if reason.code == "OsdStarting"]
     assert reason.message.startswith("left alone, because it has the label")

@@ -1,7 +1,6 @@
 """Test what the plan does with a host that is in maintenance or drained.
 
-The cluster has three hosts. The host under test is store-c, with mon.c and osd.2. A parameter
-`found` has facts.
+The cluster has three hosts. The host under test is store-c, with mon.c and osd.2.
 """
 
 from dataclasses import replace
@@ -34,9 +33,9 @@ def four_hosts():
     return facts.with_changes(with_store_c(three_host_facts(), boot_id="first"), spare)
 
 
-def after_command(command, found):
+def after_command(command, cluster_facts):
     """Return the facts as they are after this host command was given for store-c."""
-    return command(found, "store-c").predict_facts(found)
+    return command(cluster_facts, "store-c").predict_facts(cluster_facts)
 
 
 def switched_off(cluster_facts):
@@ -104,7 +103,7 @@ def test_a_lost_host_does_not_take_its_group_away():
 
 
 @pytest.mark.parametrize(
-    ("standby_host", "listed", "removed"),
+    ("standby_host", "standby_count", "removed"),
     [
         ("store-d", 1, ["remove mds.f-a"]),
         ("store-d", 0, []),
@@ -112,11 +111,11 @@ def test_a_lost_host_does_not_take_its_group_away():
         (None, 1, []),
     ],
 )
-def test_an_active_mds_leaves_last_and_only_with_a_standby(standby_host, listed, removed):
+def test_an_active_mds_leaves_last_and_only_with_a_standby(standby_host, standby_count, removed):
     cluster_facts = with_ceph_state(
         with_store_c(four_hosts(), daemons=(facts.mon("c"), facts.daemon(DaemonType.MDS, "f-a"))),
         filesystems=(Filesystem(name="f", ranks=1, active=("f-a",)),),
-        status={"fsmap": {"up:standby": listed}},
+        status={"fsmap": {"up:standby": standby_count}},
     )
     if host := cluster_facts.hosts.get(standby_host):
         standby = facts.daemon(DaemonType.MDS, "f-b")
@@ -176,15 +175,16 @@ def with_daemon(kind, **values):
     return facts.with_daemon_fields(cluster_facts, "store-a", kind, **values)
 
 
-UNKNOWN = [
-    {"intents": None, "errors": ("no answer",)},
-    {"intents": {"host/store-c": {"host": "store-c", "goal": "of a newer release"}}},
-]
+REQUESTS_NOT_ANSWERED = {"intents": None, "errors": ("no answer",)}
+REQUEST_NOT_UNDERSTOOD = {
+    "intents": {"host/store-c": {"host": "store-c", "goal": "of a newer release"}}
+}
+UNREADABLE_REQUESTS = [REQUESTS_NOT_ANSWERED, REQUEST_NOT_UNDERSTOOD]
 
 
-@pytest.mark.parametrize("unknown", UNKNOWN)
+@pytest.mark.parametrize("ceph_fields", UNREADABLE_REQUESTS)
 @pytest.mark.parametrize(
-    ("cluster_facts", "held"),
+    ("cluster_facts", "postponed_change"),
     [
         (switched_off(four_hosts()), "create mon.d"),
         (with_daemon(DaemonType.MON, record="old"), "update mon.a"),
@@ -198,18 +198,23 @@ UNKNOWN = [
         ),
     ],
 )
-def test_unknown_requests_hold_what_a_request_could_forbid(unknown, cluster_facts, held):
-    """While stored requests cannot be read, the change `held` waits: one might forbid it."""
-    assert any(change.startswith(held) for change in planned_changes(cluster_facts))
-    assert planned_changes(with_ceph_state(cluster_facts, **unknown)) == []
+def test_unknown_requests_hold_what_a_request_could_forbid(
+    ceph_fields, cluster_facts, postponed_change
+):
+    """While stored requests cannot be read, the change waits, because one might forbid it."""
+    assert any(change.startswith(postponed_change) for change in planned_changes(cluster_facts))
+    assert planned_changes(with_ceph_state(cluster_facts, **ceph_fields)) == []
     assert (
-        make_plan(with_ceph_state(cluster_facts, **unknown)).blocked[0].code == "RequestUnreadable"
+        make_plan(with_ceph_state(cluster_facts, **ceph_fields)).blocked[0].code
+        == "RequestUnreadable"
     )
 
 
 def test_a_stopped_daemon_is_started_although_a_request_is_not_understood():
     cluster_facts = with_daemon(DaemonType.OSD, active="inactive")
-    assert planned_changes(with_ceph_state(cluster_facts, **UNKNOWN[1])) == ["start osd.0"]
+    assert planned_changes(with_ceph_state(cluster_facts, **REQUEST_NOT_UNDERSTOOD)) == [
+        "start osd.0"
+    ]
 
 
 @pytest.mark.parametrize(("not_serving", "leaves"), [("", True), ("it hangs", False)])

@@ -28,16 +28,18 @@ from tests.fakes.retirement import (
 )
 
 
-def first_step_tasks(found):
+def first_step_tasks(cluster_facts):
     """Return the tasks that the plan's first step gives to the role `retirement`."""
-    return make_plan(found).first.roles["retirement"]["retirement_orders"]
+    return make_plan(cluster_facts).first.roles["retirement"]["retirement_orders"]
 
 
-@pytest.mark.parametrize(("goal", "more"), [("remove", {"weight": 0}), ("replace", {})])
-def test_it_goes_out_first(goal, more):
+@pytest.mark.parametrize(
+    ("goal", "extra_task_fields"), [("remove", {"weight": 0}), ("replace", {})]
+)
+def test_it_goes_out_first(goal, extra_task_fields):
     assert planned_changes(with_osd2_request(goal)) == ["set osd.2 out"]
     assert first_step_tasks(with_osd2_request(goal)) == [
-        {"key": OSD2_REQUEST_KEY, "action": "out", **more}
+        {"key": OSD2_REQUEST_KEY, "action": "out", **extra_task_fields}
     ]
 
 
@@ -101,7 +103,7 @@ def test_an_osd_that_stops_while_it_drains_is_started_until_it_is_empty():
 
 
 @pytest.mark.parametrize(
-    "found",
+    "cluster_facts",
     [
         with_osd2_request("remove", with_osd2_stopped(three_host_facts())),
         with_osd2_request("remove", force=True),
@@ -115,12 +117,16 @@ def test_an_osd_that_stops_while_it_drains_is_started_until_it_is_empty():
         ("active+recovery_unfound", ["start osd.2"]),
     ],
 )
-def test_an_osd_that_was_given_up_is_started_only_for_unavailable_data(found, state, expected):
+def test_an_osd_that_was_given_up_is_started_only_for_unavailable_data(
+    cluster_facts, state, expected
+):
     """Given up here means that its removal was forced, or requested when it was down already."""
     status = {"pgmap": {"pgs_by_state": [{"state_name": state, "count": 1}]}}
     assert (
         planned_changes(
-            with_ceph_state(with_osd2_stopped(with_osd2_out(found, "not yet")), status=status)
+            with_ceph_state(
+                with_osd2_stopped(with_osd2_out(cluster_facts, "not yet")), status=status
+            )
         )
         == expected
     )
@@ -130,10 +136,8 @@ def test_an_osd_on_a_silent_host_is_destroyed_only_when_it_is_down():
     cluster_facts = facts.with_changes(
         with_osd2_out(with_osd2_request("remove")), facts.unreachable_host("store-c")
     )
-    assert (planned_changes(cluster_facts), "OsdNotStopped" in messages_by_code(cluster_facts)) == (
-        [],
-        True,
-    )
+    assert planned_changes(cluster_facts) == []
+    assert "OsdNotStopped" in messages_by_code(cluster_facts)
     assert planned_changes(with_osd2(cluster_facts, up=False)) == ["destroy osd.2"]
 
 
@@ -145,9 +149,9 @@ def test_a_pod_that_is_ending_is_waited_for():
     cluster_facts = facts.with_changes(
         cluster_facts, replace(cluster_facts.hosts["store-c"], daemons=())
     )
-    (reason,) = (
+    (reason,) = [
         reason for reason in make_plan(cluster_facts).blocked if reason.code == "OsdNotStopped"
-    )
+    ]
     assert (reason.message, reason.transient) == (
         "osd.2 is empty, and its pod has not ended yet",
         True,
@@ -203,10 +207,8 @@ def test_the_unit_of_a_dead_disk_goes_only_after_the_purge():
 
 def test_a_request_that_is_not_understood_is_not_carried_out():
     cluster_facts = with_request_fields(with_osd2_request("remove"), goal="shred")
-    assert (
-        planned_changes(cluster_facts),
-        "RequestUnreadable" in messages_by_code(cluster_facts),
-    ) == ([], True)
+    assert planned_changes(cluster_facts) == []
+    assert "RequestUnreadable" in messages_by_code(cluster_facts)
 
 
 def test_a_disk_that_was_away_is_noted_before_its_wipe():

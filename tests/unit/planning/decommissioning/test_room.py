@@ -14,12 +14,13 @@ from orchestrator.planning.decommissioning import room
 from tests.fakes import facts
 
 PLAIN_RULE = CrushRule(name="plain", root="default", failure_domain="host")
-SSD, HDD = (replace(PLAIN_RULE, name=kind, device_class=kind) for kind in ("ssd", "hdd"))
+SSD_RULE = replace(PLAIN_RULE, name="ssd", device_class="ssd")
+HDD_RULE = replace(PLAIN_RULE, name="hdd", device_class="hdd")
 STRETCH_RULE = CrushRule(
     name="s",
     steps=("take default", "choose firstn 0 type zone", "chooseleaf firstn 2 type host", "emit"),
 )
-HYBRID = CrushRule(
+HYBRID_RULE = CrushRule(
     name="h",
     steps=(
         "take default class ssd",
@@ -54,22 +55,22 @@ def make_ceph_state(*groups, rules=(PLAIN_RULE,), size=3):
 
 
 @pytest.mark.parametrize(
-    ("ceph", "found"),
+    ("ceph", "domain_count"),
     [
-        (make_ceph_state(("abc", "ssd"), ("abcd", "hdd"), rules=(SSD, HDD)), 2),
+        (make_ceph_state(("abc", "ssd"), ("abcd", "hdd"), rules=(SSD_RULE, HDD_RULE)), 2),
         (make_ceph_state(("abc", "hdd"), ("ABC", "hdd")), 2),
         (make_ceph_state(("abdef", "hdd"), rules=(STRETCH_RULE,), size=4), 3),
-        (make_ceph_state(("a", "ssd"), ("def", "hdd"), rules=(HYBRID,)), 0),
+        (make_ceph_state(("a", "ssd"), ("def", "hdd"), rules=(HYBRID_RULE,)), 0),
     ],
 )
-def test_domains_that_the_rule_cannot_reach_do_not_count(ceph, found):
-    """`found` is the number of failure domains that the message reports without osd.0."""
-    assert f"its rule finds {found} among" in room.too_few_domains_message(ceph, {0})
+def test_domains_that_the_rule_cannot_reach_do_not_count(ceph, domain_count):
+    """The message reports how many failure domains are left without osd.0."""
+    assert f"its rule finds {domain_count} among" in room.too_few_domains_message(ceph, {0})
 
 
 def test_only_the_pools_of_the_osd_need_domains():
     assert not room.too_few_domains_message(
-        make_ceph_state(("abcd", "ssd"), ("a", "hdd"), rules=(SSD, HDD)), {0}
+        make_ceph_state(("abcd", "ssd"), ("a", "hdd"), rules=(SSD_RULE, HDD_RULE)), {0}
     )
 
 

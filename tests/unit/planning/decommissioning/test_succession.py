@@ -2,7 +2,7 @@
 
 The cluster has three hosts with one OSD each. osd.2 is on the host store-c. `predict_facts` gives
 the facts after a request was stored. `ADMINS_VOLUME` is a logical volume that an admin made, and
-`GENERATED_VOLUME` one that ceph-volume made. `LABEL` is the label of osd.2's database.
+`GENERATED_VOLUME` one that ceph-volume made.
 """
 
 from dataclasses import replace
@@ -30,29 +30,35 @@ from tests.fakes.retirement import (
     with_store_c,
 )
 
-ADMINS_VOLUME, GENERATED_VOLUME = "/dev/db-vg1/db-lv1", f"/dev/ceph-1/osd-db-{facts.osd_uuid(2)}"
-LABEL = OsdLabel(id=-1, uuid=facts.osd_uuid(2), fsid="")
+ADMINS_VOLUME = "/dev/db-vg1/db-lv1"
+GENERATED_VOLUME = f"/dev/ceph-1/osd-db-{facts.osd_uuid(2)}"
+DATABASE_LABEL = OsdLabel(id=-1, uuid=facts.osd_uuid(2), fsid="")
 
 
 def with_database(path, *, kind="lvm", dead=False):
     """Return a cluster whose osd.2 has its data on sdb, and its database in a part of sdc."""
-    fast = facts.disk("sdc", filesystem="LVM2_member", children=("db",))
+    fast_disk = facts.disk("sdc", filesystem="LVM2_member", children=("db",))
     database = facts.disk(
-        "db", type=kind, parent="sdc", links=(path,), osd=LABEL, filesystem="ceph_bluestore"
+        "db",
+        type=kind,
+        parent="sdc",
+        links=(path,),
+        osd=DATABASE_LABEL,
+        filesystem="ceph_bluestore",
     )
-    others = (fast, database, facts.disk("sdd", filesystem="xfs"))
+    others = (fast_disk, database, facts.disk("sdd", filesystem="xfs"))
     if dead:
         return with_store_c(three_host_facts(), devices=others)
     osd = LvmOsd(id=2, uuid=facts.osd_uuid(2), fsid=facts.OUR_FSID, devices=("/dev/sdb",), db=path)
     return with_store_c(three_host_facts(), devices=(facts.disk("sdb"), *others), osds_lvm=(osd,))
 
 
-def replacement_notes(found, node="store-c", **config):
+def replacement_notes(cluster_facts, node="store-c", **config):
     """Return the notes that validating the replacement of osd.2 adds; `config` is for sdb."""
     nodes = [{"name": node, "devices": [{"name": "sdb", "config": config}]}]
-    proposal = osd_requests.decommission(found, [2], OsdGoal.REPLACE)
+    proposal = osd_requests.decommission(cluster_facts, [2], OsdGoal.REPLACE)
     validated = succession.validate_replacement(
-        facts.make_spec(storage={"nodes": nodes}), found, proposal
+        facts.make_spec(storage={"nodes": nodes}), cluster_facts, proposal
     )
     return "".join(validated.lines[len(proposal.lines) :])
 
@@ -84,32 +90,35 @@ def test_a_partition_and_the_room_of_a_generated_volume_are_used_again():
 
 
 @pytest.mark.parametrize(
-    ("given", "why"),
+    ("arguments", "why"),
     [
         ({"node": "store-a"}, "store-c gets no new OSDs: this host is not in storage.nodes"),
         ({"metadataDevice": "sdd"}, "metadataDevice sdd holds xfs"),
         ({"metadataDevice": "sdc", "databaseSizeMB": "20480"}, "will have 10240 MiB free"),
     ],
 )
-def test_what_no_new_disk_would_mend_is_refused(given, why):
+def test_what_no_new_disk_would_mend_is_refused(arguments, why):
     """The command is refused if no new OSD could be created even after the disk is swapped."""
     with pytest.raises(RefusedError, match=why):
-        replacement_notes(with_database(GENERATED_VOLUME), **given)
+        replacement_notes(with_database(GENERATED_VOLUME), **arguments)
 
 
 def test_a_link_that_the_wipe_deletes_is_not_relied_on():
     """The link lvm-pv-uuid-* disappears with the LVM signature, so another name is needed."""
-    link, lasting = "/dev/disk/by-id/lvm-pv-uuid-a", "/dev/disk/by-partuuid/b"
+    link = "/dev/disk/by-id/lvm-pv-uuid-a"
+    lasting_link = "/dev/disk/by-partuuid/b"
     host = with_database(GENERATED_VOLUME).hosts["store-c"]
-    data, fast, *others = host.devices
-    fast = replace(fast, by_id=link, links=(link, lasting))
-    osd = replace(host.osds_lvm[0], db_devices=(fast.path,))
-    cluster_facts = with_store_c(three_host_facts(), devices=(data, fast, *others), osds_lvm=(osd,))
-    with pytest.raises(RefusedError, match=f"Name {lasting} as metadataDevice"):
+    data, fast_disk, *others = host.devices
+    fast_disk = replace(fast_disk, by_id=link, links=(link, lasting_link))
+    osd = replace(host.osds_lvm[0], db_devices=(fast_disk.path,))
+    cluster_facts = with_store_c(
+        three_host_facts(), devices=(data, fast_disk, *others), osds_lvm=(osd,)
+    )
+    with pytest.raises(RefusedError, match=f"Name {lasting_link} as metadataDevice"):
         replacement_notes(cluster_facts, metadataDevice=link)
     (adopted,) = storage.build_storage(cluster_facts, cluster_facts.cluster)["nodes"][2]["devices"]
-    assert adopted["config"]["metadataDevice"] == lasting
-    assert list(retired_disks.identities([fast])) == ["/dev/sdc"]
+    assert adopted["config"]["metadataDevice"] == lasting_link
+    assert list(retired_disks.identities([fast_disk])) == ["/dev/sdc"]
 
 
 def test_what_can_end_well_gets_a_note():
@@ -122,22 +131,24 @@ def test_what_can_end_well_gets_a_note():
 
 
 @pytest.mark.parametrize(
-    ("content", "told"),
+    ("content", "expected_text"),
     [("crypto_LUKS", "is encrypted and closed"), ("xfs", "holds something else now")],
 )
-def test_the_command_and_the_plan_name_a_partition_that_the_wipe_may_leave(content, told):
+def test_the_command_and_the_plan_name_a_partition_that_the_wipe_may_leave(content, expected_text):
     cluster_facts = with_database("/dev/sdc1", kind="part")
-    data, fast, database, _ = cluster_facts.hosts["store-c"].devices
+    data, fast_disk, database, _ = cluster_facts.hosts["store-c"].devices
     cluster_facts = with_store_c(
-        cluster_facts, devices=(data, fast, replace(database, osd=None, filesystem=content))
+        cluster_facts, devices=(data, fast_disk, replace(database, osd=None, filesystem=content))
     )
-    assert f"/dev/db {told}" in replacement_notes(cluster_facts, metadataDevice="/dev/sdc1")
+    assert f"/dev/db {expected_text}" in replacement_notes(
+        cluster_facts, metadataDevice="/dev/sdc1"
+    )
     cluster_facts = with_osd2_destroyed(
         osd_requests.decommission(cluster_facts, [2], OsdGoal.REPLACE).predict_facts(cluster_facts)
     )
     steps = plan_for(facts.make_spec(**BASE_SPEC), cluster_facts).steps
     reasons = {change.subject: change.reason for step in steps for change in step.changes}
-    assert f"/dev/db {told}" in reasons["database of osd.2"]
+    assert f"/dev/db {expected_text}" in reasons["database of osd.2"]
 
 
 def test_a_disk_is_replaced_during_the_maintenance_of_its_host():
@@ -171,7 +182,8 @@ def test_a_replacement_is_not_done_while_its_new_disk_lacks_the_metadata_device(
 
 def test_a_cancelled_drain_is_not_done_while_its_gentle_move_lasts():
     """A gentle move is a throttled backfill. `due` means that it still has work to do."""
-    proposal, plan = osd_requests.cancel(with_osd2_request("drain"), [2]), Plan()
+    proposal = osd_requests.cancel(with_osd2_request("drain"), [2])
+    plan = Plan()
     assert proposal.is_carried_out(plan, three_host_facts())
     assert not proposal.is_carried_out(
         plan, with_ceph_state(three_host_facts(), move=Move(due=True))

@@ -2,7 +2,7 @@
 
 The cluster's data is deleted only if the user confirms it.
 
-`WORDS` is the part of the spec that confirms the deletion of data. An `AbsentStep` removes daemons;
+An `AbsentStep` removes daemons;
 its `removed_from_monmap` are mons to take out of the monmap, and its `users` Ceph users to delete.
 A `CleanupStep` removes the configuration, and also the data if `destroy` is set. `Conf.ours` says
 how much of ceph.conf we wrote. A daemon's `record` is the hash of the configuration that we last
@@ -28,7 +28,7 @@ from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
 CLEANUP_CONFIRMED = {"confirmation": "yes-really-destroy-data"}
-WORDS = {"cleanupPolicy": CLEANUP_CONFIRMED}
+DESTROY_DATA = {"cleanupPolicy": CLEANUP_CONFIRMED}
 
 
 def healthy_facts():
@@ -44,11 +44,11 @@ def plan_deletion(cluster_facts, **spec):
     return plan_for(facts.make_spec(**spec), cluster_facts, deleting=True)
 
 
-def changes_by_step(found):
-    """Return the changes of the plan `found` as texts, in one list for each step."""
+def changes_by_step(plan):
+    """Return the changes of the plan as texts, in one list for each step."""
     return [
         [f"{change.action} {change.subject} on {change.host}" for change in step.changes]
-        for step in found.steps
+        for step in plan.steps
     ]
 
 
@@ -61,10 +61,10 @@ def without_daemons(cluster_facts):
     return replace(cluster_facts, cluster=None)
 
 
-def without_daemons_and_conf(seen):
+def without_daemons_and_conf(cluster_facts):
     """Return the facts after both the daemons and the configuration were removed."""
-    hosts = (replace(host, conf=Conf()) for host in without_daemons(seen).hosts.values())
-    return replace(facts.with_changes(without_daemons(seen), *hosts), identity=None)
+    hosts = (replace(host, conf=Conf()) for host in without_daemons(cluster_facts).hosts.values())
+    return replace(facts.with_changes(without_daemons(cluster_facts), *hosts), identity=None)
 
 
 def test_mgrs_and_osds_stop_first_then_mons_and_configuration_goes_last():
@@ -89,8 +89,8 @@ def test_mgrs_and_osds_stop_first_then_mons_and_configuration_goes_last():
 def test_a_ceph_conf_of_others_stays_and_the_plan_names_the_lines_that_go():
     cluster_facts = without_daemons(facts.healthy_cluster())
     hosts = [
-        replace(host, conf=replace(host.conf, ours=ours))
-        for host, ours in zip(
+        replace(host, conf=replace(host.conf, ours=written_by_us))
+        for host, written_by_us in zip(
             cluster_facts.hosts.values(), ("all", "lines", "nothing"), strict=True
         )
     ]
@@ -179,25 +179,25 @@ def test_with_confirmation_disks_data_and_keys_are_deleted_last():
 
 
 def test_an_interrupted_deletion_continues():
-    half = facts.with_daemon_fields(
+    partly_deleted = facts.with_daemon_fields(
         healthy_facts(), "store-a", DaemonType.OSD, active="inactive", enabled=False, record=""
     )
 
-    assert "remove osd.0 on store-a" not in changes_by_step(plan_deletion(half))[0]
+    assert "remove osd.0 on store-a" not in changes_by_step(plan_deletion(partly_deleted))[0]
     assert [type(step) for step in plan_deletion(without_daemons(healthy_facts())).steps] == [
         CleanupStep
     ]
 
 
 @pytest.mark.parametrize(
-    "left",
+    "leftover_fields",
     [{"active": "failed"}, {"active": "unknown"}, {"enabled": True}, {"record": "r"}],
     ids=str,
 )
-def test_a_daemon_is_removed_only_when_all_its_parts_are(left):
+def test_a_daemon_is_removed_only_when_all_its_parts_are(leftover_fields):
     """A daemon is still planned for removal while its unit or its config hash is left."""
     cluster_facts = facts.with_daemon_fields(
-        without_daemons_and_conf(healthy_facts()), "store-a", DaemonType.MON, **left
+        without_daemons_and_conf(healthy_facts()), "store-a", DaemonType.MON, **leftover_fields
     )
 
     assert changes_by_step(plan_deletion(cluster_facts)) == [["remove mon.a on store-a"]]
@@ -208,7 +208,7 @@ def test_nothing_is_left_to_do_if_only_data_is_left():
 
 
 def test_the_confirmation_may_come_later():
-    planned = plan_deletion(without_daemons_and_conf(healthy_facts()), **WORDS)
+    planned = plan_deletion(without_daemons_and_conf(healthy_facts()), **DESTROY_DATA)
 
     assert [type(step) for step in planned.steps] == [CleanupStep]
     assert {host.host for host in planned.steps[0].hosts} == {"store-a", "store-b", "store-c"}
@@ -232,19 +232,21 @@ def test_hosts_that_do_not_answer_are_named_and_the_others_are_cleared():
     ).converged
 
 
-def unready_node(**more):
+def unready_node(**host_fields):
     """Return the facts of a Kubernetes node that is not ready."""
-    return replace(facts.unreachable_host("store-c"), pods=True, **more)
+    return replace(facts.unreachable_host("store-c"), pods=True, **host_fields)
 
 
 def test_a_lost_node_only_delays_a_deletion_that_clears_its_disks():
     """A node that is not ready blocks the deletion only if data is to be destroyed."""
     cluster_facts = facts.with_changes(without_daemons_and_conf(healthy_facts()), unready_node())
     assert plan_deletion(cluster_facts).converged
-    assert [reason.host for reason in plan_deletion(cluster_facts, **WORDS).blocked] == ["store-c"]
-    going = plan_deletion(facts.with_changes(healthy_facts(), unready_node()))
-    assert going.blocked == ()
-    assert {change.host for change in going.changes} == {"store-a", "store-b"}
+    assert [reason.host for reason in plan_deletion(cluster_facts, **DESTROY_DATA).blocked] == [
+        "store-c"
+    ]
+    with_daemons_left = plan_deletion(facts.with_changes(healthy_facts(), unready_node()))
+    assert with_daemons_left.blocked == ()
+    assert {change.host for change in with_daemons_left.changes} == {"store-a", "store-b"}
 
 
 def test_a_node_where_a_step_failed_delays_every_deletion():
@@ -257,7 +259,7 @@ def test_a_node_where_a_step_failed_delays_every_deletion():
 def with_foreign_cluster(cluster_facts, name="store-b"):
     """Return the facts with daemons and disks of another cluster added to the host `name`."""
     host = cluster_facts.hosts[name]
-    theirs = (
+    foreign_daemons = (
         facts.daemon(DaemonType.OSD, "7", fsid=facts.FOREIGN_FSID),
         facts.daemon(DaemonType.MON, "x", fsid=facts.FOREIGN_FSID),
     )
@@ -265,14 +267,14 @@ def with_foreign_cluster(cluster_facts, name="store-b"):
         cluster_facts,
         replace(
             host,
-            daemons=(*host.daemons, *theirs),
+            daemons=(*host.daemons, *foreign_daemons),
             devices=(*host.devices, facts.osd_disk("sdc", osd_id=7, fsid=facts.FOREIGN_FSID)),
             osds_lvm=(LvmOsd(id=OsdId(8), uuid="u8", fsid=facts.FOREIGN_FSID, path="/dev/vg/lv"),),
         ),
     )
 
 
-@pytest.mark.parametrize("spec", [{}, WORDS], ids=["kept", "destroyed"])
+@pytest.mark.parametrize("spec", [{}, DESTROY_DATA], ids=["kept", "destroyed"])
 def test_what_belongs_to_another_cluster_is_not_in_the_plan(spec):
     assert (
         plan_deletion(with_foreign_cluster(healthy_facts()), **spec).steps
@@ -284,7 +286,9 @@ def test_a_mgr_belongs_to_the_cluster_in_its_hosts_ceph_conf():
     cluster_facts = healthy_facts()
     host = replace(cluster_facts.hosts["store-b"], conf=Conf(present=True, fsid=facts.FOREIGN_FSID))
 
-    planned = plan_deletion(facts.with_changes(cluster_facts, facts.host("store-d"), host), **WORDS)
+    planned = plan_deletion(
+        facts.with_changes(cluster_facts, facts.host("store-d"), host), **DESTROY_DATA
+    )
 
     assert "mgr.b" not in " ".join(change.subject for change in planned.changes)
     assert "remove /etc/ceph/ceph.conf on store-b" not in changes_by_step(planned)[-1]
@@ -293,18 +297,18 @@ def test_a_mgr_belongs_to_the_cluster_in_its_hosts_ceph_conf():
 
 def test_without_a_ceph_conf_a_mgr_beside_another_cluster_is_left_alone():
     cluster_facts = without_daemons_and_conf(healthy_facts())
-    subjects = [change.subject for change in plan_deletion(cluster_facts, **WORDS).changes]
+    subjects = [change.subject for change in plan_deletion(cluster_facts, **DESTROY_DATA).changes]
     stored = StoredIdentity(fsid=facts.OUR_FSID, established=True)
-    beside = [
+    subjects_with_foreign_cluster = [
         change.subject
         for change in plan_deletion(
-            replace(with_foreign_cluster(cluster_facts), identity=stored), **WORDS
+            replace(with_foreign_cluster(cluster_facts), identity=stored), **DESTROY_DATA
         ).changes
     ]
 
     assert "data of mgr.b" in subjects
-    assert "data of mgr.b" not in beside
-    assert "data of mon.b" in beside
+    assert "data of mgr.b" not in subjects_with_foreign_cluster
+    assert "data of mon.b" in subjects_with_foreign_cluster
 
 
 def test_services_are_removed_with_the_configuration():
@@ -334,7 +338,7 @@ def test_a_host_that_only_has_data_of_removed_daemons_is_cleared_too():
         without_daemons_and_conf(healthy_facts()), facts.host("store-d", put_aside=stores)
     )
 
-    assert changes_by_step(plan_deletion(cluster_facts, **WORDS))[-1][-2:] == [
+    assert changes_by_step(plan_deletion(cluster_facts, **DESTROY_DATA))[-1][-2:] == [
         "destroy data of mon.d that was put aside on store-d",
         "destroy data of osd.7 that was put aside on store-d",
     ]
@@ -345,7 +349,7 @@ def test_a_host_that_only_has_data_of_removed_daemons_is_cleared_too():
 def test_data_of_removed_daemons_of_another_or_no_cluster_stays(fsid):
     host = facts.host("store-d", put_aside=(kept_data_folder(DaemonType.MON, "d", fsid),))
 
-    planned = plan_deletion(facts.with_changes(healthy_facts(), host), **WORDS)
+    planned = plan_deletion(facts.with_changes(healthy_facts(), host), **DESTROY_DATA)
 
     assert "store-d" not in {change.host for change in planned.changes}
 
@@ -356,7 +360,7 @@ def test_crash_dumps_are_only_deleted_with_the_data_of_their_host():
     client = facts.host("store-d", crash_dumps=5)
     foreign = replace(crashed, conf=Conf(present=True, fsid=facts.FOREIGN_FSID))
 
-    planned = plan_deletion(facts.with_changes(cluster_facts, crashed, client), **WORDS)
+    planned = plan_deletion(facts.with_changes(cluster_facts, crashed, client), **DESTROY_DATA)
 
     dumps = [change for change in planned.changes if "dump" in change.subject]
     assert [(change.action, change.subject, change.host) for change in dumps] == [
@@ -364,7 +368,7 @@ def test_crash_dumps_are_only_deleted_with_the_data_of_their_host():
     ]
     assert "dump" not in str(plan_deletion(facts.with_changes(cluster_facts, crashed)).changes)
     assert "dump" not in str(
-        plan_deletion(facts.with_changes(cluster_facts, foreign), **WORDS).changes
+        plan_deletion(facts.with_changes(cluster_facts, foreign), **DESTROY_DATA).changes
     )
 
 
@@ -372,11 +376,11 @@ def test_osds_in_logical_volumes_are_deleted_by_their_uuid():
     cluster_facts = healthy_facts()
     host = cluster_facts.hosts["store-a"]
     label = facts.osd_disk("dm-0", osd_id=0, fsid=facts.OUR_FSID)
-    ours = LvmOsd(id=OsdId(0), uuid=facts.osd_uuid(0), fsid=facts.OUR_FSID, path="/dev/vg/lv")
+    our_osd = LvmOsd(id=OsdId(0), uuid=facts.osd_uuid(0), fsid=facts.OUR_FSID, path="/dev/vg/lv")
 
     cleanup = plan_deletion(
-        facts.with_changes(cluster_facts, replace(host, devices=(label,), osds_lvm=(ours,))),
-        **WORDS,
+        facts.with_changes(cluster_facts, replace(host, devices=(label,), osds_lvm=(our_osd,))),
+        **DESTROY_DATA,
     ).steps[-1]
 
     assert (cleanup.hosts[0].devices, cleanup.hosts[0].osds) == ((), (facts.osd_uuid(0),))
@@ -388,7 +392,7 @@ def test_unreadable_logical_volumes_only_delay_the_deletion_of_data():
     cluster_facts = facts.with_changes(
         cluster_facts, replace(cluster_facts.hosts["store-a"], volumes_error="it gave no answer")
     )
-    (reason,) = plan_deletion(cluster_facts, **WORDS).blocked
+    (reason,) = plan_deletion(cluster_facts, **DESTROY_DATA).blocked
     assert (reason.code, reason.host) == ("VolumesNotListed", "store-a")
     assert reason.message.endswith("on its logical volumes: it gave no answer")
     assert plan_deletion(cluster_facts).blocked == ()
@@ -397,7 +401,7 @@ def test_unreadable_logical_volumes_only_delay_the_deletion_of_data():
 def test_if_hosts_have_two_clusters_and_nothing_decides_both_are_named_and_refused():
     cluster_facts = replace(with_foreign_cluster(healthy_facts()), cluster=None, identity=None)
 
-    planned = plan_deletion(cluster_facts, **WORDS)
+    planned = plan_deletion(cluster_facts, **DESTROY_DATA)
 
     assert planned.steps == ()
     assert [reason.code for reason in planned.blocked] == ["FsidMismatch"]
@@ -414,8 +418,11 @@ def test_a_stored_identity_decides_between_two_clusters():
         "store-c",
     }
     stored = StoredIdentity(fsid=facts.FOREIGN_FSID, established=True)
-    theirs = plan_deletion(replace(cluster_facts, identity=stored))
-    assert changes_by_step(theirs) == [["remove osd.7 on store-b"], ["remove mon.x on store-b"]]
+    foreign_plan = plan_deletion(replace(cluster_facts, identity=stored))
+    assert changes_by_step(foreign_plan) == [
+        ["remove osd.7 on store-b"],
+        ["remove mon.x on store-b"],
+    ]
 
 
 def test_a_stored_identity_that_the_mons_contradict_is_refused():
@@ -434,12 +441,13 @@ def test_hosts_without_anything_need_nothing():
     ).converged
 
 
-POOLS = {"df": {"pools": {"rbd": 7, "cephfs": 12}}}
+POOLS_WITH_DATA = {"df": {"pools": {"rbd": 7, "cephfs": 12}}}
 
 
 def test_a_confirmed_deletion_waits_while_pools_have_data():
     planned = plan_deletion(
-        facts.with_changes(healthy_facts(), cluster=facts.ceph_state(**POOLS)), **WORDS
+        facts.with_changes(healthy_facts(), cluster=facts.ceph_state(**POOLS_WITH_DATA)),
+        **DESTROY_DATA,
     )
 
     assert planned.steps == ()
@@ -450,18 +458,18 @@ def test_a_confirmed_deletion_waits_while_pools_have_data():
     )
 
 
-UNTOLD = {
+UNKNOWN_POOL_CASES = {
     "no quorum": (None, "the mons have no quorum"),
     "not asked": (facts.ceph_state(df={}, errors=("df: too slow",)), "df: too slow"),
     "odd": (facts.ceph_state(df={"pools": None}), "Ceph did not say"),
 }
 
 
-@pytest.mark.parametrize(("cluster", "why"), UNTOLD.values(), ids=UNTOLD)
+@pytest.mark.parametrize(("cluster", "why"), UNKNOWN_POOL_CASES.values(), ids=UNKNOWN_POOL_CASES)
 def test_pools_are_not_taken_for_empty_if_ceph_does_not_answer(cluster, why):
     cluster_facts = replace(healthy_facts(), cluster=cluster)
 
-    planned = plan_deletion(cluster_facts, **WORDS)
+    planned = plan_deletion(cluster_facts, **DESTROY_DATA)
 
     assert planned.steps == ()
     assert [(reason.code, reason.transient) for reason in planned.blocked] == [
@@ -480,50 +488,56 @@ def test_pools_are_not_asked_about_again_once_the_osds_have_stopped():
     cluster_facts = without_daemons(healthy_facts())
     mon = facts.with_daemon_fields(cluster_facts, "store-a", DaemonType.MON, enabled=True)
 
-    assert [type(step) for step in plan_deletion(cluster_facts, **WORDS).steps] == [CleanupStep]
-    assert [type(step) for step in plan_deletion(mon, **WORDS).steps] == [AbsentStep, CleanupStep]
+    assert [type(step) for step in plan_deletion(cluster_facts, **DESTROY_DATA).steps] == [
+        CleanupStep
+    ]
+    assert [type(step) for step in plan_deletion(mon, **DESTROY_DATA).steps] == [
+        AbsentStep,
+        CleanupStep,
+    ]
 
 
-def without_quorum(taken=(), *, silent=()):
-    """Return the facts of a cluster without a quorum.
-
-    The mons on the hosts in `taken` were removed. The hosts in `silent` do not answer.
-    """
+def without_quorum(mon_removed_on=(), *, unreachable=()):
+    """Return the facts of a cluster without a quorum. Both arguments are names of hosts."""
     idle = {"active": "inactive", "enabled": False, "record": ""}
     cluster_facts = replace(healthy_facts(), cluster=None)
-    for name in taken:
+    for name in mon_removed_on:
         cluster_facts = facts.with_daemon_fields(cluster_facts, name, DaemonType.MON, **idle)
-    return facts.with_changes(cluster_facts, *(facts.unreachable_host(name) for name in silent))
+    return facts.with_changes(
+        cluster_facts, *(facts.unreachable_host(name) for name in unreachable)
+    )
 
 
 @pytest.mark.parametrize(
-    ("seen", "told"),
+    ("cluster_facts", "waits_for_pools"),
     [
         (without_quorum(("store-a", "store-b")), False),
-        (without_quorum(("store-a",), silent=("store-b",)), True),
-        (without_quorum(("store-a", "store-b"), silent=("store-c",)), False),
-        (without_quorum(silent=("store-a", "store-b", "store-c")), False),
+        (without_quorum(("store-a",), unreachable=("store-b",)), True),
+        (without_quorum(("store-a", "store-b"), unreachable=("store-c",)), False),
+        (without_quorum(unreachable=("store-a", "store-b", "store-c")), False),
     ],
     ids=["taken", "may come back", "cannot come back", "nobody"],
 )
-def test_the_deletion_waits_for_pools_while_a_quorum_may_come_back(seen, told):
-    """`told` is whether the plan is blocked because the content of the pools is unknown."""
-    codes = [reason.code for reason in plan_deletion(seen, **WORDS).blocked]
+def test_the_deletion_waits_for_pools_while_a_quorum_may_come_back(cluster_facts, waits_for_pools):
+    codes = [reason.code for reason in plan_deletion(cluster_facts, **DESTROY_DATA).blocked]
 
-    assert ("VolumesUnknown" in codes) is told
+    assert ("VolumesUnknown" in codes) is waits_for_pools
 
 
 def test_osds_are_not_destroyed_while_their_mons_are_on_silent_hosts():
-    cluster_facts = without_quorum(silent=("store-b", "store-c"))
+    cluster_facts = without_quorum(unreachable=("store-b", "store-c"))
     host = cluster_facts.hosts["store-a"]
     osds = tuple(daemon for daemon in host.daemons if daemon.type is DaemonType.OSD)
     cluster_facts = facts.with_changes(cluster_facts, replace(host, daemons=osds))
     alone = replace(cluster_facts, hosts={"store-a": cluster_facts.hosts["store-a"]})
 
-    assert [reason.code for reason in plan_deletion(cluster_facts, **WORDS).blocked][:1] == [
+    assert [reason.code for reason in plan_deletion(cluster_facts, **DESTROY_DATA).blocked][:1] == [
         "VolumesUnknown"
     ]
-    assert [type(step) for step in plan_deletion(alone, **WORDS).steps] == [AbsentStep, CleanupStep]
+    assert [type(step) for step in plan_deletion(alone, **DESTROY_DATA).steps] == [
+        AbsentStep,
+        CleanupStep,
+    ]
 
 
 @pytest.mark.parametrize(
@@ -532,14 +546,14 @@ def test_osds_are_not_destroyed_while_their_mons_are_on_silent_hosts():
     ids=["kept", "allowed"],
 )
 def test_pools_delay_no_deletion_that_keeps_them_or_may_destroy_them(policy):
-    cluster_facts = facts.with_changes(healthy_facts(), cluster=facts.ceph_state(**POOLS))
+    cluster_facts = facts.with_changes(healthy_facts(), cluster=facts.ceph_state(**POOLS_WITH_DATA))
 
     assert len(plan_deletion(cluster_facts, cleanupPolicy=policy).steps) == 3
 
 
 def test_the_confirmation_alone_deletes_nothing():
     """The manifest has the confirmation, but the cluster is not being deleted."""
-    planned = plan_for(facts.make_spec(**WORDS), healthy_facts())
+    planned = plan_for(facts.make_spec(**DESTROY_DATA), healthy_facts())
 
     assert [reason.code for reason in planned.blocked] == ["CleanupConfirmed"]
 
@@ -550,7 +564,7 @@ def test_a_confirmed_wipe_without_an_identity_names_what_stays():
         cluster_facts, *(replace(host, daemons=()) for host in cluster_facts.hosts.values())
     )
 
-    refused = plan_deletion(cluster_facts, **WORDS)
+    refused = plan_deletion(cluster_facts, **DESTROY_DATA)
 
     assert refused.steps == ()
     (reason,) = refused.blocked
@@ -559,7 +573,7 @@ def test_a_confirmed_wipe_without_an_identity_names_what_stays():
     assert plan_deletion(cluster_facts).converged
 
     named = replace(cluster_facts.hosts["store-a"], conf=Conf(fsid=facts.OUR_FSID))
-    wiped = plan_deletion(facts.with_changes(cluster_facts, named), **WORDS).changes
+    wiped = plan_deletion(facts.with_changes(cluster_facts, named), **DESTROY_DATA).changes
     assert {change.host for change in wiped if change.subject.startswith("osd.")} == set(
         cluster_facts.hosts
     )

@@ -57,20 +57,17 @@ def test_the_metadata_device_never_holds_data_even_if_an_entry_names_it():
     decision_by_disk = {decision.disk.name: decision for decision in decide_disks(storage, *DISKS)}
 
     assert decision_by_disk["sdb"].code == "Selected"
-    assert (
-        decision_by_disk["nvme0n1"].code,
-        decision_by_disk["nvme0n1"].is_skipped_despite_selection,
-    ) == (
-        "MetadataDevice",
-        True,
-    )
+    assert decision_by_disk["nvme0n1"].code == "MetadataDevice"
+    assert decision_by_disk["nvme0n1"].is_skipped_despite_selection is True
 
 
 def test_the_metadata_device_of_one_disk_never_holds_data_of_another():
-    own = {"name": "sdb", "config": {"metadataDevice": "nvme0n1"}}
+    sdb_entry = {"name": "sdb", "config": {"metadataDevice": "nvme0n1"}}
 
     assert (
-        selected_disk_names(storage_with_node({}, own, {"name": LINK}, {"name": "sdc"}), *DISKS)
+        selected_disk_names(
+            storage_with_node({}, sdb_entry, {"name": LINK}, {"name": "sdc"}), *DISKS
+        )
         == "sdb sdc"
     )
 
@@ -106,23 +103,23 @@ def test_two_sizes_of_databases_on_one_metadata_device_are_refused():
     assert "databaseSizeMB 1024 and 2048" in disk_decisions[0].reason
 
 
-PART = disk("nvme0n1p2", type="part", parent="nvme0n1", partition_table="gpt")
+PARTITION = disk("nvme0n1p2", type="part", parent="nvme0n1", partition_table="gpt")
 
 
 def test_a_partition_cannot_be_the_metadata_device_of_all_disks():
     disk_decisions = decide_disks(
-        storage_with_node({"metadataDevice": "nvme0n1p2"}, {"name": "sdb"}), *DISKS, PART
+        storage_with_node({"metadataDevice": "nvme0n1p2"}, {"name": "sdb"}), *DISKS, PARTITION
     )
 
     assert (disk_decisions[0].code, disk_decisions[0].is_impossible) == ("MetadataPartition", True)
 
 
 def test_a_partition_can_be_the_metadata_device_of_one_disk():
-    own = {"name": "sdb", "config": {"metadataDevice": "nvme0n1p2"}}
+    sdb_entry = {"name": "sdb", "config": {"metadataDevice": "nvme0n1p2"}}
 
-    disk_decisions = decide_disks(storage_with_node({}, own), *DISKS, PART)
+    disk_decisions = decide_disks(storage_with_node({}, sdb_entry), *DISKS, PARTITION)
 
-    assert disk_decisions[0].wanted.metadata_device == PART.by_id
+    assert disk_decisions[0].wanted.metadata_device == PARTITION.by_id
 
 
 def test_if_the_metadata_device_is_missing_nothing_is_prepared_on_the_host():
@@ -130,7 +127,7 @@ def test_if_the_metadata_device_is_missing_nothing_is_prepared_on_the_host():
 
     disk_decisions = decide_disks(storage_with_node({}, *entries), *DISKS)
 
-    assert [one.code for one in disk_decisions[:2]] == ["MetadataDeviceMissing"] * 2
+    assert [decision.code for decision in disk_decisions[:2]] == ["MetadataDeviceMissing"] * 2
     assert (
         disk_decisions[0].reason
         == "metadataDevice nvme9n9 is not on this host, so nothing is prepared here"
@@ -209,21 +206,21 @@ def test_a_wal_device_needs_lvm_and_never_holds_data():
 
 
 @pytest.mark.parametrize(
-    ("config", "code", "words"),
+    ("config", "code", "expected_text"),
     [
         ({"walDevice": "sdx"}, "MetadataDeviceMissing", "walDevice sdx is not on this host"),
         ({"walDevice": "sdc"}, "MetadataDeviceUnusable", "walDevice sdc holds ext4"),
         ({"walDevice": LINK, "metadataDevice": "nvme0n1"}, "MetadataConflict", "is both"),
     ],
 )
-def test_a_wal_device_that_cannot_be_used(config, code, words):
+def test_a_wal_device_that_cannot_be_used(config, code, expected_text):
     disks = (disk("sdb"), disk("sdc", filesystem="ext4"), NVME)
 
-    (decision,) = (
+    (decision,) = [
         decision
         for decision in decide_disks(storage_with_node(config, {"name": "sdb"}), *disks)
         if decision.is_impossible
-    )
+    ]
 
     assert decision.code == code
-    assert words in decision.reason
+    assert expected_text in decision.reason

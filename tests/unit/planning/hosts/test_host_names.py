@@ -13,7 +13,7 @@ from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
 HOSTNAME = "kubernetes.io/hostname"
-CONTROL = "node-role.kubernetes.io/control-plane"
+CONTROL_PLANE_LABEL = "node-role.kubernetes.io/control-plane"
 
 
 def placement_with_affinity(operator, *values, key=HOSTNAME):
@@ -26,19 +26,21 @@ def placement_with_affinity(operator, *values, key=HOSTNAME):
 def facts_with_hosts(*names, **values):
     """Return the facts of hosts with these names, each with one blank disk."""
     hosts = [
-        facts.host(name, addresses=(f"192.0.2.{at}/24",), devices=(facts.disk("sdb", wwn=name),))
-        for at, name in enumerate(names, start=1)
+        facts.host(
+            name, addresses=(f"192.0.2.{number}/24",), devices=(facts.disk("sdb", wwn=name),)
+        )
+        for number, name in enumerate(names, start=1)
     ]
     return Facts(hosts=facts.hosts_by_name(*(replace(host, **values) for host in hosts)))
 
 
-def resolved_affinity_names(names, found, operator="In"):
-    """Return the `names` of a mon affinity after they were matched with the hosts in `found`."""
+def resolved_affinity_names(names, cluster_facts, operator="In"):
+    """Return the `names` of a mon affinity after they were matched with the hosts' names."""
     spec = host_names.resolve_in_spec(
-        facts.make_spec(placement={"mon": placement_with_affinity(operator, *names)}), found
+        facts.make_spec(placement={"mon": placement_with_affinity(operator, *names)}), cluster_facts
     )
-    asked = spec.placement["mon"].node_affinity
-    required = asked.required_during_scheduling_ignored_during_execution
+    affinity = spec.placement["mon"].node_affinity
+    required = affinity.required_during_scheduling_ignored_during_execution
     return list(required.node_selector_terms[0].match_expressions[0].values)
 
 
@@ -105,24 +107,24 @@ def test_a_running_mon_stays_even_if_a_short_name_now_excludes_its_host():
     assert not [change for change in plan.changes if change.subject.startswith(("mon.", "mgr."))]
 
 
-LABEL = (
+MISSING_LABEL_MESSAGE = (
     "no host has the label {}; set it with ceph_labels in the inventory, or remove spec.placement"
 )
 
 
 @pytest.mark.parametrize(
-    ("asked", "label"),
+    ("placement", "label"),
     [
         (placement_with_affinity("In", "storage-node", key="role"), "role=storage-node"),
         (placement_with_affinity("In", "a", "b", key="role"), "role=a or b"),
-        (placement_with_affinity("Exists", key=CONTROL), CONTROL),
+        (placement_with_affinity("Exists", key=CONTROL_PLANE_LABEL), CONTROL_PLANE_LABEL),
     ],
 )
-def test_if_no_host_has_the_label_only_that_is_reported(asked, label):
-    plan = plan_for(facts.make_spec(placement={"all": asked}), facts_with_hosts("a", "b", "c"))
+def test_if_no_host_has_the_label_only_that_is_reported(placement, label):
+    plan = plan_for(facts.make_spec(placement={"all": placement}), facts_with_hosts("a", "b", "c"))
 
     assert [(reason.code, reason.message) for reason in plan.blocked] == [
-        ("HostExcluded", LABEL.format(label))
+        ("HostExcluded", MISSING_LABEL_MESSAGE.format(label))
     ]
 
 
@@ -145,4 +147,4 @@ def test_a_missing_label_for_osds_alone_is_only_a_notice():
 
     plan = plan_for(spec, facts_with_hosts("a"))
 
-    assert LABEL.format("role=x") in [reason.message for reason in plan.notices]
+    assert MISSING_LABEL_MESSAGE.format("role=x") in [reason.message for reason in plan.notices]

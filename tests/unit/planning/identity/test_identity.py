@@ -21,9 +21,9 @@ UNFINISHED_IDENTITY = StoredIdentity(fsid=facts.OUR_FSID, established=False)
 NEVER_IN_QUORUM = {"monmap_epoch": 0}
 
 
-def identify_cluster(found):
-    """Return which cluster the facts `found` show, if every host may hold a mon."""
-    return identify(found, tuple(found.hosts.values()))
+def identify_cluster(cluster_facts):
+    """Return which cluster the facts show, if every host may hold a mon."""
+    return identify(cluster_facts, tuple(cluster_facts.hosts.values()))
 
 
 def host_with_daemons(name, *daemons, conf=None):
@@ -31,20 +31,20 @@ def host_with_daemons(name, *daemons, conf=None):
     return facts.host(name, daemons=daemons, conf=conf or Conf())
 
 
-def unknown_identity_reasons(found):
+def unknown_identity_reasons(cluster_facts):
     """Assert that the identity is unknown, and return (code, host) for each reason."""
-    answer = identify_cluster(found)
+    answer = identify_cluster(cluster_facts)
     assert isinstance(answer, Unknown)
     return [(reason.code, reason.host) for reason in answer.reasons]
 
 
-def first_reason_message(found):
+def first_reason_message(cluster_facts):
     """Return the message of the first reason why the identity is unknown."""
-    return identify_cluster(found).reasons[0].message
+    return identify_cluster(cluster_facts).reasons[0].message
 
 
 @pytest.mark.parametrize(
-    ("found", "expected"),
+    ("cluster_facts", "expected"),
     [
         (EMPTY_HOSTS, Fresh(fsid=None)),
         (replace(EMPTY_HOSTS, identity=UNFINISHED_IDENTITY), Fresh(fsid=facts.OUR_FSID)),
@@ -70,14 +70,14 @@ def first_reason_message(found):
     ],
     ids=["nothing", "stored", "begun", "mon", "unread epoch", "healthy", "new desk", "no quorum"],
 )
-def test_the_data_on_hosts_says_which_cluster_it_is(found, expected):
-    assert identify_cluster(found) == expected
+def test_the_data_on_hosts_says_which_cluster_it_is(cluster_facts, expected):
+    assert identify_cluster(cluster_facts) == expected
 
 
 @pytest.mark.parametrize("error", ["timed out", "error connecting", "no answer", "unreachable"])
 def test_no_cluster_is_created_while_a_host_does_not_answer(error):
-    quiet = replace(facts.unreachable_host("store-a"), error=error)
-    cluster_facts = facts.with_changes(EMPTY_HOSTS, quiet)
+    unreachable = replace(facts.unreachable_host("store-a"), error=error)
+    cluster_facts = facts.with_changes(EMPTY_HOSTS, unreachable)
 
     assert unknown_identity_reasons(cluster_facts) == [("ClusterStateUnknown", "store-a")]
     assert first_reason_message(cluster_facts).startswith("cluster state unknown: ")
@@ -145,10 +145,9 @@ def test_the_manifest_can_give_up_a_lost_cluster_but_not_a_running_one(host):
         identity=replace(UNFINISHED_IDENTITY, established=True),
     )
     expected = Known(fsid=facts.OUR_FSID) if host.daemons else Fresh(fsid=None)
+    given_up_fsids = {facts.OUR_FSID}
 
-    assert (
-        identify(cluster_facts, tuple(cluster_facts.hosts.values()), {facts.OUR_FSID}) == expected
-    )
+    assert identify(cluster_facts, tuple(cluster_facts.hosts.values()), given_up_fsids) == expected
 
 
 def test_a_lost_secret_does_not_lead_to_a_new_cluster_in_kubernetes():
@@ -169,7 +168,7 @@ def test_a_lost_secret_does_not_lead_to_a_new_cluster_in_kubernetes():
 
 
 OSD = facts.daemon(DaemonType.OSD, "3")
-LVM = LvmOsd(id=OsdId(3), uuid="u3", fsid=facts.OUR_FSID, path="/dev/vg/lv")
+LVM_OSD = LvmOsd(id=OsdId(3), uuid="u3", fsid=facts.OUR_FSID, path="/dev/vg/lv")
 
 
 @pytest.mark.parametrize(
@@ -178,17 +177,21 @@ LVM = LvmOsd(id=OsdId(3), uuid="u3", fsid=facts.OUR_FSID, path="/dev/vg/lv")
         host_with_daemons("store-b", OSD),
         host_with_daemons("store-b", replace(OSD, active="inactive")),
         facts.host("store-b", devices=(facts.osd_disk("sdb", osd_id=3),)),
-        facts.host("store-b", osds_lvm=(LVM,)),
+        facts.host("store-b", osds_lvm=(LVM_OSD,)),
     ],
     ids=["runs", "stopped", "disk", "volume"],
 )
-@pytest.mark.parametrize("begun", ["stored", "mon"])
-def test_a_cluster_with_osds_gets_no_new_mons(host, begun):
-    store = facts.mon("d", **NEVER_IN_QUORUM)
-    mon = host_with_daemons("store-a", store) if begun == "mon" else facts.host("store-a")
-    cluster_facts = facts.with_changes(EMPTY_HOSTS, host, mon)
+@pytest.mark.parametrize("creation_trace", ["stored", "mon"])
+def test_a_cluster_with_osds_gets_no_new_mons(host, creation_trace):
+    unfinished_mon = facts.mon("d", **NEVER_IN_QUORUM)
+    mon_host = (
+        host_with_daemons("store-a", unfinished_mon)
+        if creation_trace == "mon"
+        else facts.host("store-a")
+    )
+    cluster_facts = facts.with_changes(EMPTY_HOSTS, host, mon_host)
     cluster_facts = replace(
-        cluster_facts, identity=UNFINISHED_IDENTITY if begun == "stored" else None
+        cluster_facts, identity=UNFINISHED_IDENTITY if creation_trace == "stored" else None
     )
 
     assert unknown_identity_reasons(cluster_facts) == [("MonsLost", None)]
@@ -209,12 +212,12 @@ def test_lost_mons_beside_osds_are_not_called_lost_data():
 
 
 def test_osds_of_others_do_not_prevent_a_creation():
-    theirs = facts.host(
+    host_with_foreign_osd = facts.host(
         "store-b", devices=(facts.osd_disk("sdb", osd_id=3, fsid=facts.FOREIGN_FSID),)
     )
     unfinished = facts.disk("sdc", osd=OsdLabel(id=OsdId(-1), uuid="u", fsid=facts.OUR_FSID))
     cluster_facts = facts.with_changes(
-        EMPTY_HOSTS, theirs, facts.host("store-c", devices=(unfinished,))
+        EMPTY_HOSTS, host_with_foreign_osd, facts.host("store-c", devices=(unfinished,))
     )
 
     assert identify_cluster(replace(cluster_facts, identity=UNFINISHED_IDENTITY)) == Fresh(

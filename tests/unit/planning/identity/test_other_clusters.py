@@ -2,7 +2,7 @@
 
 `despite` sets the annotation that names it. `keeper` is the tool that runs the other cluster.
 `UNFINISHED_IDENTITY` is the stored identity of a cluster whose mons never had a quorum; such a mon
-has `monmap_epoch=0`. In parameters, `found` has fields of the facts of store-b.
+has `monmap_epoch=0`.
 """
 
 from dataclasses import replace
@@ -31,8 +31,8 @@ CEPHADM = OtherCluster(
 CONTAINERS = OtherCluster(
     fsid=facts.OUR_FSID, keeper="ceph-ansible", path="/etc/systemd/system/ceph-mon@.service"
 )
-MON = Listener(address="192.0.2.2", port=3300, program="ceph-mon")
-LVM = LvmOsd(id=OsdId(3), uuid="u3", fsid=facts.FOREIGN_FSID, path="/dev/vg/lv")
+MON_LISTENER = Listener(address="192.0.2.2", port=3300, program="ceph-mon")
+FOREIGN_LVM_OSD = LvmOsd(id=OsdId(3), uuid="u3", fsid=facts.FOREIGN_FSID, path="/dev/vg/lv")
 
 
 def blockers(plan):
@@ -41,7 +41,7 @@ def blockers(plan):
 
 
 @pytest.mark.parametrize(
-    ("found", "words"),
+    ("host_fields", "expected_text"),
     [
         ({"other_clusters": (CEPHADM,)}, f"a cluster that cephadm runs: {facts.FOREIGN_FSID}"),
         ({"other_clusters": (replace(CEPHADM, running=False),)}, "a cluster that cephadm runs"),
@@ -51,17 +51,17 @@ def blockers(plan):
             {"devices": (facts.osd_disk("sdb", osd_id=3, fsid=facts.FOREIGN_FSID),)},
             "(store-b: osd.3)",
         ),
-        ({"osds_lvm": (LVM,)}, "(store-b: osd.3)"),
-        ({"mon_ports": (MON,)}, "a mon runs outside Ceph's packaged units"),
+        ({"osds_lvm": (FOREIGN_LVM_OSD,)}, "(store-b: osd.3)"),
+        ({"mon_ports": (MON_LISTENER,)}, "a mon runs outside Ceph's packaged units"),
     ],
     ids=["cephadm", "cephadm at rest", "rook", "name", "disk", "volume", "port"],
 )
-def test_any_sign_of_another_cluster_prevents_a_new_one(found, words):
-    plan = plan_for(SPEC, facts.with_changes(EMPTY_HOSTS, facts.host("store-b", **found)))
+def test_any_sign_of_another_cluster_prevents_a_new_one(host_fields, expected_text):
+    plan = plan_for(SPEC, facts.with_changes(EMPTY_HOSTS, facts.host("store-b", **host_fields)))
 
     assert plan.steps == ()
     assert blockers(plan) == [("OtherCluster", None)]
-    assert words in plan.blocked[0].message
+    assert expected_text in plan.blocked[0].message
 
 
 def test_the_message_says_how_to_allow_the_new_cluster():
@@ -79,15 +79,15 @@ def test_the_message_says_how_to_allow_the_new_cluster():
 
 
 @pytest.mark.parametrize(
-    "found",
+    "host_fields",
     [
         {"devices": (facts.osd_disk("sdb", osd_id=3, fsid=facts.FOREIGN_FSID),)},
         {"other_clusters": (replace(CEPHADM, running=False),)},
     ],
     ids=["disk", "cephadm"],
 )
-def test_a_cluster_named_in_the_manifest_prevents_nothing_and_its_disk_is_not_used(found):
-    cluster_facts = facts.with_changes(EMPTY_HOSTS, facts.host("store-b", **found))
+def test_a_cluster_named_in_the_manifest_prevents_nothing_and_its_disk_is_not_used(host_fields):
+    cluster_facts = facts.with_changes(EMPTY_HOSTS, facts.host("store-b", **host_fields))
 
     plan = plan_for(SPEC, cluster_facts, despite={facts.FOREIGN_FSID})
 
@@ -107,7 +107,7 @@ def test_naming_a_different_cluster_allows_nothing():
 
 
 def test_a_used_port_prevents_a_new_cluster_whatever_the_manifest_names():
-    host = facts.host("store-b", other_clusters=(CEPHADM,), mon_ports=(MON,))
+    host = facts.host("store-b", other_clusters=(CEPHADM,), mon_ports=(MON_LISTENER,))
 
     plan = plan_for(SPEC, facts.with_changes(EMPTY_HOSTS, host), despite={facts.FOREIGN_FSID})
 
@@ -144,8 +144,8 @@ def test_a_creation_that_began_beside_old_disks_continues(identity):
 
 
 def test_a_creation_that_began_beside_a_running_cluster_stops_and_names_its_leftovers():
-    left = facts.mon("a", monmap_epoch=0, active="failed")
-    host = facts.host("store-a", daemons=(left,), other_clusters=(CEPHADM,))
+    leftover_mon = facts.mon("a", monmap_epoch=0, active="failed")
+    host = facts.host("store-a", daemons=(leftover_mon,), other_clusters=(CEPHADM,))
 
     plan = plan_for(SPEC, facts.with_changes(EMPTY_HOSTS, host, identity=UNFINISHED_IDENTITY))
 
@@ -187,7 +187,7 @@ def test_units_that_start_containers_are_not_mistaken_for_ours():
 
     expected = [("OtherCluster", f"store-{letter}") for letter in "abc"]
     assert blockers(stopped) == expected
-    assert [code for code in blockers(running) if code[0] == "OtherCluster"] == expected
+    assert [(code, host) for code, host in blockers(running) if code == "OtherCluster"] == expected
     assert (stopped.steps, running.steps) == ((), ())
 
 

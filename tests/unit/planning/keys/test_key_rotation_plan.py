@@ -35,9 +35,9 @@ def caps_of(user):
     }.get(user.partition(".")[0], {})
 
 
-def facts_with_users(*versions, users=USERS, **view):
+def facts_with_users(*versions, users=USERS, **ceph_fields):
     """Return the facts of a healthy cluster that runs these Ceph versions and has these users."""
-    usual = {
+    defaults = {
         "auth": tuple(
             AuthEntity(entity=user, caps=caps_of(user), key_type="aes") for user in users
         ),
@@ -47,13 +47,13 @@ def facts_with_users(*versions, users=USERS, **view):
         "ciphers": ("aes", "aes256k"),
         "intents": {},
     }
-    return replace(facts.healthy_cluster(), cluster=facts.ceph_state(**{**usual, **view}))
+    return replace(facts.healthy_cluster(), cluster=facts.ceph_state(**{**defaults, **ceph_fields}))
 
 
-def plan_rotation(cluster_facts, memory=None, count=2, **policy):
-    """Return the plan for a manifest that asks for `count` mgrs, and for keys of generation 2."""
+def plan_rotation(cluster_facts, memory=None, mgr_count=2, **policy):
+    """Return the plan for a manifest that asks for daemon keys of generation 2."""
     daemon = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2, **policy}
-    spec = facts.make_spec(mgr={"count": count}, security={"cephx": {"daemon": daemon}})
+    spec = facts.make_spec(mgr={"count": mgr_count}, security={"cephx": {"daemon": daemon}})
     return plan_for(spec, cluster_facts, memory=memory)
 
 
@@ -109,7 +109,7 @@ def test_keys_that_rook_rotated_are_not_rotated_again():
 
 
 @pytest.mark.parametrize(
-    ("found", "text"),
+    ("cluster_facts", "text"),
     [
         (facts_with_users("16.2.15"), "upgrade to Ceph 18 or later"),
         (facts_with_users("18.2.7", "20.2.4"), "different versions"),
@@ -121,8 +121,8 @@ def test_keys_that_rook_rotated_are_not_rotated_again():
         (facts_with_users(quorum_names=("a", "b")), "mon.c is out of quorum"),
     ],
 )
-def test_no_rotation_begins_if_somebody_could_miss_it(found, text):
-    plan = plan_rotation(found)
+def test_no_rotation_begins_if_somebody_could_miss_it(cluster_facts, text):
+    plan = plan_rotation(cluster_facts)
     assert plan.steps == ()
     assert text in plan.blocked[-1].message
 
@@ -184,68 +184,86 @@ def test_a_rotation_that_was_cut_off_is_finished_first_even_if_no_longer_asked()
 
 def test_a_shared_key_stays_open_for_a_host_that_is_off():
     """The rotation of the admin key stays unfinished until store-c has the new key too."""
-    name, off, hosts = (
-        "keys/admin/client.admin",
-        facts.unreachable_host("store-c"),
-        ["store-a", "store-b"],
-    )
+    record_key = "keys/admin/client.admin"
+    unreachable = facts.unreachable_host("store-c")
+    hosts = ["store-a", "store-b"]
     step = plan_rotation(
-        facts.with_changes(facts_with_users(intents={name: ROTATION_UNFINISHED}), off)
+        facts.with_changes(facts_with_users(intents={record_key: ROTATION_UNFINISHED}), unreachable)
     ).first
     assert step.roles["keys"]["keys_only_hosts"] == hosts
-    served = facts_with_users(intents={name: {**ROTATION_UNFINISHED, "hosts": hosts}})
-    assert "client.admin" not in change_subjects(plan_rotation(facts.with_changes(served, off)))
+    rotated_on_two_hosts = facts_with_users(
+        intents={record_key: {**ROTATION_UNFINISHED, "hosts": hosts}}
+    )
+    assert "client.admin" not in change_subjects(
+        plan_rotation(facts.with_changes(rotated_on_two_hosts, unreachable))
+    )
     assert (
-        change_subjects(plan_rotation(facts.with_changes(served, off), keyGeneration=3))[0]
+        change_subjects(
+            plan_rotation(facts.with_changes(rotated_on_two_hosts, unreachable), keyGeneration=3)
+        )[0]
         == "client.admin"
     )
-    assert list(plan_rotation(served).steps[0].hosts) == [*hosts, "store-c"]
+    assert list(plan_rotation(rotated_on_two_hosts).steps[0].hosts) == [*hosts, "store-c"]
 
 
 @pytest.mark.parametrize(
-    ("off", "quorum", "rotated"),
+    ("unreachable_host", "quorum", "rotated"),
     [
         ("store-d", "abc", "client.admin mon. mon.a mon.b mon.c mgr.b mgr.a osd.0 osd.1 osd.2"),
         ("store-c", "ab", "client.admin mgr.b mgr.a osd.0 osd.1"),  # the mons need mon.c
         ("store-b", "ac", "client.admin osd.0 osd.2"),  # mgr.a is the last mgr
     ],
 )
-def test_a_host_that_is_off_holds_up_only_the_keys_that_need_it(off, quorum, rotated):
+def test_a_host_that_is_off_holds_up_only_the_keys_that_need_it(unreachable_host, quorum, rotated):
     cluster_facts = facts_with_users(quorum_names=tuple(quorum))
-    if off == "store-b":
+    mgr_count = 2
+    if unreachable_host == "store-b":
+        mgr_count = 1
         alone = replace(cluster_facts.cluster.mgr, standbys=())
         cluster_facts = facts_with_users(quorum_names=tuple(quorum), mgr=alone)
     plan = plan_rotation(
-        facts.with_changes(cluster_facts, facts.unreachable_host(off)), count=1 + (off != "store-b")
+        facts.with_changes(cluster_facts, facts.unreachable_host(unreachable_host)),
+        mgr_count=mgr_count,
     )
     assert change_subjects(plan) == rotated.split()
-    assert [reason.host for reason in plan.blocked if reason.spares_others] == [off, off]
+    assert [reason.host for reason in plan.blocked if reason.spares_others] == [
+        unreachable_host,
+        unreachable_host,
+    ]
 
 
 def test_the_last_mgr_waits_although_the_mons_still_list_its_dead_standby():
-    seen = facts.with_changes(
+    cluster_facts = facts.with_changes(
         facts_with_users(quorum_names=("a", "c")), facts.unreachable_host("store-b")
     )
-    assert seen.cluster.mgr.standbys == ("b",)
-    assert "mgr.a" not in change_subjects(plan_rotation(seen, count=1))
+    assert cluster_facts.cluster.mgr.standbys == ("b",)
+    assert "mgr.a" not in change_subjects(plan_rotation(cluster_facts, mgr_count=1))
 
 
 @pytest.mark.parametrize("kind", [DaemonType.RGW, DaemonType.NFS, DaemonType.RBD_MIRROR])
 def test_the_last_server_waits_while_the_host_of_its_peer_is_off(kind):
     ids = ("a", "b") if kind is DaemonType.RBD_MIRROR else ("own.a", "own.b")
-    here, away = map(kind.about.entity, ids)
-    seen = facts_with_users(users=(*USERS, here, away))
-    seen = facts.with_extra_daemons(
-        seen, facts.daemon(kind, ids[0], running_seconds=9.0, record="r")
+    running_user = kind.about.entity(ids[0])
+    unreachable_user = kind.about.entity(ids[1])
+    cluster_facts = facts_with_users(users=(*USERS, running_user, unreachable_user))
+    cluster_facts = facts.with_extra_daemons(
+        cluster_facts, facts.daemon(kind, ids[0], running_seconds=9.0, record="r")
     )
-    seen = facts.with_changes(seen, facts.unreachable_host("store-d"))
+    cluster_facts = facts.with_changes(cluster_facts, facts.unreachable_host("store-d"))
 
-    groups = {key.name: key.group for key in members.in_rotation_order(seen, seen.cluster)}
-    plan = plan_rotation(seen)
+    groups = {
+        key.name: key.group
+        for key in members.in_rotation_order(cluster_facts, cluster_facts.cluster)
+    }
+    plan = plan_rotation(cluster_facts)
 
-    assert (groups[here], groups[away], groups.get("client.app")) == (kind, kind, None)
-    assert here not in change_subjects(plan)
-    assert any(f"{here}: it must restart" in reason.message for reason in plan.blocked)
+    assert (groups[running_user], groups[unreachable_user], groups.get("client.app")) == (
+        kind,
+        kind,
+        None,
+    )
+    assert running_user not in change_subjects(plan)
+    assert any(f"{running_user}: it must restart" in reason.message for reason in plan.blocked)
 
 
 def test_the_keys_of_a_type_are_not_called_new_while_a_daemon_may_be_on_a_host_that_is_off():
@@ -258,7 +276,8 @@ def test_the_keys_of_a_type_are_not_called_new_while_a_daemon_may_be_on_a_host_t
 
 
 def test_a_mon_that_missed_the_new_key_restarts_once():
-    records, quorum = {"keys/mon/mon.": ROTATION_DONE}, ("a", "b")
+    records = {"keys/mon/mon.": ROTATION_DONE}
+    quorum = ("a", "b")
     assert change_subjects(
         plan_rotation(facts_with_users(intents=records, quorum_names=quorum))
     ) == ["mon.c"]
@@ -298,19 +317,26 @@ def test_the_pod_of_an_osd_is_replaced_after_its_key_is_committed():
     ],
 )
 def test_the_pods_of_a_nodes_osds_are_replaced_together_as_ceph_allows(answers, batches):
-    seen = facts_with_users(
+    cluster_facts = facts_with_users(
         users=(*USERS, "osd.3", "osd.4"), intents=done_except("osd"), ok_to_stop=answers
     )
-    seen = facts.with_more_osds(seen, "store-a", 3, 4)
-    seen = facts.with_changes(seen, *(replace(host, pods=True) for host in seen.hosts.values()))
-    for name in seen.hosts:
-        seen = facts.with_daemon_fields(seen, name, DaemonType.OSD, running_seconds=9.0)
+    cluster_facts = facts.with_more_osds(cluster_facts, "store-a", 3, 4)
+    cluster_facts = facts.with_changes(
+        cluster_facts, *(replace(host, pods=True) for host in cluster_facts.hosts.values())
+    )
+    for name in cluster_facts.hosts:
+        cluster_facts = facts.with_daemon_fields(
+            cluster_facts, name, DaemonType.OSD, running_seconds=9.0
+        )
 
-    plan = plan_rotation(seen)
+    plan = plan_rotation(cluster_facts)
 
     variables = [step.roles["keys"] for step in plan.steps]
-    assert [[own["keys_awaited"], *own["keys_other_osds"]] for own in variables] == batches
-    assert [own["keys_restarts"] for own in variables] == batches
+    assert [
+        [step_variables["keys_awaited"], *step_variables["keys_other_osds"]]
+        for step_variables in variables
+    ] == batches
+    assert [step_variables["keys_restarts"] for step_variables in variables] == batches
     assert plan.needs_ok_to_stop == (answers is None)
 
 

@@ -55,10 +55,10 @@ def mgr_notices(cluster_facts, **spec):
     ]
 
 
-def module_changes(known, **spec):
-    """Return (name, enabled) for each planned module change if Ceph reports the state `known`."""
+def module_changes(module_state, **spec):
+    """Return (name, enabled) for each planned module change if Ceph reports this state."""
     cluster_facts = facts.with_changes(
-        facts.healthy_cluster(), cluster=facts.ceph_state(mgr_modules=known)
+        facts.healthy_cluster(), cluster=facts.ceph_state(mgr_modules=module_state)
     )
     steps = mgrs.module_and_dashboard_steps(facts.planner_context(cluster_facts, **spec), ())
     return [(module.name, module.enabled) for step in steps for module in step.modules]
@@ -94,9 +94,11 @@ def test_new_mgrs_go_to_the_hosts_with_the_fewest_daemons(count, multiple, expec
 
 
 def test_missing_mgrs_are_explained_by_the_rule_and_the_hosts_without_the_package():
-    bare = replace(facts.healthy_cluster().hosts["store-c"], binaries=("ceph-mon",))
+    host_without_package = replace(facts.healthy_cluster().hosts["store-c"], binaries=("ceph-mon",))
 
-    reported = mgr_notices(facts.with_changes(facts.healthy_cluster(), bare), mgr={"count": 3})
+    reported = mgr_notices(
+        facts.with_changes(facts.healthy_cluster(), host_without_package), mgr={"count": 3}
+    )
 
     assert [(code, host) for code, host, _ in reported] == [
         ("MissingPackage", "store-c"),
@@ -109,31 +111,33 @@ def test_missing_mgrs_are_explained_by_the_rule_and_the_hosts_without_the_packag
 
 
 def test_hosts_without_the_package_are_not_mentioned_if_there_are_enough_mgrs():
-    bare = replace(facts.healthy_cluster().hosts["store-c"], binaries=("ceph-osd", "ceph-volume"))
+    host_without_package = replace(
+        facts.healthy_cluster().hosts["store-c"], binaries=("ceph-osd", "ceph-volume")
+    )
 
-    assert mgr_notices(facts.with_changes(facts.healthy_cluster(), bare)) == []
+    assert mgr_notices(facts.with_changes(facts.healthy_cluster(), host_without_package)) == []
 
 
-KEYS = (AuthEntity(entity="mgr.a", caps={}), AuthEntity(entity="mgr.b", caps={}))
+MGR_USERS = (AuthEntity(entity="mgr.a", caps={}), AuthEntity(entity="mgr.b", caps={}))
 
 
 @pytest.mark.parametrize(
-    "view",
-    [facts.ceph_state(auth=KEYS), facts.ceph_state(mgr=Mgr(), unanswered=("mgr",))],
+    "ceph_state",
+    [facts.ceph_state(auth=MGR_USERS), facts.ceph_state(mgr=Mgr(), unanswered=("mgr",))],
     ids=["Ceph hears it", "not known"],
 )
-def test_a_mgr_on_a_silent_host_is_not_replaced_while_it_may_work(view):
+def test_a_mgr_on_a_silent_host_is_not_replaced_while_it_may_work(ceph_state):
     cluster_facts = facts.with_changes(
-        facts.healthy_cluster(), facts.unreachable_host("store-b"), cluster=view
+        facts.healthy_cluster(), facts.unreachable_host("store-b"), cluster=ceph_state
     )
 
     assert mgr_changes_by_step(cluster_facts) == []
 
 
 def test_a_mgr_that_ceph_lost_with_its_host_is_replaced_under_another_name():
-    view = facts.ceph_state(mgr=Mgr(available=True, active="a"), auth=KEYS)
+    ceph_state = facts.ceph_state(mgr=Mgr(available=True, active="a"), auth=MGR_USERS)
     cluster_facts = facts.with_changes(
-        facts.healthy_cluster(), facts.unreachable_host("store-b"), cluster=view
+        facts.healthy_cluster(), facts.unreachable_host("store-b"), cluster=ceph_state
     )
 
     reason = "2 wanted, 1 exists, Ceph does not hear mgr.b any more"
@@ -141,21 +145,21 @@ def test_a_mgr_that_ceph_lost_with_its_host_is_replaced_under_another_name():
 
 
 def test_kubernetes_itself_moves_the_mgr_of_a_lost_node():
-    view = facts.ceph_state(mgr=Mgr(available=True, active="a"), auth=KEYS)
+    ceph_state = facts.ceph_state(mgr=Mgr(available=True, active="a"), auth=MGR_USERS)
     nodes = (replace(host, pods=True) for host in facts.healthy_cluster().hosts.values())
     lost = replace(facts.unreachable_host("store-b"), pods=True)
     cluster_facts = facts.with_changes(
-        facts.with_changes(facts.healthy_cluster(), *nodes), lost, cluster=view
+        facts.with_changes(facts.healthy_cluster(), *nodes), lost, cluster=ceph_state
     )
 
     assert mgr_changes_by_step(cluster_facts) == []
 
 
 def test_the_only_mgr_is_replaced_when_its_host_is_dead():
-    view = facts.ceph_state(mgr=Mgr(), auth=KEYS[:1])
+    ceph_state = facts.ceph_state(mgr=Mgr(), auth=MGR_USERS[:1])
     free = facts.host("store-b")
     cluster_facts = facts.with_changes(
-        facts.healthy_cluster(), free, facts.unreachable_host("store-a"), cluster=view
+        facts.healthy_cluster(), free, facts.unreachable_host("store-a"), cluster=ceph_state
     )
 
     created = next(
@@ -173,8 +177,8 @@ def test_a_name_with_a_key_in_ceph_is_not_given_to_a_second_mgr():
     hosts = {
         name: host for name, host in facts.healthy_cluster().hosts.items() if name != "store-b"
     }
-    view = facts.ceph_state(mgr=Mgr(available=True, active="a"), auth=KEYS)
-    cluster_facts = replace(facts.healthy_cluster(), hosts=hosts, cluster=view)
+    ceph_state = facts.ceph_state(mgr=Mgr(available=True, active="a"), auth=MGR_USERS)
+    cluster_facts = replace(facts.healthy_cluster(), hosts=hosts, cluster=ceph_state)
 
     assert mgr_changes_by_step(cluster_facts) == [["create mgr.c on store-c: 2 wanted, 1 exists"]]
 
@@ -185,7 +189,9 @@ def test_the_name_of_a_mgr_that_was_just_removed_is_free_though_ceph_still_lists
     }
     listed = Mgr(available=True, active="a", standbys=("b",))
     cluster_facts = replace(
-        facts.healthy_cluster(), hosts=hosts, cluster=facts.ceph_state(mgr=listed, auth=KEYS[:1])
+        facts.healthy_cluster(),
+        hosts=hosts,
+        cluster=facts.ceph_state(mgr=listed, auth=MGR_USERS[:1]),
     )
 
     assert mgr_changes_by_step(cluster_facts) == [["create mgr.b on store-c: 2 wanted, 1 exists"]]
@@ -197,9 +203,9 @@ def test_stopped_mgrs_are_started_in_one_step_with_the_modules():
         cluster_facts = facts.with_daemon_fields(
             cluster_facts, name, DaemonType.MGR, active="inactive"
         )
-    view = facts.ceph_state(mgr=Mgr(), mgr_modules=replace(MODULES, enabled=()))
+    ceph_state = facts.ceph_state(mgr=Mgr(), mgr_modules=replace(MODULES, enabled=()))
 
-    assert mgr_changes_by_step(replace(cluster_facts, cluster=view)) == [
+    assert mgr_changes_by_step(replace(cluster_facts, cluster=ceph_state)) == [
         [
             "start mgr.a on store-a: ceph-mgr@a is inactive",
             "start mgr.b on store-b: ceph-mgr@b is inactive",
@@ -241,7 +247,7 @@ def test_a_leftover_unit_name_is_not_a_mgr():
 
 
 @pytest.mark.parametrize(
-    ("known", "spec", "expected"),
+    ("module_state", "spec", "expected"),
     [
         (MODULES, {}, []),
         (replace(MODULES, enabled=()), {}, [("prometheus", True)]),
@@ -262,8 +268,8 @@ def test_a_leftover_unit_name_is_not_a_mgr():
         (MODULES, {"mgr": {"count": 2, "modules": [{"name": "nfs", "enabled": True}]}}, []),
     ],
 )
-def test_modules_follow_the_manifest(known, spec, expected):
-    assert module_changes(known, **spec) == expected
+def test_modules_follow_the_manifest(module_state, spec, expected):
+    assert module_changes(module_state, **spec) == expected
 
 
 def test_modules_of_a_running_mgr_come_last_and_in_a_step_without_mgrs():
@@ -337,13 +343,13 @@ def test_a_mgr_without_another_host_stays_and_each_host_is_explained():
     )
 
     assert mgr_changes_by_step(cluster_facts) == []
-    text = "2 mgrs are wanted and 1 has a place, at most one on a host; "
-    b = "no new mgr goes to store-b: nothing tolerates its taint db:NoExecute"
-    c = "no new mgr goes to store-c: nothing tolerates its taint gpu:NoSchedule"
+    shortage = "2 mgrs are wanted and 1 has a place, at most one on a host; "
+    b_excluded = "no new mgr goes to store-b: nothing tolerates its taint db:NoExecute"
+    c_excluded = "no new mgr goes to store-c: nothing tolerates its taint gpu:NoSchedule"
     assert mgr_notices(cluster_facts) == [
-        ("MgrPlacement", None, f"{text}add hosts or lower spec.mgr.count"),
-        ("HostExcluded", None, b),
-        ("HostExcluded", None, c),
+        ("MgrPlacement", None, f"{shortage}add hosts or lower spec.mgr.count"),
+        ("HostExcluded", None, b_excluded),
+        ("HostExcluded", None, c_excluded),
     ]
 
 
@@ -392,14 +398,14 @@ def test_a_running_mgr_on_another_host_than_the_mons_stays():
     assert list(mgrs.steps(facts.planner_context(changed_facts))) == []
 
 
-@pytest.mark.parametrize("left", [{}, {"record": "old", "drifted": ("x.conf: changed",)}])
-def test_no_mgr_is_restarted_while_another_did_not_come_back_from_it(left):
+@pytest.mark.parametrize("daemon_fields", [{}, {"record": "old", "drifted": ("x.conf: changed",)}])
+def test_no_mgr_is_restarted_while_another_did_not_come_back_from_it(daemon_fields):
     """No mgr may restart while another mgr is still down after the same restart.
 
     The host of the stopped mgr failed in this run, so that mgr is not started again now.
     """
     cluster_facts = facts.with_daemon_fields(
-        facts.healthy_cluster(), "store-a", DaemonType.MGR, active="failed", **left
+        facts.healthy_cluster(), "store-a", DaemonType.MGR, active="failed", **daemon_fields
     )
     cluster_facts = facts.with_daemon_fields(cluster_facts, "store-b", DaemonType.MGR, record="old")
     failed = replace(cluster_facts.hosts["store-a"], reachable=False, refusal="HostFailed")
@@ -416,14 +422,16 @@ def test_no_mgr_is_restarted_while_another_did_not_come_back_from_it(left):
 
 
 def test_a_deleted_deployment_comes_back_under_its_name():
-    nodes = [
-        replace(host, pods=True, daemons=tuple(d for d in host.daemons if d.name != "mgr.b"))
-        for host in facts.healthy_cluster().hosts.values()
-    ]
-    view = facts.ceph_state(mgr=Mgr(available=True, active="a", standbys=("b",)), auth=KEYS)
+    nodes = []
+    for host in facts.healthy_cluster().hosts.values():
+        daemons = tuple(daemon for daemon in host.daemons if daemon.name != "mgr.b")
+        nodes.append(replace(host, pods=True, daemons=daemons))
+    ceph_state = facts.ceph_state(
+        mgr=Mgr(available=True, active="a", standbys=("b",)), auth=MGR_USERS
+    )
 
     ((line,),) = mgr_changes_by_step(
-        facts.with_changes(facts.healthy_cluster(), *nodes, cluster=view)
+        facts.with_changes(facts.healthy_cluster(), *nodes, cluster=ceph_state)
     )
 
     assert line.startswith("create mgr.b ")

@@ -1,7 +1,7 @@
 """The replacement of a lost mon is announced before it happens, and it happens on time.
 
 `UNREACHABLE_STORE_C` is mon.c's host when it is unreachable, and `SPARE` a host that can take a new
-mon. A "look" is the next run, which checks the mons again.
+mon.
 """
 
 import math
@@ -54,22 +54,20 @@ def mon_changes(plan):
     ]
 
 
-def seconds_until_next_run(wanted, seen, usual=math.inf, run_seconds=0):
-    """Return the seconds until the next run for the spec `wanted` and the facts `seen`.
+def seconds_until_next_run(spec, cluster_facts, usual=math.inf, run_seconds=0):
+    """Return the seconds until the next run for this spec and these facts.
 
     `usual` is the normal interval between runs, and `run_seconds` how long a run takes.
     """
     return failover_notices.pause_before_next_run(
-        wanted, seen, usual=usual, run_seconds=run_seconds
+        spec, cluster_facts, usual=usual, run_seconds=run_seconds
     )
 
 
 def test_what_is_announced_is_planned_when_the_time_has_passed():
     """After 189 s, another 412 s bring the outage to 601 s, just beyond the timeout."""
-    early, late = (
-        plan_for(spec_with_timeout(), with_mon_c_out(age, UNREACHABLE_STORE_C, SPARE))
-        for age in (189, 189 + 412)
-    )
+    early = plan_for(spec_with_timeout(), with_mon_c_out(189, UNREACHABLE_STORE_C, SPARE))
+    late = plan_for(spec_with_timeout(), with_mon_c_out(189 + 412, UNREACHABLE_STORE_C, SPARE))
 
     assert failover_announcements(early) == [
         (
@@ -103,12 +101,12 @@ def test_nothing_is_announced_for_a_mon_that_will_not_be_replaced():
     )
 
 
-def test_a_single_mon_needs_no_look_before_the_interval():
-    assert seconds_until_next_run(facts.make_spec(mon={"count": 1}), None) == math.inf
+def test_a_single_mon_needs_no_run_before_the_interval():
+    assert seconds_until_next_run(facts.make_spec(mon={"count": 1}), cluster_facts=None) == math.inf
 
 
 @pytest.mark.parametrize(
-    ("timeout", "seen", "seconds"),
+    ("timeout", "cluster_facts", "seconds"),
     [
         ("10m", facts.healthy_cluster(), 300),
         ("10m", None, 300),
@@ -119,8 +117,8 @@ def test_a_single_mon_needs_no_look_before_the_interval():
         ("10m", with_mon_c_out(601, UNREACHABLE_STORE_C), 300),
     ],
 )
-def test_the_next_look_comes_in_time(timeout, seen, seconds):
-    assert seconds_until_next_run(spec_with_timeout(timeout), seen) == seconds
+def test_the_next_run_comes_in_time(timeout, cluster_facts, seconds):
+    assert seconds_until_next_run(spec_with_timeout(timeout), cluster_facts) == seconds
 
 
 @pytest.mark.parametrize(

@@ -18,12 +18,14 @@ HEALTHY = facts.healthy_cluster()
 NOW = datetime(2030, 1, 2, tzinfo=UTC)
 
 
-def replacement_reasons(seen, **values):
+def replacement_reasons(cluster_facts, **values):
     """Return why each mon must be replaced, by its name. `values` are fields of the spec."""
     spec = facts.make_spec(**values)
-    evicted = Places(spec=spec, facts=seen).eviction_reason
-    judge = failover_rules.FailoverEvaluator(spec=spec, view=seen, evicted=evicted)
-    return judge.faults(mon_members.members(seen))
+    eviction_reason = Places(spec=spec, facts=cluster_facts).eviction_reason
+    evaluator = failover_rules.FailoverEvaluator(
+        spec=spec, view=cluster_facts, evicted=eviction_reason
+    )
+    return evaluator.faults(mon_members.members(cluster_facts))
 
 
 def with_mon_c_out(seconds, name="c"):
@@ -32,17 +34,19 @@ def with_mon_c_out(seconds, name="c"):
     cluster_facts = facts.with_changes(
         HEALTHY, replace(facts.unreachable_host("store-c"), address="192.0.2.3")
     )
-    rest = tuple(letter for letter in "abc" if letter != name)
+    quorum = tuple(letter for letter in "abc" if letter != name)
     return replace(
-        cluster_facts, cluster=facts.ceph_state(quorum_names=rest), outages={name: outage}
+        cluster_facts, cluster=facts.ceph_state(quorum_names=quorum), outages={name: outage}
     )
 
 
 def test_while_somebody_works_on_a_mon_none_is_replaced():
     """`left_alone` means that the mon has Rook's label do-not-reconcile."""
     assert list(replacement_reasons(with_mon_c_out(601))) == ["c"]
-    held = facts.with_daemon_fields(with_mon_c_out(601), "store-a", DaemonType.MON, left_alone=True)
-    assert replacement_reasons(held) == {}
+    labelled = facts.with_daemon_fields(
+        with_mon_c_out(601), "store-a", DaemonType.MON, left_alone=True
+    )
+    assert replacement_reasons(labelled) == {}
 
 
 def test_a_healthy_cluster_has_no_faults():
@@ -116,9 +120,11 @@ def test_an_address_that_its_host_lost_is_only_a_fault_if_the_mon_is_out_of_quor
 
 
 def test_the_later_of_two_mons_on_a_host_must_go_unless_two_are_allowed():
-    both = replace(HEALTHY.hosts["store-a"], addresses=("192.0.2.1/24", "192.0.2.2/24"))
+    host_with_both_addresses = replace(
+        HEALTHY.hosts["store-a"], addresses=("192.0.2.1/24", "192.0.2.2/24")
+    )
     other = replace(HEALTHY.hosts["store-b"], addresses=("192.0.2.22/24",), daemons=())
-    cluster_facts = facts.with_changes(HEALTHY, both, other)
+    cluster_facts = facts.with_changes(HEALTHY, host_with_both_addresses, other)
 
     assert replacement_reasons(cluster_facts) == {
         "b": "mon.b shares its host, and allowMultiplePerNode is false"

@@ -2,8 +2,8 @@
 
 `HEALTHY` has mon.a to mon.c on store-a to store-c. An `AbsentStep` removes daemons; its
 `removed_from_monmap` are the mons that it takes out of the monmap. `readdressed` are the mons that
-get new ports, and `current_ports` is a mon's addresses before that change. A mon with
-`monmap_epoch=0` was never in quorum.
+get new ports, and `heard` is a mon's addresses before that change. A mon with `monmap_epoch=0` was
+never in quorum.
 """
 
 from dataclasses import replace
@@ -26,15 +26,15 @@ def make_plan(cluster_facts, count=3, **values):
     )
 
 
-def mon_steps(found):
-    """Return the steps of the plan `found` that set up mons or remove daemons."""
+def mon_steps(plan):
+    """Return the steps of the plan that set up mons or remove daemons."""
     kinds = (MonStep, AbsentStep)
-    return [step for step in found.steps if isinstance(step, kinds)]
+    return [step for step in plan.steps if isinstance(step, kinds)]
 
 
-def mon_change_lines(found):
-    """Return "ACTION SUBJECT HOST" for each change of a mon in the plan `found`."""
-    changes = (change for step in mon_steps(found) for change in step.changes)
+def mon_change_lines(plan):
+    """Return "ACTION SUBJECT HOST" for each change of a mon in the plan."""
+    changes = (change for step in mon_steps(plan) for change in step.changes)
     return [
         f"{change.action} {change.subject} {change.host}"
         for change in changes
@@ -63,9 +63,9 @@ def test_a_surplus_mon_leaves_the_monmap_then_stops_and_its_data_is_moved_aside(
 
 
 def test_two_mons_stay_with_a_notice_if_one_is_wanted_and_nothing_waits():
-    two = facts.ceph_state(mons=facts.ceph_state().mons[:2], quorum_names=("a", "b"))
+    two_mons = facts.ceph_state(mons=facts.ceph_state().mons[:2], quorum_names=("a", "b"))
     bare = replace(HEALTHY.hosts["store-c"], daemons=())
-    planned = make_plan(facts.with_changes(HEALTHY, bare, cluster=two), count=1)
+    planned = make_plan(facts.with_changes(HEALTHY, bare, cluster=two_mons), count=1)
 
     assert mon_change_lines(planned) == []
     assert "MonSurplus" in [reason.code for reason in planned.notices]
@@ -121,8 +121,10 @@ def test_a_mon_with_a_changed_address_is_replaced_on_the_same_host():
 def test_a_mon_that_was_out_of_quorum_for_too_long_is_replaced_once():
     outage = Outage(since=datetime(2030, 1, 2, tzinfo=UTC), seconds=601)
     silent = replace(facts.unreachable_host("store-c"), address="192.0.2.3")
-    view = facts.ceph_state(quorum_names=("a", "b"))
-    cluster_facts = facts.with_changes(HEALTHY, silent, SPARE, cluster=view, outages={"c": outage})
+    ceph_state = facts.ceph_state(quorum_names=("a", "b"))
+    cluster_facts = facts.with_changes(
+        HEALTHY, silent, SPARE, cluster=ceph_state, outages={"c": outage}
+    )
 
     assert mon_change_lines(make_plan(cluster_facts)) == [
         "create mon.d store-d",
@@ -147,8 +149,10 @@ def test_a_single_mon_is_never_replaced():
 
 
 def test_the_data_of_a_mon_outside_the_monmap_is_moved_aside_and_its_id_not_used_again():
-    left = facts.host("store-d", daemons=(facts.mon("d", active="inactive"),))
-    planned = make_plan(facts.with_changes(HEALTHY, left, facts.host("store-e")), count=5)
+    host_with_leftover = facts.host("store-d", daemons=(facts.mon("d", active="inactive"),))
+    planned = make_plan(
+        facts.with_changes(HEALTHY, host_with_leftover, facts.host("store-e")), count=5
+    )
 
     assert mon_change_lines(planned) == [
         "create mon.e store-d",
@@ -160,8 +164,8 @@ def test_the_data_of_a_mon_outside_the_monmap_is_moved_aside_and_its_id_not_used
 
 
 def test_data_with_a_members_name_on_another_host_is_removed_and_the_member_stays():
-    left = facts.host("store-d", daemons=(facts.mon("b", active="inactive"),))
-    planned = make_plan(facts.with_changes(HEALTHY, left))
+    host_with_leftover = facts.host("store-d", daemons=(facts.mon("b", active="inactive"),))
+    planned = make_plan(facts.with_changes(HEALTHY, host_with_leftover))
 
     assert mon_change_lines(planned) == ["remove mon.b store-d"]
     assert planned.steps[0].removed_from_monmap == ()
@@ -170,17 +174,21 @@ def test_data_with_a_members_name_on_another_host_is_removed_and_the_member_stay
 def test_data_of_a_member_whose_host_is_unknown_is_left_alone():
     silent = facts.unreachable_host("store-b")
     old = (*facts.MONMAP[:1], MonmapEntry(name="b", addr="192.0.2.4"))
-    left = facts.host("store-d", daemons=(facts.mon("b", active="inactive", monmap=old),))
+    host_with_leftover = facts.host(
+        "store-d", daemons=(facts.mon("b", active="inactive", monmap=old),)
+    )
 
-    assert mon_change_lines(make_plan(facts.with_changes(HEALTHY, silent, left))) == []
+    assert (
+        mon_change_lines(make_plan(facts.with_changes(HEALTHY, silent, host_with_leftover))) == []
+    )
 
 
 def test_data_of_another_clusters_mon_is_never_moved():
-    left = facts.host(
+    host_with_leftover = facts.host(
         "store-d", daemons=(facts.mon("d", fsid=facts.FOREIGN_FSID, active="inactive"),)
     )
 
-    assert mon_change_lines(make_plan(facts.with_changes(HEALTHY, left))) == []
+    assert mon_change_lines(make_plan(facts.with_changes(HEALTHY, host_with_leftover))) == []
 
 
 def test_a_mon_that_was_created_but_never_joined_is_used():
@@ -215,8 +223,8 @@ def test_the_old_messenger_is_turned_off_and_on_for_one_mon_at_a_time():
         ("c",),
     ]
     assert planned.steps[0].changes[0].reason == "its addresses become [v2:192.0.2.1:3300]"
-    bare = tuple(replace(mon, addrs=mon.addrs[:1]) for mon in facts.ceph_state().mons)
-    back = make_plan(replace(HEALTHY, cluster=facts.ceph_state(mons=bare)))
+    msgr2_only_mons = tuple(replace(mon, addrs=mon.addrs[:1]) for mon in facts.ceph_state().mons)
+    back = make_plan(replace(HEALTHY, cluster=facts.ceph_state(mons=msgr2_only_mons)))
     assert back.steps[0].changes[0].reason == (
         "its addresses become [v2:192.0.2.1:3300,v1:192.0.2.1:6789]"
     )
@@ -231,18 +239,20 @@ def test_ceph_conf_lists_the_new_messenger_once_all_mons_use_it():
     cluster_facts = facts.with_daemon_fields(HEALTHY, "store-b", DaemonType.MON, record="")
     planned_steps = mon_steps(make_plan(replace(cluster_facts, cluster=facts.ceph_state(mons=old))))
 
-    def listed(step):
+    def addresses_in_ceph_conf(step):
         return {
             mon["addrs"]: mon.get("heard")
             for mon in _common_variables(step, facts.OUR_FSID)["ceph_mons"]
         }
 
-    both = [f"[v2:192.0.2.{number}:3300,v1:192.0.2.{number}:6789]" for number in (1, 2, 3)]
-    now = [f"[v1:192.0.2.{number}:6789]" for number in (1, 2, 3)]
+    wanted_addresses = [
+        f"[v2:192.0.2.{number}:3300,v1:192.0.2.{number}:6789]" for number in (1, 2, 3)
+    ]
+    current_addresses = [f"[v1:192.0.2.{number}:6789]" for number in (1, 2, 3)]
     assert [step.readdressed for step in planned_steps] == [(), ("a",), ("b",), ("c",), ()]
-    assert [listed(step) for step in planned_steps] == [
-        *[dict(zip(both, now, strict=True))] * 4,
-        dict.fromkeys(both),
+    assert [addresses_in_ceph_conf(step) for step in planned_steps] == [
+        *[dict(zip(wanted_addresses, current_addresses, strict=True))] * 4,
+        dict.fromkeys(wanted_addresses),
     ]
     assert [
         (change.subject, change.host, change.reason) for change in planned_steps[-1].changes

@@ -65,15 +65,15 @@ def test_a_damaged_store_is_moved_aside_and_its_mon_created_again():
         ("create", "mon.c", "store-c"),
         ("start", "osd.1", "store-b"),
     ]
-    aside, made, _ = plan.steps
-    assert isinstance(aside, AbsentStep)
-    assert aside.changes[0].reason == (
+    removal, creation, _ = plan.steps
+    assert isinstance(removal, AbsentStep)
+    assert removal.changes[0].reason == (
         "its data is put aside: its store cannot be opened: Corruption: CURRENT file corrupted"
     )
-    assert [(reason.id, reason.data) for reason in aside.daemons] == [("c", DataPolicy.ASIDE)]
-    assert aside.removed_from_monmap == ()
-    assert isinstance(made, MonStep)
-    assert not made.new_cluster
+    assert [(daemon.id, daemon.data) for daemon in removal.daemons] == [("c", DataPolicy.ASIDE)]
+    assert removal.removed_from_monmap == ()
+    assert isinstance(creation, MonStep)
+    assert not creation.new_cluster
 
 
 def test_a_full_disk_is_named_and_other_work_continues():
@@ -111,7 +111,8 @@ def test_a_silent_mon_is_not_repaired_in_its_first_seconds(cluster, seconds, rep
     plan = plan_for(SPEC, facts_with_mon_c(silent, cluster))
 
     assert (("update", "mon.c", "store-c") in change_tuples(plan)) is repaired
-    assert repaired or blockers(plan) == [("MonSilent", "store-c")]
+    if not repaired:
+        assert blockers(plan) == [("MonSilent", "store-c")]
 
 
 def test_a_busy_mon_in_quorum_is_not_reported():
@@ -125,7 +126,7 @@ def test_a_busy_mon_in_quorum_is_not_reported():
 
 @pytest.mark.parametrize("mon", [DAMAGED_STORE, FULL_DISK], ids=["damaged", "full"])
 def test_without_a_quorum_other_mons_start_and_no_data_is_moved(mon):
-    cluster_facts = facts_with_mon_c(mon, None)
+    cluster_facts = facts_with_mon_c(mon, cluster=None)
     for name in ("store-a", "store-b"):
         cluster_facts = facts.with_daemon_fields(
             cluster_facts, name, DaemonType.MON, active="inactive"
@@ -150,10 +151,8 @@ def test_if_no_other_mon_knows_the_cluster_the_cause_is_named(mon, transient):
 
 @pytest.mark.parametrize("mon", [DAMAGED_STORE, FULL_DISK], ids=["damaged", "full"])
 def test_the_plan_is_the_same_before_ceph_has_missed_the_mon(mon):
-    early, later = (
-        plan_for(SPEC, facts_with_mon_c(mon, cluster))
-        for cluster in (facts.ceph_state(), WITHOUT_C)
-    )
+    early = plan_for(SPEC, facts_with_mon_c(mon, facts.ceph_state()))
+    later = plan_for(SPEC, facts_with_mon_c(mon, WITHOUT_C))
 
     assert (change_tuples(early), blockers(early)) == (change_tuples(later), blockers(later))
 
@@ -171,6 +170,6 @@ def test_without_a_quorum_no_other_work_is_promised():
     """The message does not end with "All other work continues"."""
     messages = {
         reason.code: reason.message
-        for reason in plan_for(SPEC, facts_with_mon_c(FULL_DISK, None)).blocked
+        for reason in plan_for(SPEC, facts_with_mon_c(FULL_DISK, cluster=None)).blocked
     }
     assert messages["MonStoreUnusable"].endswith("MB are free)")

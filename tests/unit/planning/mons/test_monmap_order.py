@@ -28,28 +28,28 @@ def plan_monmap(names, quorum, count, faults="", spare="xyz"):
         quorum=frozenset(quorum),
         faults=dict.fromkeys(faults, "its host is gone"),
     )
-    left = iter(spare)
+    unused_names = iter(spare)
 
-    def place(_seats):
-        name = next(left, None)
+    def place(_members):
+        name = next(unused_names, None)
         return make_mon(name) if name else None
 
     return list(transitions(monmap, count, place))
 
 
-def changes_as_text(found):
+def changes_as_text(changes):
     """Return the changes as text: "+x" adds mon.x, "-c" removes mon.c, a reason gives its code."""
-    return " ".join(_word(move) for move in found)
+    return " ".join(_change_as_text(change) for change in changes)
 
 
-def _word(one):
-    match one:
+def _change_as_text(change):
+    match change:
         case Add():
-            return f"+{one.mon.name}"
+            return f"+{change.mon.name}"
         case Remove():
-            return f"-{one.mon.name}"
+            return f"-{change.mon.name}"
         case Reason():
-            return one.code
+            return change.code
 
 
 @pytest.mark.parametrize(
@@ -111,7 +111,7 @@ def test_mons_that_share_a_host_are_removed_first():
     members = (make_mon("a"), make_mon("b", "store-a"), make_mon("c"), make_mon("d"))
     monmap = Monmap(members=members, quorum=frozenset("abcd"), faults={})
 
-    first = next(transitions(monmap, 3, lambda _seats: None))
+    first = next(transitions(monmap, 3, lambda _members: None))
 
     assert first == Remove(mon=members[1], reason="4 mons exist, 3 wanted", monmap=monmap)
 
@@ -124,23 +124,23 @@ def test_mons_that_share_a_host_are_removed_first():
 def test_no_order_of_changes_loses_the_majority(size, count, data):
     """There are at most 9 old and 9 new mons, so twice 18 changes are a generous limit."""
     names = "abcdefghi"[:size]
-    out = data.draw(st.sets(st.sampled_from(names), max_size=(size - 1) // 2))
+    out_of_quorum = data.draw(st.sets(st.sampled_from(names), max_size=(size - 1) // 2))
     faults = data.draw(st.sets(st.sampled_from(names)))
     spare = "rstuvwxyz"[: data.draw(st.integers(0, 9))]
-    quorum = set(names) - out
+    quorum = set(names) - out_of_quorum
 
     monmap_changes = plan_monmap(names, quorum, count, "".join(sorted(faults)), spare)
 
     assert len(monmap_changes) <= 2 * 18
     monmap = None
-    for move in monmap_changes:
-        if isinstance(move, Reason):
+    for change in monmap_changes:
+        if isinstance(change, Reason):
             continue
-        assert move.monmap.has_majority()
+        assert change.monmap.has_majority()
         monmap = (
-            move.monmap.with_member(move.mon)
-            if isinstance(move, Add)
-            else move.monmap.without(move.mon)
+            change.monmap.with_member(change.mon)
+            if isinstance(change, Add)
+            else change.monmap.without(change.mon)
         )
         assert monmap.has_majority()
         assert len(monmap.members) >= min(2, size)

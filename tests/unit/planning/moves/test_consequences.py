@@ -36,7 +36,8 @@ from tests.fakes.retirement import (
 from tests.unit.kinds.pools import test_pool_planning as pools
 
 GENTLE = {pace.SHARE: "2%"}
-PREPARE, OUT = "prepare osd on /dev/disk/by-id/wwn-sdx", "set osd.2 out"
+PREPARE = "prepare osd on /dev/disk/by-id/wwn-sdx"
+OUT = "set osd.2 out"
 
 
 def facts_with_data():
@@ -53,28 +54,24 @@ def with_disk(cluster_facts):
     )
 
 
-def plan_with_forecast(found, annotations=None, memory=None, **answer):
+def plan_with_forecast(cluster_facts, annotations=None, memory=None, **answer):
     """Plan once to get the edits, then return the plan for the forecast `answer` to them."""
-    wanted = Objects(
+    objects = Objects(
         cluster=replace(clusters.make_ceph_cluster(**BASE_SPEC), annotations=annotations or {})
     )
     memory = memory or planner.Memory()
-    questions = planner.plan(wanted, found, memory).map_edits
+    questions = planner.plan(objects, cluster_facts, memory).map_edits
     answer_of_ceph = facts.ceph_state(forecast=Forecast(**answer))
-    return planner.plan(wanted, with_forecast(found, questions, answer_of_ceph), memory)
+    return planner.plan(objects, with_forecast(cluster_facts, questions, answer_of_ceph), memory)
 
 
 def move_change_lines(planned):
     """Return the planned changes that are PREPARE or OUT, or belong to the gentle move."""
-    every = [f"{change.action} {change.subject}" for change in planned.changes]
-    move_subjects = {
-        change.subject
-        for step in planned.steps
-        if isinstance(step, MoveStep)
-        for change in step.changes
-    }
+    lines = [f"{change.action} {change.subject}" for change in planned.changes]
+    move_steps = [step for step in planned.steps if isinstance(step, MoveStep)]
+    move_subjects = {change.subject for step in move_steps for change in step.changes}
     return [
-        line for line in every if line in {PREPARE, OUT} or line.partition(" ")[2] in move_subjects
+        line for line in lines if line in {PREPARE, OUT} or line.partition(" ")[2] in move_subjects
     ]
 
 
@@ -108,7 +105,7 @@ def test_a_new_disk_comes_first_with_the_weight_that_it_will_get():
 
 
 @pytest.mark.parametrize(
-    ("answer", "left", "blocked"),
+    ("answer", "expected_changes", "blocked"),
     [
         ({}, [OUT, PREPARE], {}),
         ({"harms": {edits.OUT: "full"}}, [PREPARE], {"OsdDataCannotMove": False}),
@@ -117,11 +114,14 @@ def test_a_new_disk_comes_first_with_the_weight_that_it_will_get():
         ({"error": "a weight set"}, [OUT, PREPARE], {}),
     ],
 )
-def test_only_what_may_do_harm_is_held_back(answer, left, blocked):
+def test_only_what_may_do_harm_is_held_back(answer, expected_changes, blocked):
     planned = plan_with_forecast(with_osd2_request("drain", with_disk(facts_with_data())), **answer)
-    assert (move_change_lines(planned), is_transient_by_code(planned.blocked)) == (left, blocked)
+    assert (move_change_lines(planned), is_transient_by_code(planned.blocked)) == (
+        expected_changes,
+        blocked,
+    )
     proposal = osd_requests.decommission(facts_with_data(), [2], osd_requests.OsdGoal.DRAIN)
-    assert bool(proposal.blocker(planned)) == (OUT not in left)
+    assert bool(proposal.blocker(planned)) == (OUT not in expected_changes)
 
 
 def test_force_only_warns():
@@ -129,17 +129,16 @@ def test_force_only_warns():
         with_osd2_request("replace", facts_with_data(), force=True),
         harms={"what is forced": "full"},
     )
-    assert (
-        move_change_lines(planned),
-        "DataHasNoRoom" in is_transient_by_code(planned.notices),
-    ) == ([OUT], True)
+    assert move_change_lines(planned) == [OUT]
+    assert "DataHasNoRoom" in is_transient_by_code(planned.notices)
 
 
 def test_a_pool_keeps_its_size_if_the_copies_have_no_room():
-    cluster_facts, spec = pools.pool_facts(pools.IMAGES_POOL), {"replicated": {"size": 4}}
-    (edit,) = (
+    cluster_facts = pools.pool_facts(pools.IMAGES_POOL)
+    spec = {"replicated": {"size": 4}}
+    (edit,) = [
         edit for change in pools.plan_pool(spec, cluster_facts).changes for edit in change.moves
-    )
+    ]
     assert edit == {"key": "pool images", "pool": "images", "copies": 4}
     planned = pools.plan_pool(
         spec, with_ceph_state(cluster_facts, forecast=Forecast(harms={edit["key"]: "few"}))
@@ -167,27 +166,30 @@ def test_the_time_follows_the_pace_and_the_hours():
 
 
 def test_the_forecast_names_the_flags_that_hold_data_back():
-    pools = (PoolForecast(name="data", pgs=8, moved_pgs=2, recovered_bytes=3600),)
+    pool_forecasts = (PoolForecast(name="data", pgs=8, moved_pgs=2, recovered_bytes=3600),)
     flags = {"": ("noscrub", "nobackfill", "norebalance")}
-    held = plan_with_forecast(
-        with_ceph_state(with_osd2_request("drain", facts_with_data()), osd_flags=flags), pools=pools
+    with_flags = plan_with_forecast(
+        with_ceph_state(with_osd2_request("drain", facts_with_data()), osd_flags=flags),
+        pools=pool_forecasts,
     ).forecast
-    free = plan_with_forecast(with_osd2_request("drain", facts_with_data()), pools=pools).forecast
+    without_flags = plan_with_forecast(
+        with_osd2_request("drain", facts_with_data()), pools=pool_forecasts
+    ).forecast
 
-    assert dict(forecasts.summary(held))["flags"].startswith("nobackfill, norebalance: ")
-    assert forecasts.document(held)["flags"] == ["nobackfill", "norebalance"]
-    assert "flags" not in dict(forecasts.summary(free))
+    assert dict(forecasts.summary(with_flags))["flags"].startswith("nobackfill, norebalance: ")
+    assert forecasts.document(with_flags)["flags"] == ["nobackfill", "norebalance"]
+    assert "flags" not in dict(forecasts.summary(without_flags))
 
 
 @pytest.mark.parametrize(
-    ("osds", "begins"),
+    ("osds", "message_start"),
     [((2,), "for osd.2: 75% done"), ((), "PGs return to the OSDs that CRUSH chooses: 75% done")],
 )
-def test_the_progress_says_where_the_pgs_go(osds, begins):
+def test_the_progress_says_where_the_pgs_go(osds, message_start):
     cluster_facts = facts_during_move(
         facts_with_data(), osds=osds, moving_pgs=1, bytes_left=1, most_bytes=4
     )
-    assert plan_with_forecast(cluster_facts, GENTLE).blocked[0].message.startswith(begins)
+    assert plan_with_forecast(cluster_facts, GENTLE).blocked[0].message.startswith(message_start)
 
 
 def test_data_is_held_before_a_disk_comes_and_a_drain_stays_in():
@@ -221,8 +223,8 @@ def test_the_question_has_the_ratios_of_the_plan():
     cluster_facts = with_ceph_state(
         facts_with_data(), full_ratios={"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
     )
-    wanted = Objects(cluster=clusters.make_ceph_cluster(storage={"backfillFullRatio": 0.92}))
-    question = consequences.forecast_request(planner.plan(wanted, cluster_facts, planner.Memory()))
+    objects = Objects(cluster=clusters.make_ceph_cluster(storage={"backfillFullRatio": 0.92}))
+    question = consequences.forecast_request(planner.plan(objects, cluster_facts, planner.Memory()))
     assert question["ratios"]["backfillfull_ratio"] == 0.92
 
 
@@ -254,11 +256,9 @@ def test_a_run_waits_while_data_moves_and_ends_while_it_rests():
     paused = plan_with_forecast(
         facts_during_move(facts_with_data(), "pause", waiting_pgs=1), GENTLE
     )
-    assert (
-        paused.blocked,
-        move_change_lines(paused),
-        "DataHeld" in is_transient_by_code(paused.notices),
-    ) == ((), [], True)
+    assert paused.blocked == ()
+    assert move_change_lines(paused) == []
+    assert "DataHeld" in is_transient_by_code(paused.notices)
 
 
 def test_without_the_annotations_the_rest_is_sent():
@@ -278,12 +278,14 @@ def test_a_cluster_is_not_released_during_a_move():
 
 
 @pytest.mark.parametrize(
-    "wrong",
+    "wrong_annotation",
     [
         *({pace.SHARE: text} for text in ("0%", "101%", "5", "0.05", "")),
         *({pace.HOURS: text} for text in ("22-6", "25:00-06:00", "22:00-06:00 Mars")),
         {"ceph-orchestrator/move_share": "5%"},
     ],
 )
-def test_a_wrong_pace_is_named(wrong):
-    assert [name for name, _, _ in pace.mistakes({**GENTLE, **wrong})] == [*wrong]
+def test_a_wrong_pace_is_named(wrong_annotation):
+    assert [name for name, _, _ in pace.mistakes({**GENTLE, **wrong_annotation})] == list(
+        wrong_annotation
+    )

@@ -1,4 +1,8 @@
-"""What a loss does to mons and filesystems, and what the status promises."""
+"""Test what the loss of an OSD, a host or a rack does, and what the status promises.
+
+The hosts store-a to store-c have one mon and one OSD each. In a summary, `level` is the largest
+failure domain whose loss the cluster survives, or "" if there is none.
+"""
 
 from dataclasses import replace
 
@@ -15,28 +19,30 @@ from tests.fakes.retirement import three_host_facts, with_ceph_state, with_osd2,
 
 
 def facts_with_racks(racks="112"):
-    above = zip(three_host_facts().hosts, racks, strict=True)
-    return with_ceph_state(
-        three_host_facts(3), crush_hosts={x: {"root": "default", "rack": f"r{n}"} for x, n in above}
-    )
+    """Return the facts of three hosts. Each digit of `racks` is the rack of one host."""
+    crush_hosts = {
+        host: {"root": "default", "rack": f"r{digit}"}
+        for host, digit in zip(three_host_facts().hosts, racks, strict=True)
+    }
+    return with_ceph_state(three_host_facts(3), crush_hosts=crush_hosts)
 
 
-def judge_loss(found, name, **damage):
-    judge = LossEvaluator(found, found.cluster)
-    return judge.loss_result([judge.find(name)], Damage(**damage))
+def result_of_losing(cluster_facts, name, **damage):
+    evaluator = LossEvaluator(cluster_facts, cluster_facts.cluster)
+    return evaluator.loss_result([evaluator.find(name)], Damage(**damage))
 
 
 def test_a_rack_with_two_mons_is_the_worst_and_stops_all_pools():
-    worst = LossEvaluator(facts_with_racks(), facts_with_racks().cluster).evaluate_each(
-        "rack", Forecast()
-    )[0]
-    assert (str(*worst.lost), worst.has_quorum, worst.pools) == ("rack/r1", False, ("data",))
-    assert judge_loss(facts_with_racks(), "rack/r2").survives
+    cluster_facts = facts_with_racks()
+    worst = LossEvaluator(cluster_facts, cluster_facts.cluster).evaluate_each("rack", Forecast())[0]
+    (lost_rack,) = worst.lost
+    assert (str(lost_rack), worst.has_quorum, worst.pools) == ("rack/r1", False, ("data",))
+    assert result_of_losing(facts_with_racks(), "rack/r2").survives
 
 
 def test_a_mon_on_a_silent_host_is_lost_with_it():
     assert (
-        judge_loss(
+        result_of_losing(
             facts.with_changes(facts_with_racks(), facts.unreachable_host("store-c")), "store-c"
         ).mons_left
         == 2
@@ -45,28 +51,30 @@ def test_a_mon_on_a_silent_host_is_lost_with_it():
 
 def test_a_wrong_name_gets_examples():
     with pytest.raises(UnknownPartError, match="no rack/r9; name one such as rack/r1, rack/r2"):
-        judge_loss(facts_with_racks(), "rack/r9")
+        result_of_losing(facts_with_racks(), "rack/r9")
 
 
 def test_a_move_gets_no_root_that_ceph_would_not_give_it():
-    assert LossEvaluator(facts_with_racks(), facts_with_racks().cluster).move("store-a\track=r9")[
-        "location"
-    ] == {"rack": "r9"}
+    cluster_facts = facts_with_racks()
+    move = LossEvaluator(cluster_facts, cluster_facts.cluster).move("store-a\track=r9")
+    assert move["location"] == {"rack": "r9"}
 
 
 def test_a_filesystem_stops_with_its_last_mds_or_with_a_pool():
     files = Filesystem(name="files", metadata_pool="data", ranks=1, active=("files-a",))
     mds = facts.daemon(DaemonType.MDS, "files-a", running_seconds=9)
-    found = with_store_c(
+    cluster_facts = with_store_c(
         with_ceph_state(facts_with_racks(), filesystems=(files,)), daemons=(facts.mon("c"), mds)
     )
-    assert judge_loss(found, "host/store-c").filesystems == ("files",)
-    assert judge_loss(found, "osd.2").filesystems == ()
-    assert judge_loss(found, "osd.2", inactive_pgs={"data": 1}).filesystems == ("files",)
+    assert result_of_losing(cluster_facts, "host/store-c").filesystems == ("files",)
+    assert result_of_losing(cluster_facts, "osd.2").filesystems == ()
+    assert result_of_losing(cluster_facts, "osd.2", inactive_pgs={"data": 1}).filesystems == (
+        "files",
+    )
 
 
 @pytest.mark.parametrize(
-    ("healing", "said"),
+    ("healing", "expected_text"),
     [
         (Healing(), "by itself"),
         (Healing(held_by="noout is set"), "only by hand"),
@@ -75,16 +83,18 @@ def test_a_filesystem_stops_with_its_last_mds_or_with_a_pool():
         (Healing(short_pgs={"data": 2}), "no: too few"),
     ],
 )
-def test_healing_is_told(healing, said):
-    rows = dict(what_if_answers.rows(judge_loss(facts_with_racks(), "osd.2", healing=healing), 0))
-    assert rows["healing"].startswith(said)
+def test_healing_is_told(healing, expected_text):
+    rows = dict(
+        what_if_answers.rows(result_of_losing(facts_with_racks(), "osd.2", healing=healing), 0)
+    )
+    assert rows["healing"].startswith(expected_text)
 
 
 BY_RACK = (CrushRule(name="r", root="default", failure_domain="rack"),)
 
 
 @pytest.mark.parametrize(
-    ("found", "level", "warning"),
+    ("cluster_facts", "level", "warning"),
     [
         (facts_with_racks(), "host", ""),
         (facts_with_racks("123"), "rack", ""),
@@ -110,9 +120,12 @@ BY_RACK = (CrushRule(name="r", root="default", failure_domain="rack"),)
         ),
     ],
 )
-def test_the_status_warns_of_less_than_pools_promise(found, level, warning):
-    told = survived.summary(found, found.cluster)
-    assert (told["level"], told["warning"].rpartition("the loss of one ")[2]) == (level, warning)
+def test_the_status_warns_of_less_than_pools_promise(cluster_facts, level, warning):
+    summary = survived.summary(cluster_facts, cluster_facts.cluster)
+    assert (summary["level"], summary["warning"].rpartition("the loss of one ")[2]) == (
+        level,
+        warning,
+    )
 
 
 @pytest.mark.parametrize(
@@ -120,13 +133,19 @@ def test_the_status_warns_of_less_than_pools_promise(found, level, warning):
     [("active+clean", "host"), ("active+undersized", ""), ("active+remapped", "osd")],
 )
 def test_the_status_promises_nothing_while_pgs_lack_copies(state, level):
-    found = with_ceph_state(
+    cluster_facts = with_ceph_state(
         three_host_facts(3), status={"pgmap": {"pgs_by_state": [{"state_name": state}]}}
     )
-    assert survived.summary(with_two_osds(found), with_two_osds(found).cluster)["level"] == level
+    assert (
+        survived.summary(with_two_osds(cluster_facts), with_two_osds(cluster_facts).cluster)[
+            "level"
+        ]
+        == level
+    )
 
 
 def with_two_osds(cluster_facts):
+    """Return the facts with a second OSD on each host: osd.10 to osd.12."""
     osds = cluster_facts.cluster.osds
     return with_ceph_state(
         cluster_facts, osds=(*osds, *(replace(osd, id=osd.id + 10) for osd in osds))
@@ -138,10 +157,15 @@ def running_gateway(name):
 
 
 def test_the_status_promises_no_host_that_has_the_only_gateway():
-    found = with_store_c(facts_with_racks(), daemons=(facts.mon("c"), running_gateway("objects.a")))
-    told = survived.summary(found, found.cluster)
-    assert (told["level"], told["warning"]) == ("osd", "the loss of one host can stop rgw.objects")
-    assert judge_loss(found, "store-c").gateways == ("rgw.objects",)
+    cluster_facts = with_store_c(
+        facts_with_racks(), daemons=(facts.mon("c"), running_gateway("objects.a"))
+    )
+    summary = survived.summary(cluster_facts, cluster_facts.cluster)
+    assert (summary["level"], summary["warning"]) == (
+        "osd",
+        "the loss of one host can stop rgw.objects",
+    )
+    assert result_of_losing(cluster_facts, "store-c").gateways == ("rgw.objects",)
 
 
 def test_an_adopted_gateway_stands_in_for_an_added_one():
@@ -158,63 +182,69 @@ def test_an_adopted_gateway_stands_in_for_an_added_one():
         facts.with_changes(cluster_facts, first),
         daemons=(facts.mon("c"), running_gateway("default.a")),
     )
-    assert judge_loss(cluster_facts, "store-c").survives
-    assert judge_loss(cluster_facts, "store-a").survives
+    assert result_of_losing(cluster_facts, "store-c").survives
+    assert result_of_losing(cluster_facts, "store-a").survives
 
 
 def test_the_nfs_server_of_cephadm_counts():
     name = "nfs.share.0.0.store-c.abcdef"
     server = OtherContainer(name=name, unit="", active="active")
-    found = with_store_c(
+    cluster_facts = with_store_c(
         facts_with_racks(), containers=Containers(others=(server,), services={name: "nfs.share"})
     )
-    assert judge_loss(found, "store-c").gateways == ("nfs.share",)
-    assert judge_loss(found, "store-a").survives
+    assert result_of_losing(cluster_facts, "store-c").gateways == ("nfs.share",)
+    assert result_of_losing(cluster_facts, "store-a").survives
 
 
 def test_mons_on_hosts_that_the_inventory_lacks_do_not_count_as_alive():
-    found = replace(facts_with_racks(), hosts={"store-a": facts_with_racks().hosts["store-a"]})
-    judge = LossEvaluator(found, found.cluster)
-    told = judge.loss_result([judge.find("store-b"), judge.find("store-c")], Damage())
-    assert what_if_answers.headline(told).endswith("CANNOT TELL")
-    assert "where the mons b, c are" in told.unknown
+    cluster_facts = replace(
+        facts_with_racks(), hosts={"store-a": facts_with_racks().hosts["store-a"]}
+    )
+    evaluator = LossEvaluator(cluster_facts, cluster_facts.cluster)
+    result = evaluator.loss_result([evaluator.find("store-b"), evaluator.find("store-c")], Damage())
+    assert what_if_answers.headline(result).endswith("CANNOT TELL")
+    assert "where the mons b, c are" in result.unknown
 
 
 def test_a_mon_without_a_rack_may_be_in_the_one_that_is_lost():
     cluster_facts = facts_with_racks("123")
     osds = tuple(
-        replace(x, host="store-b") if x.host == "store-c" else x for x in cluster_facts.cluster.osds
+        replace(osd, host="store-b") if osd.host == "store-c" else osd
+        for osd in cluster_facts.cluster.osds
     )
-    above = {name: cluster_facts.cluster.crush_hosts[name] for name in ("store-a", "store-b")}
+    crush_hosts = {name: cluster_facts.cluster.crush_hosts[name] for name in ("store-a", "store-b")}
     cluster_facts = with_store_c(
-        with_ceph_state(cluster_facts, osds=osds, crush_hosts=above), daemons=(facts.mon("c"),)
+        with_ceph_state(cluster_facts, osds=osds, crush_hosts=crush_hosts),
+        daemons=(facts.mon("c"),),
     )
-    assert judge_loss(cluster_facts, "rack/r1").unknown == ("where the mons c are",)
+    assert result_of_losing(cluster_facts, "rack/r1").unknown == ("where the mons c are",)
 
 
 def test_an_empty_pool_loses_no_data():
-    found = with_ceph_state(
+    cluster_facts = with_ceph_state(
         facts_with_racks(),
         df={"pools": {}},
         pools=(replace(facts_with_racks().cluster.pools[0], stored=0),),
     )
-    told = judge_loss(found, "osd.2", lost_pgs={"data": 1}, inactive_pgs={"data": 1})
-    assert what_if_answers.headline(told).endswith("CLIENTS STOP")
+    result = result_of_losing(
+        cluster_facts, "osd.2", lost_pgs={"data": 1}, inactive_pgs={"data": 1}
+    )
+    assert what_if_answers.headline(result).endswith("CLIENTS STOP")
 
 
 def test_a_host_in_two_trees_serves_the_pools_of_both():
     links = dict.fromkeys(facts_with_racks().cluster.crush_hosts, ({"root": "fast"},))
     rule = CrushRule(name="r", root="fast", failure_domain="host")
-    found = with_ceph_state(facts_with_racks(), crush_links=links, crush_rules=(rule,))
-    assert survived.summary(found, found.cluster)["level"] == "host"
+    cluster_facts = with_ceph_state(facts_with_racks(), crush_links=links, crush_rules=(rule,))
+    assert survived.summary(cluster_facts, cluster_facts.cluster)["level"] == "host"
 
 
-def in_state(state, **status):
+def status_with_pg_state(state, **status):
     return {"pgmap": {"pgs_by_state": [{"state_name": state, "count": 1}]}, **status}
 
 
-def judge_of(status, **pool):
-    """Osd.12 is out, so no rule puts data on it."""
+def evaluator_for(status, **pool):
+    """Return a `LossEvaluator` for this status and these fields of the pool. osd.12 is out."""
     cluster_facts = with_two_osds(three_host_facts(3))
     osds = tuple(replace(osd, in_=osd.id != 12) for osd in cluster_facts.cluster.osds)
     pools = (replace(cluster_facts.cluster.pools[0], **pool),)
@@ -225,7 +255,10 @@ def judge_of(status, **pool):
 @pytest.mark.parametrize("lost", ["osd.0", "osd.12"])
 @pytest.mark.parametrize(
     "status",
-    [in_state("active+clean+remapped"), in_state("active+clean", osdmap={"num_remapped_pgs": 1})],
+    [
+        status_with_pg_state("active+clean+remapped"),
+        status_with_pg_state("active+clean", osdmap={"num_remapped_pgs": 1}),
+    ],
 )
 @pytest.mark.parametrize(
     ("pool", "is_known"),
@@ -237,30 +270,33 @@ def judge_of(status, **pool):
     ],
 )
 def test_rules_do_not_tell_what_an_osd_holds_while_pgs_are_remapped(lost, status, pool, is_known):
-    judge = judge_of(status, **pool)
-    answer = judge.estimate_from_rules([judge.find(lost)])
+    evaluator = evaluator_for(status, **pool)
+    answer = evaluator.estimate_from_rules([evaluator.find(lost)])
     assert what_if_answers.headline(answer).endswith("served" if is_known else "CANNOT TELL")
     assert ("all of it" in dict(what_if_answers.rows(answer, 0))["data"]) == is_known
 
 
-@pytest.mark.parametrize("has_places", [True, False])
+@pytest.mark.parametrize("has_forecast", [True, False])
 @pytest.mark.parametrize(
     ("status", "doubt"),
     [
-        (in_state("active+clean+scrubbing+deep"), ""),
-        (in_state("active+recovery_unfound"), "objects are unfound"),
-        (in_state("active+backfill_unfound"), "objects are unfound"),
-        (in_state("incomplete"), "PGs are incomplete"),
-        (in_state("down"), "PGs are down"),
-        (in_state("active+clean+inconsistent"), "PGs are inconsistent"),
-        (in_state("stale+active+clean"), "PGs have not reported"),
-        (in_state("active+clean", health={"checks": {"MGR_DOWN": {}}}), "PGs have not reported"),
+        (status_with_pg_state("active+clean+scrubbing+deep"), ""),
+        (status_with_pg_state("active+recovery_unfound"), "objects are unfound"),
+        (status_with_pg_state("active+backfill_unfound"), "objects are unfound"),
+        (status_with_pg_state("incomplete"), "PGs are incomplete"),
+        (status_with_pg_state("down"), "PGs are down"),
+        (status_with_pg_state("active+clean+inconsistent"), "PGs are inconsistent"),
+        (status_with_pg_state("stale+active+clean"), "PGs have not reported"),
+        (
+            status_with_pg_state("active+clean", health={"checks": {"MGR_DOWN": {}}}),
+            "PGs have not reported",
+        ),
     ],
 )
-def test_no_loss_is_safe_while_pgs_may_lack_their_data(status, doubt, has_places):
-    judge = judge_of(status)
-    forecast = Forecast(losses=(Damage(),)) if has_places else Forecast(error="no crushtool")
-    answer, _ = judge.evaluate_loss([judge.find("osd.0")], lambda _question: forecast)
+def test_no_loss_is_safe_while_pgs_may_lack_their_data(status, doubt, has_forecast):
+    evaluator = evaluator_for(status)
+    forecast = Forecast(losses=(Damage(),)) if has_forecast else Forecast(error="no crushtool")
+    answer, _ = evaluator.evaluate_loss([evaluator.find("osd.0")], lambda _question: forecast)
     assert (answer.damage.doubt, answer.survives) == (doubt, not doubt)
 
 
@@ -277,8 +313,10 @@ def test_a_pod_survives_its_node_only_if_its_placement_allows_another(allowed, s
     rule = {"key": "kubernetes.io/hostname", "operator": "In", "values": allowed}
     affinity = {"nodeSelectorTerms": [{"matchExpressions": [rule]}]} if allowed else {}
     gateway = facts.daemon(DaemonType.RGW, "s3.a", running_seconds=9, node_affinity=affinity)
-    seen = with_store_c(facts_with_racks(), daemons=(facts.mon("c"), gateway))
-    seen = facts.with_changes(seen, *(replace(host, pods=True) for host in seen.hosts.values()))
+    cluster_facts = with_store_c(facts_with_racks(), daemons=(facts.mon("c"), gateway))
+    cluster_facts = facts.with_changes(
+        cluster_facts, *(replace(host, pods=True) for host in cluster_facts.hosts.values())
+    )
 
-    assert judge_loss(seen, "host/store-c").gateways == stopped
-    assert judge_loss(seen, "host/store-b").gateways == ()
+    assert result_of_losing(cluster_facts, "host/store-c").gateways == stopped
+    assert result_of_losing(cluster_facts, "host/store-b").gateways == ()

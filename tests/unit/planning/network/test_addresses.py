@@ -1,8 +1,7 @@
 """Test which address a mon gets, and how Ceph's address notation is parsed.
 
-In the parameters, `address` is the host's address in the inventory, `seen` the addresses on its
-interfaces, and `moving` those that may move to another host, such as secondary IPs. A host with
-`pods=True` is a Kubernetes node.
+`moving_addresses` may move to another host, as secondary IPs do. A host with `pods=True` is a
+Kubernetes node.
 """
 
 import pytest
@@ -10,9 +9,11 @@ import pytest
 from orchestrator.planning.network import addresses
 from tests.fakes import facts
 
+ANY_RANGE = ()
+
 
 @pytest.mark.parametrize(
-    ("address", "seen", "ranges", "expected"),
+    ("inventory_address", "interface_addresses", "ranges", "expected"),
     [
         ("192.0.2.7", ("198.51.100.7/24",), (), "198.51.100.7"),
         ("192.0.2.7", ("198.51.100.7/24", "192.0.2.7/24"), (), "192.0.2.7"),
@@ -28,15 +29,15 @@ from tests.fakes import facts
     ],
 )
 def test_a_mon_gets_an_address_of_its_host_inside_the_public_ranges(
-    address, seen, ranges, expected
+    inventory_address, interface_addresses, ranges, expected
 ):
-    host = facts.host("store-a", address=address, addresses=seen)
+    host = facts.host("store-a", address=inventory_address, addresses=interface_addresses)
 
     assert addresses.mon_address(host, ranges) == expected
 
 
 @pytest.mark.parametrize(
-    ("seen", "family", "expected"),
+    ("interface_addresses", "family", "expected"),
     [
         (("192.0.2.7/24", "2001:db8::7/64"), "IPv6", "2001:db8::7"),
         (("2001:db8::7/64", "192.0.2.7/24"), "IPv4", "192.0.2.7"),
@@ -46,10 +47,12 @@ def test_a_mon_gets_an_address_of_its_host_inside_the_public_ranges(
         (("0.0.0.0/8", "224.0.0.1/4"), None, None),
     ],
 )
-def test_a_mon_gets_an_address_of_the_wanted_family_that_others_can_reach(seen, family, expected):
-    host = facts.host("store-a", addresses=seen)
+def test_a_mon_gets_an_address_of_the_wanted_family_that_others_can_reach(
+    interface_addresses, family, expected
+):
+    host = facts.host("store-a", addresses=interface_addresses)
 
-    assert addresses.mon_address(host, (), family) == expected
+    assert addresses.mon_address(host, ANY_RANGE, family) == expected
 
 
 @pytest.mark.parametrize(
@@ -68,7 +71,7 @@ def test_addresses_that_others_cannot_reach_are_not_for_mons(text, reachable, fa
 
 
 @pytest.mark.parametrize(
-    ("seen", "moving", "expected"),
+    ("interface_addresses", "moving_addresses", "expected"),
     [
         (("192.0.2.100/32", "192.0.2.7/24"), (), ["192.0.2.7"]),
         (("192.0.2.5/24", "192.0.2.7/24"), ("192.0.2.5/24",), ["192.0.2.7"]),
@@ -77,14 +80,16 @@ def test_addresses_that_others_cannot_reach_are_not_for_mons(text, reachable, fa
         (("2001:db8::7/64", "2001:db8::100/128"), (), ["2001:db8::7"]),
     ],
 )
-def test_an_address_that_can_move_to_another_host_is_not_for_mons(seen, moving, expected):
-    host = facts.host("store-a", addresses=seen, moving_addresses=moving)
+def test_an_address_that_can_move_to_another_host_is_not_for_mons(
+    interface_addresses, moving_addresses, expected
+):
+    host = facts.host("store-a", addresses=interface_addresses, moving_addresses=moving_addresses)
 
     assert [str(address.ip) for address in addresses.permanent_addresses(host)] == expected
 
 
 def test_a_node_of_kubernetes_uses_the_address_that_it_names():
-    own = ("192.0.2.1/24", "198.51.100.7/24")
-    host = facts.host("store-a", address="192.0.2.7", addresses=own, pods=True)
+    interface_addresses = ("192.0.2.1/24", "198.51.100.7/24")
+    host = facts.host("store-a", address="192.0.2.7", addresses=interface_addresses, pods=True)
 
-    assert addresses.mon_address(host, ()) == "192.0.2.7"
+    assert addresses.mon_address(host, ANY_RANGE) == "192.0.2.7"

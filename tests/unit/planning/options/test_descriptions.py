@@ -24,9 +24,9 @@ from orchestrator.planning.options import config_hashes
 from tests.fakes import facts
 
 
-def update_reason(record, **seen):
-    """Return why the plan updates an outdated MDS with the facts `seen` to the hash `record`."""
-    daemon = facts.daemon(DaemonType.MDS, "a", record="old", **seen)
+def update_reason(record, **daemon_fields):
+    """Return why the plan updates an outdated MDS with these fields to the hash `record`."""
+    daemon = facts.daemon(DaemonType.MDS, "a", record="old", **daemon_fields)
     host = facts.healthy_cluster().hosts["store-a"]
     return needed_repair(host, daemon, Directive(), record=record, fsid=None, mons=()).change.reason
 
@@ -59,31 +59,33 @@ def test_a_daemon_of_an_earlier_release_has_the_same_hash_and_no_earlier_values(
 
 
 def test_a_pod_names_the_settings_of_the_cluster_that_differ():
-    record, both = (
-        config_hashes.hash_with_settings(id="a"),
-        ({"priority": "high"}, {"priority": "low"}),
+    record = config_hashes.hash_with_settings(id="a")
+    new_and_old = ({"priority": "high"}, {"priority": "low"})
+    assert (
+        update_reason(record, stale="it is old", pod_settings=new_and_old)
+        == "priority high, was low"
     )
-    assert update_reason(record, stale="it is old", pod_settings=both) == "priority high, was low"
     assert update_reason(record, stale="it is old") == "it is old"
 
 
 def test_the_settings_reach_the_host_and_come_back_without_changing_the_process(
     tmp_path, monkeypatch
 ):
-    record, on_host = config_hashes.hash_with_settings(port=80), found_daemons.records
+    record = config_hashes.hash_with_settings(port=80)
+    host_records = found_daemons.records
     variables = deltas.descriptions({"hosts": {"a": {"daemons": [{"record": record}]}}})
-    given = yaml.safe_load(yaml.safe_dump(unsafe.mark_strings(variables)))
-    monkeypatch.setattr(on_host, "FOLDER", tmp_path)
-    described = on_host.read("mds", "a").settings_to_store(record, given)
+    ansible_variables = yaml.safe_load(yaml.safe_dump(unsafe.mark_strings(variables)))
+    monkeypatch.setattr(host_records, "FOLDER", tmp_path)
+    described = host_records.read("mds", "a").settings_to_store(record, ansible_variables)
     plain = daemon_description.Daemon("mds", "a", record, "ceph-mds", "/data")
     text = (
         daemon_description.Daemon(**{**vars(plain), "hashed_settings": described})
         .state_file()
         .content
     )
-    on_host.state_file_path("mds", "a").write_text(text)
+    host_records.state_file_path("mds", "a").write_text(text)
 
-    assert on_host.read("mds", "a").settings_to_store(record, {}) == {"port": "80"}
+    assert host_records.read("mds", "a").settings_to_store(record, {}) == {"port": "80"}
     assert json.loads(text)["process"] == plain.restart_hash
 
 

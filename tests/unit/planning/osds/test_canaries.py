@@ -3,7 +3,7 @@
 New settings are tried on a few OSDs first. A success is an OSD that is up with them, and a loss is
 one that is down. Up to 10 losses are tolerated, if there are 4 successes for each.
 
-`record` is the hash of an OSD's applied settings, and "old.net" is an outdated one. `TRIED`
+`record` is the hash of an OSD's applied settings, and "old.net" is an outdated one. `NEVER_STARTED`
 describes an OSD whose unit was changed at `CHANGED_AT`, and that never came up afterwards.
 """
 
@@ -17,43 +17,52 @@ from tests.fakes import facts
 from tests.fakes.osds import ok_to_stop_answer
 
 CHANGED_AT = 1_800_000_000.0
-TRIED = {"record": "old.net", "drifted": ("x.conf: changed",), "changed_at": CHANGED_AT}
+NEVER_STARTED = {"record": "old.net", "drifted": ("x.conf: changed",), "changed_at": CHANGED_AT}
 
 
-def plan_with(successes, losses, down_since=None, **of_the_lost):
+def plan_with(successes, losses, down_since=None, **lost_osd_fields):
     """Plan while osd.0 awaits its restart, and store-c has more OSDs that are up or down.
 
-    `successes` of them are up and `losses` are down. `of_the_lost` sets fields of the latter.
+    `successes` of them are up and `losses` are down.
     """
-    gathered = facts.with_daemon_fields(
+    cluster_facts = facts.with_daemon_fields(
         facts.healthy_cluster(), "store-a", DaemonType.OSD, record="old.net"
     )
     for name in ("store-b", "store-c"):
-        gathered = facts.with_daemon_fields(gathered, name, DaemonType.OSD, record="old.net")
-    host, in_map = gathered.hosts["store-c"], list(gathered.cluster.osds)
+        cluster_facts = facts.with_daemon_fields(
+            cluster_facts, name, DaemonType.OSD, record="old.net"
+        )
+    host = cluster_facts.hosts["store-c"]
+    osds_in_map = list(cluster_facts.cluster.osds)
     daemons = list(host.daemons)
     for number in range(3, 3 + successes + losses):
         is_up = number < 3 + successes
-        state = {} if is_up else {"active": "failed", **of_the_lost}
+        state = {} if is_up else {"active": "failed", **lost_osd_fields}
         daemons.append(replace(facts.osd(number, host), **state))
         since = None if is_up else down_since
-        in_map.append(Osd(id=number, uuid=facts.osd_uuid(number), up=is_up, down_since=since))
-    cluster = facts.ceph_state(osds=tuple(in_map), ok_to_stop=(ok_to_stop_answer(0),))
-    gathered = facts.with_changes(gathered, replace(host, daemons=tuple(daemons)), cluster=cluster)
-    return osds.plan_osds(facts.planner_context(gathered))
+        osds_in_map.append(Osd(id=number, uuid=facts.osd_uuid(number), up=is_up, down_since=since))
+    cluster = facts.ceph_state(osds=tuple(osds_in_map), ok_to_stop=(ok_to_stop_answer(0),))
+    cluster_facts = facts.with_changes(
+        cluster_facts, replace(host, daemons=tuple(daemons)), cluster=cluster
+    )
+    return osds.plan_osds(facts.planner_context(cluster_facts))
 
 
 def restarts_and_codes(plan):
     """Return the IDs of the OSDs that restart, and the plan's codes about lost OSDs."""
-    restarts = [osd for step in plan.steps for host in step.hosts for osd in host.restarts]
+    hosts = [host for step in plan.steps for host in step.hosts]
+    restarts = [osd for host in hosts for osd in host.restarts]
     codes = {reason.code for reason in (*plan.blocked, *plan.notices)}
     return restarts, codes & {"OsdNotBack", "OsdLossTolerated"}
 
 
-GOES_ON, STOPS = ([0], {"OsdLossTolerated"}), ([], {"OsdNotBack"})
+GOES_ON = ([0], {"OsdLossTolerated"})
+STOPS = ([], {"OsdNotBack"})
 
 
-@pytest.mark.parametrize("lost", [{}, TRIED], ids=["died later", "never started"])
+@pytest.mark.parametrize(
+    "lost_osd_fields", [{}, NEVER_STARTED], ids=["died later", "never started"]
+)
 @pytest.mark.parametrize(
     ("successes", "losses", "expected"),
     [
@@ -65,13 +74,15 @@ GOES_ON, STOPS = ([0], {"OsdLossTolerated"}), ([], {"OsdNotBack"})
         (100, 11, STOPS),
     ],
 )
-def test_few_losses_among_many_successes_are_tolerated(successes, losses, expected, lost):
-    assert restarts_and_codes(plan_with(successes, losses, **lost)) == expected
+def test_few_losses_among_many_successes_are_tolerated(
+    successes, losses, expected, lost_osd_fields
+):
+    assert restarts_and_codes(plan_with(successes, losses, **lost_osd_fields)) == expected
 
 
 def test_the_tolerated_osds_are_named():
-    notices = plan_with(8, 2).notices
-    (text,) = (notice.message for notice in notices if notice.code == "OsdLossTolerated")
+    notices = plan_with(successes=8, losses=2).notices
+    (text,) = [notice.message for notice in notices if notice.code == "OsdLossTolerated"]
     assert text.startswith("not up: osd.11, osd.12. The restarts go on")
 
 
@@ -86,7 +97,10 @@ def test_the_tolerated_osds_are_named():
 )
 def test_only_an_osd_that_ran_before_can_fail_the_trial(down_since, expected):
     """An OSD that was down long before its settings changed does not count as a loss."""
-    assert restarts_and_codes(plan_with(0, 1, down_since, **TRIED)) == expected
+    assert (
+        restarts_and_codes(plan_with(successes=0, losses=1, down_since=down_since, **NEVER_STARTED))
+        == expected
+    )
 
 
 @pytest.mark.parametrize(
@@ -99,12 +113,14 @@ def test_only_an_osd_that_ran_before_can_fail_the_trial(down_since, expected):
     ],
 )
 def test_an_osd_that_is_out_is_left_to_systemds_retries(is_in, state, is_started):
-    gathered = facts.with_daemon_fields(facts.healthy_cluster(), "store-a", DaemonType.OSD, **state)
-    first, *others = gathered.cluster.osds
-    in_map = (replace(first, up=False, in_=is_in), *others)
-    gathered = facts.with_changes(gathered, cluster=facts.ceph_state(osds=in_map))
+    cluster_facts = facts.with_daemon_fields(
+        facts.healthy_cluster(), "store-a", DaemonType.OSD, **state
+    )
+    first, *others = cluster_facts.cluster.osds
+    osds_in_map = (replace(first, up=False, in_=is_in), *others)
+    cluster_facts = facts.with_changes(cluster_facts, cluster=facts.ceph_state(osds=osds_in_map))
 
-    plan = osds.plan_osds(facts.planner_context(gathered))
+    plan = osds.plan_osds(facts.planner_context(cluster_facts))
 
     assert bool(plan.steps) == is_started
     assert [reason.spares_others for reason in plan.blocked] == ([] if is_started else [True])

@@ -20,7 +20,9 @@ from orchestrator.planning.osds import osds
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
-CLAIM_NAME, OSD_UUID, ZONE = "set1-data-0abcde", facts.osd_uuid(3), "topology.kubernetes.io/zone"
+CLAIM_NAME = "set1-data-0abcde"
+OSD_UUID = facts.osd_uuid(3)
+ZONE = "topology.kubernetes.io/zone"
 BLANK_CLAIM = VolumeClaim(
     name=CLAIM_NAME,
     uid=OSD_UUID,
@@ -46,59 +48,63 @@ FINISHED_JOB = PrepareJob(
 )
 
 
-def device_set_storage(size="10Gi", **more):
-    """Return a `spec.storage` with one device set, `set1`. `more` sets fields of the set."""
+def device_set_storage(size="10Gi", **overrides):
+    """Return a `spec.storage` with one device set, `set1`. `overrides` sets fields of the set."""
     spec = {"volumeMode": "Block", "resources": {"requests": {"storage": size}}}
-    device_set = {"name": "set1", "count": 1, "volumeClaimTemplates": [{"spec": spec}], **more}
+    device_set = {"name": "set1", "count": 1, "volumeClaimTemplates": [{"spec": spec}], **overrides}
     return {"storageClassDeviceSets": [device_set]}
 
 
-def facts_with_claims(*claims, known=True, **view):
-    """Return the facts of three nodes with osd.0 to osd.2 on disks.
+def facts_with_claims(*claims, known=True, **ceph_fields):
+    """Return the facts of three nodes with osd.0 to osd.2 on disks, and with these PVCs.
 
     If `known` is true, Ceph also lists osd.3.
     """
     cluster_facts = facts.healthy_cluster()
     hosts = [replace(node, pods=True, labels={ZONE: "z1"}) for node in cluster_facts.hosts.values()]
-    view.setdefault("crush_hosts", {node.name: {"root": "default", "zone": "z1"} for node in hosts})
+    ceph_fields.setdefault(
+        "crush_hosts", {node.name: {"root": "default", "zone": "z1"} for node in hosts}
+    )
     hosts[0] = replace(hosts[0], claims=claims)
-    more = (Osd(id=3, uuid=OSD_UUID, up=True, in_=True),) if known else ()
+    extra_osds = (Osd(id=3, uuid=OSD_UUID, up=True, in_=True),) if known else ()
     return facts.with_changes(
-        cluster_facts, *hosts, cluster=facts.ceph_state(osds=facts.ceph_state().osds + more, **view)
+        cluster_facts,
+        *hosts,
+        cluster=facts.ceph_state(osds=facts.ceph_state().osds + extra_osds, **ceph_fields),
     )
 
 
-def plan_claims(cluster_facts, wanted):
-    """Return the OSD part of the plan for these facts and the `spec.storage` in `wanted`.
+def plan_claims(cluster_facts, storage):
+    """Return the OSD part of the plan for these facts and this `spec.storage`.
 
-    Its `claims` are the steps for PVCs and Jobs, and its `steps` are those for the OSDs.
+    Its `pvc_steps` are the steps for PVCs and Jobs, and its `steps` are those for the OSDs.
     `restarts.waiting` has the IDs of the OSDs that must restart.
     """
-    return osds.plan_osds(facts.planner_context(cluster_facts, storage=wanted))
+    return osds.plan_osds(facts.planner_context(cluster_facts, storage=storage))
 
 
-def change_lines(found, wanted):
+def change_lines(cluster_facts, storage):
     """Return "ACTION SUBJECT" for each planned change, those of PVCs and Jobs first."""
-    part = plan_claims(found, wanted)
+    osd_plan = plan_claims(cluster_facts, storage)
     return [
         f"{change.action} {change.subject}"
-        for step in (*part.pvc_steps, *part.steps)
+        for step in (*osd_plan.pvc_steps, *osd_plan.steps)
         for change in step.changes
     ]
 
 
-def claim_notice_codes(part):
+def claim_notice_codes(osd_plan):
     """Return the codes of the notices about PVCs."""
-    return [notice.code for notice in part.notices if notice.code.startswith("Claim")]
+    return [notice.code for notice in osd_plan.notices if notice.code.startswith("Claim")]
 
 
-def facts_with_running_osd(claim=USED_CLAIM, **view):
+def facts_with_running_osd(claim=USED_CLAIM, **ceph_fields):
     """Return the facts after the Deployment of osd.3 was created for `device_set_storage()`."""
     (claimed_osd,) = (
         plan_claims(facts_with_claims(USED_CLAIM), device_set_storage()).steps[0].hosts[0].pvc_osds
     )
     osd = replace(CLAIMED_OSD, settings=claimed_osd["claim"]["settings"])
-    cluster_facts = facts_with_claims(replace(claim, osd=osd), **view)
+    cluster_facts = facts_with_claims(replace(claim, osd=osd), **ceph_fields)
     daemon = facts.daemon(
         DaemonType.OSD, "3", osd_uuid=OSD_UUID, record=claimed_osd["record"], claim=CLAIM_NAME
     )
@@ -151,14 +157,19 @@ def test_a_portable_osd_has_its_own_bucket_and_stays_in_its_zone():
 
 
 def test_a_running_osd_needs_nothing():
-    part = plan_claims(facts_with_running_osd(), device_set_storage())
-    assert (part.pvc_steps, part.steps, part.blocked, claim_notice_codes(part)) == ((), (), (), [])
+    osd_plan = plan_claims(facts_with_running_osd(), device_set_storage())
+    assert (osd_plan.pvc_steps, osd_plan.steps, osd_plan.blocked, claim_notice_codes(osd_plan)) == (
+        (),
+        (),
+        (),
+        [],
+    )
 
 
 def test_a_set_that_leaves_the_manifest_changes_nothing():
-    part = plan_claims(facts_with_running_osd(), {})
-    assert (part.pvc_steps, part.steps, part.restarts.waiting) == ((), (), ())
-    assert claim_notice_codes(part) == ["ClaimDiffers"]
+    osd_plan = plan_claims(facts_with_running_osd(), {})
+    assert (osd_plan.pvc_steps, osd_plan.steps, osd_plan.restarts.waiting) == ((), (), ())
+    assert claim_notice_codes(osd_plan) == ["ClaimDiffers"]
 
 
 def test_a_changed_set_restarts_its_osd_only_if_ceph_allows_it():
@@ -173,20 +184,20 @@ def test_a_changed_set_restarts_its_osd_only_if_ceph_allows_it():
 
 
 def test_an_osd_whose_claim_is_deleted_does_not_restart():
-    part = plan_claims(
+    osd_plan = plan_claims(
         facts_with_running_osd(replace(USED_CLAIM, deleting=True)),
         device_set_storage(tuneDeviceClass=True),
     )
-    assert part.restarts.waiting == ()
+    assert osd_plan.restarts.waiting == ()
 
 
 def test_an_osd_restarts_when_its_volume_has_grown_and_not_before():
     larger = device_set_storage("20Gi")
     assert change_lines(facts_with_running_osd(), larger) == [f"set size of claim {CLAIM_NAME}"]
 
-    asked = replace(USED_CLAIM, requested=20 * facts.GIB)
-    assert plan_claims(facts_with_running_osd(asked), larger).restarts.waiting == ()
-    grown = replace(asked, capacity=20 * facts.GIB)
+    resize_requested = replace(USED_CLAIM, requested=20 * facts.GIB)
+    assert plan_claims(facts_with_running_osd(resize_requested), larger).restarts.waiting == ()
+    grown = replace(resize_requested, capacity=20 * facts.GIB)
     assert plan_claims(facts_with_running_osd(grown), larger).restarts.waiting == (3,)
 
 
@@ -218,10 +229,10 @@ def test_a_node_that_sees_the_volume_does_not_take_the_osd_as_its_own():
         cluster_facts, replace(host, devices=(*host.devices, facts.osd_disk("sdc", osd_id=3)))
     )
 
-    part = plan_claims(
+    osd_plan = plan_claims(
         cluster_facts, {**device_set_storage(), "useAllNodes": True, "useAllDevices": True}
     )
-    assert (part.steps, part.blocked) == ((), ())
+    assert (osd_plan.steps, osd_plan.blocked) == ((), ())
 
 
 @pytest.mark.parametrize(
@@ -256,7 +267,8 @@ def test_a_deletion_clears_no_disk_behind_a_claim():
     cleared = [
         f"{change.subject} {change.reason}" for change in changes if change.host == "store-b"
     ]
-    assert [any(disk in line for line in cleared) for disk in ("sdb", "sdc")] == [True, False]
+    assert any("sdb" in line for line in cleared)
+    assert not any("sdc" in line for line in cleared)
 
 
 def test_the_pvc_of_a_removed_osd_is_not_wiped():
@@ -291,7 +303,7 @@ def test_new_mons_prefer_nodes_with_a_free_volume():
     assert change.reason.endswith("on a PVC for a volume from the storage class local")
 
 
-def pending_claim_and_job(index, **more):
+def pending_claim_and_job(index, **overrides):
     """Return a claim of `device_set_storage()` without a volume, with its Job."""
     (step,) = plan_claims(facts_with_claims(), device_set_storage()).pvc_steps
     (order,) = step.roles["volume_claims"]["volume_claims_orders"]
@@ -301,7 +313,12 @@ def pending_claim_and_job(index, **more):
         record=order["job"]["record"],
         message="no node fits",
     )
-    fields = {"job": job, "template": order["templates"]["data"]["spec"], "capacity": 0, **more}
+    fields = {
+        "job": job,
+        "template": order["templates"]["data"]["spec"],
+        "capacity": 0,
+        **overrides,
+    }
     return replace(
         BLANK_CLAIM, name=f"claim-{index}", index=index, storage_class="nosuch", **fields
     )
@@ -360,7 +377,7 @@ def test_a_corrected_template_replaces_only_our_claim_without_a_volume(fields, e
 
 
 def test_the_database_of_a_lost_osd_is_not_given_to_a_new_one():
-    part = plan_claims(
+    osd_plan = plan_claims(
         facts_with_claims(replace(USED_CLAIM, role="metadata", osd=None)), device_set_storage()
     )
-    assert (part.pvc_steps, claim_notice_codes(part)) == ((), ["ClaimUnused"])
+    assert (osd_plan.pvc_steps, claim_notice_codes(osd_plan)) == ((), ["ClaimUnused"])

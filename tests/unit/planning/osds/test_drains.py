@@ -37,27 +37,27 @@ def three_osd_facts(*down, pgs=CLEAN_PGS, cordoned=(), out=(), **cluster):
             id=OsdId(number),
             uuid=facts.osd_uuid(number),
             up=number not in down,
+            in_=number not in out,
             host=f"store-{name}",
         )
         for number, name in enumerate("abc")
     )
-    osds = tuple(replace(osd, in_=osd.id not in out) for osd in osds)
     view = facts.ceph_state(osds=osds, status={"pgmap": pgs}, **cluster)
     cluster_facts = facts.with_changes(facts.healthy_cluster(), cluster=view)
     hosts = (replace(cluster_facts.hosts[name], taints=CORDON) for name in cordoned)
     return facts.with_changes(cluster_facts, *hosts)
 
 
-def eviction_rules(found, notes=None, **asked):
-    """Return the eviction rules for these facts. `asked` goes into `disruptionManagement`.
+def eviction_rules(cluster_facts, notes=None, **disruption_settings):
+    """Return the eviction rules for these facts and settings of `disruptionManagement`.
 
     In the result, `draining` is the failure domain that is being drained, and `level` is its type.
-    `domains` are those whose OSDs must keep running. `most` is the `maxUnavailable` of all OSDs
-    together. `noout` says whether the drained domain gets that flag, and `released` has the domains
-    that lose it.
+    `domains` are those whose OSDs must keep running. `rules.most` is the `maxUnavailable` of all
+    OSDs together. `noout` says whether the drained domain gets that flag, and `released` has the
+    domains that lose it.
     """
-    spec = {"disruptionManagement": {"managePodBudgets": True, **asked}}
-    return drains.eviction_rules(facts.make_spec(**spec), found, notes or {})
+    spec = {"disruptionManagement": {"managePodBudgets": True, **disruption_settings}}
+    return drains.eviction_rules(facts.make_spec(**spec), cluster_facts, notes or {})
 
 
 def saved_drain(domain, seconds=0, noout="true"):
@@ -82,10 +82,8 @@ def test_a_lost_host_is_found_by_its_bucket_whatever_the_inventory_calls_it():
         ),
     )
 
-    assert (eviction_rules(degraded_facts).draining, eviction_rules(degraded_facts).domains) == (
-        "ceph-1",
-        ("ceph-2",),
-    )
+    rules = eviction_rules(degraded_facts)
+    assert (rules.draining, rules.domains) == ("ceph-1", ("ceph-2",))
 
 
 @pytest.mark.parametrize(("level", "draining"), [("host", "store-c"), ("osd", "")])
@@ -106,11 +104,11 @@ def test_while_all_is_well_one_osd_may_be_evicted():
     assert rules.reason == "1 OSD(s) may be evicted at a time"
 
 
-@pytest.mark.parametrize(("pgs", "most"), [(BACKFILLING_PGS, 1), (DEGRADED_PGS, 0)])
-def test_no_osd_may_be_evicted_while_copies_are_missing(pgs, most):
+@pytest.mark.parametrize(("pgs", "max_unavailable"), [(BACKFILLING_PGS, 1), (DEGRADED_PGS, 0)])
+def test_no_osd_may_be_evicted_while_copies_are_missing(pgs, max_unavailable):
     rules = eviction_rules(three_osd_facts(pgs=pgs))
 
-    assert (rules.draining, rules.most) == ("", most)
+    assert (rules.draining, rules.most) == ("", max_unavailable)
 
 
 def test_all_osds_of_a_drained_node_may_be_evicted_and_no_others():
@@ -141,30 +139,34 @@ def test_a_drain_has_priority_over_a_failure_and_over_a_second_drain():
 
 
 @pytest.mark.parametrize(
-    ("notes", "draining", "most"),
+    ("notes", "draining", "max_unavailable"),
     [
         ({}, "store-a", 0),
         (saved_drain("store-a", 10), "store-a", 0),
         (saved_drain("store-a", 61), "", 2),
     ],
 )
-def test_ceph_is_not_believed_right_after_an_eviction(notes, draining, most):
+def test_ceph_is_not_believed_right_after_an_eviction(notes, draining, max_unavailable):
     """Clean PGs end a drain only after 60 seconds, because Ceph needs time to notice it."""
     rules = eviction_rules(three_osd_facts(0, cordoned=["store-a"], out=[0]), notes)
 
-    assert (rules.draining, rules.most) == (draining, most)
+    assert (rules.draining, rules.most) == (draining, max_unavailable)
 
 
 def test_a_lost_node_blocks_other_evictions_until_its_data_is_copied():
     lost = facts.unreachable_host("store-b")
-    weak = eviction_rules(facts.with_changes(three_osd_facts(1, pgs=DEGRADED_PGS), lost))
-    assert (weak.draining, weak.noout, weak.domains) == ("store-b", False, ("store-a", "store-c"))
+    degraded = eviction_rules(facts.with_changes(three_osd_facts(1, pgs=DEGRADED_PGS), lost))
+    assert (degraded.draining, degraded.noout, degraded.domains) == (
+        "store-b",
+        False,
+        ("store-a", "store-c"),
+    )
     stale = eviction_rules(
         facts.with_changes(three_osd_facts(1), lost), saved_drain("store-b", 3600, noout="")
     )
     assert (stale.draining, stale.most) == ("store-b", 0)
-    whole = eviction_rules(facts.with_changes(three_osd_facts(1, out=[1]), lost))
-    assert (whole.draining, whole.most) == ("", 2)
+    recovered = eviction_rules(facts.with_changes(three_osd_facts(1, out=[1]), lost))
+    assert (recovered.draining, recovered.most) == ("", 2)
 
 
 def test_an_osd_without_a_deployment_cannot_be_evicted():
@@ -183,8 +185,8 @@ def test_after_a_drain_the_others_wait_until_the_data_is_whole():
     back = three_osd_facts(pgs=DEGRADED_PGS)
     waiting = eviction_rules(back, saved_drain("store-a", 300))
     assert (waiting.draining, waiting.noout, waiting.released) == ("store-a", False, ("store-a",))
-    over = eviction_rules(back, saved_drain("store-a", 301, noout=""), pgHealthCheckTimeout=5)
-    assert (over.draining, over.most, over.released) == ("", 0, ())
+    timed_out = eviction_rules(back, saved_drain("store-a", 301, noout=""), pgHealthCheckTimeout=5)
+    assert (timed_out.draining, timed_out.most, timed_out.released) == ("", 0, ())
     assert eviction_rules(three_osd_facts(), saved_drain("store-a", 300)).draining == ""
 
 
@@ -216,9 +218,12 @@ def test_if_a_pool_keeps_copies_on_one_host_one_osd_is_evicted_at_a_time():
     assert (rules.level, rules.draining, rules.most) == ("osd", "", 1)
 
 
-@pytest.mark.parametrize(("pgs", "most"), [(CLEAN_PGS, 1), (DEGRADED_PGS, 0)])
-def test_the_next_osd_of_a_site_stays_until_the_last_one_has_its_copies(pgs, most):
-    assert eviction_rules(three_osd_facts(pgs=pgs, failure_domains=("osd", "zone"))).most == most
+@pytest.mark.parametrize(("pgs", "max_unavailable"), [(CLEAN_PGS, 1), (DEGRADED_PGS, 0)])
+def test_the_next_osd_of_a_site_stays_until_the_last_one_has_its_copies(pgs, max_unavailable):
+    assert (
+        eviction_rules(three_osd_facts(pgs=pgs, failure_domains=("osd", "zone"))).most
+        == max_unavailable
+    )
 
 
 def stretch_eviction_rules(*down, out=()):
@@ -231,10 +236,8 @@ def stretch_eviction_rules(*down, out=()):
 
 
 def test_a_drain_in_a_stretch_cluster_protects_the_other_host_of_the_site():
-    assert (stretch_eviction_rules(0).level, stretch_eviction_rules(0).domains) == (
-        "host",
-        ("store-b", "store-c"),
-    )
+    rules = stretch_eviction_rules(0)
+    assert (rules.level, rules.domains) == ("host", ("store-b", "store-c"))
 
 
 def test_a_drain_pauses_when_an_osd_fails_elsewhere():
@@ -258,12 +261,14 @@ def test_nothing_is_planned_while_the_state_is_unknown(section):
     assert eviction_rules(three_osd_facts(unanswered=(section,))) is None
 
 
-def budget_changes(found, **asked):
+def budget_changes(cluster_facts, **disruption_settings):
     """Return a pair for each planned change of the budgets: its text, and the wanted service."""
-    spec = facts.make_spec(**({"disruptionManagement": asked} if asked else {}))
+    spec = facts.make_spec(
+        **({"disruptionManagement": disruption_settings} if disruption_settings else {})
+    )
     return [
         (f"{change.action} {change.subject}: {change.reason}", step.services[0].services[0])
-        for step in budgets.plan(spec, found).steps
+        for step in budgets.plan(spec, cluster_facts).steps
         for change in step.changes
     ]
 
@@ -282,8 +287,10 @@ ACTIVE_SERVICE = {"active": "active", "enabled": True}
 def test_budgets_are_planned_once_for_a_namespace():
     ((line, service),) = budget_changes(with_budgets(three_osd_facts()), managePodBudgets=True)
     assert line == "create budgets: as spec.disruptionManagement says"
-    made = with_budgets(three_osd_facts(), **ACTIVE_SERVICE, record=service.config_hash)
-    assert budget_changes(made, managePodBudgets=True) == []
+    facts_with_budgets = with_budgets(
+        three_osd_facts(), **ACTIVE_SERVICE, record=service.config_hash
+    )
+    assert budget_changes(facts_with_budgets, managePodBudgets=True) == []
     drained = three_osd_facts(0, pgs=DEGRADED_PGS, cordoned=["store-a"])
     changed = with_budgets(drained, **ACTIVE_SERVICE, record=service.config_hash)
     ((line, service),) = budget_changes(changed, managePodBudgets=True)
@@ -307,7 +314,8 @@ def test_noout_goes_with_the_budgets():
     drained = with_budgets(
         three_osd_facts(), **ACTIVE_SERVICE, record="r", notes=saved_drain("store-a")
     )
-    assert budget_changes(drained)[0][1].settings == {"released": ["store-a"]}
+    _, service = budget_changes(drained)[0]
+    assert service.settings == {"released": ["store-a"]}
 
 
 def test_the_mon_of_a_host_in_maintenance_counts_as_evicted():
@@ -322,15 +330,15 @@ def test_a_changed_note_alone_is_no_change():
     drained = three_osd_facts(
         0, pgs=DEGRADED_PGS, cordoned=["store-a"], osd_flags={"store-a": ("noout",)}
     )
-    first = budget_changes(with_budgets(drained), managePodBudgets=True)[0][1]
+    _, service = budget_changes(with_budgets(drained), managePodBudgets=True)[0]
     again = with_budgets(
-        drained, **ACTIVE_SERVICE, record=first.config_hash, notes=saved_drain("store-a", 90)
+        drained, **ACTIVE_SERVICE, record=service.config_hash, notes=saved_drain("store-a", 90)
     )
     assert budget_changes(again, managePodBudgets=True) == []
 
 
 @pytest.mark.parametrize(
-    ("found", "notes", "seconds"),
+    ("cluster_facts", "notes", "seconds"),
     [
         (three_osd_facts(), {}, None),
         (three_osd_facts(0, pgs=DEGRADED_PGS, cordoned=["store-a"]), {}, 7.0),
@@ -340,23 +348,25 @@ def test_a_changed_note_alone_is_no_change():
         (three_osd_facts(pgs=DEGRADED_PGS), {}, 7.0),
     ],
 )
-def test_a_temporary_state_is_looked_at_again(found, notes, seconds):
+def test_a_temporary_state_is_looked_at_again(cluster_facts, notes, seconds):
     """In a temporary state, the plan must ask for another check after an interval.
 
     No event reports that time has passed, or that data with all its copies is moving.
     """
-    asked = {
+    spec_fields = {
         "disruptionManagement": {"managePodBudgets": True},
         "healthCheck": {"daemonHealth": {"osd": {"interval": "7s"}}},
     }
-    made = with_budgets(found, **ACTIVE_SERVICE, notes=notes)
+    facts_with_budgets = with_budgets(cluster_facts, **ACTIVE_SERVICE, notes=notes)
 
-    assert budgets.plan(facts.make_spec(**asked), made).replan_seconds == seconds
-    assert budgets.plan(facts.make_spec(), made).replan_seconds is None
+    assert (
+        budgets.plan(facts.make_spec(**spec_fields), facts_with_budgets).replan_seconds == seconds
+    )
+    assert budgets.plan(facts.make_spec(), facts_with_budgets).replan_seconds is None
 
 
 @pytest.mark.parametrize(("interval", "seconds"), [("1m30s", 90.0), ("0s", 60.0)])
 def test_the_next_look_follows_the_interval_of_osds(interval, seconds):
-    asked = {"healthCheck": {"daemonHealth": {"osd": {"interval": interval}}}}
+    spec_fields = {"healthCheck": {"daemonHealth": {"osd": {"interval": interval}}}}
 
-    assert drains.recheck_seconds(facts.make_spec(**asked)) == seconds
+    assert drains.recheck_seconds(facts.make_spec(**spec_fields)) == seconds

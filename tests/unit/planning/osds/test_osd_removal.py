@@ -20,32 +20,33 @@ AUTO_REMOVAL_SPEC = {"removeOSDsIfOutAndSafeToRemove": True}
 REMOVED_OSD0 = RemovedDaemon(type="osd", id="0", host="store-a")
 
 
-def facts_with_osd0(*, osd=SPARE, safe=(0,), pods=True, made=HOUR, **daemon):
+def facts_with_osd0(*, osd=SPARE, safe=(0,), pods=True, age_seconds=HOUR, **daemon):
     """Return a healthy cluster where osd.0 is in the given state.
 
-    The Deployment of osd.0 is `made` seconds old. `safe` has the OSDs that are safe to destroy, or
+    The Deployment of osd.0 is `age_seconds` old. `safe` has the OSDs that are safe to destroy, or
     is None if Ceph did not say.
     """
     cluster_facts = facts.healthy_cluster()
-    here = cluster_facts.hosts["store-a"]
-    given = {"active": "inactive", "made_seconds": made, **daemon}
+    store_a = cluster_facts.hosts["store-a"]
+    daemon_fields = {"active": "inactive", "made_seconds": age_seconds, **daemon}
     daemons = tuple(
-        replace(member, **given) if member.type == "osd" else member for member in here.daemons
+        replace(member, **daemon_fields) if member.type == "osd" else member
+        for member in store_a.daemons
     )
     others = facts.ceph_state().osds[1:]
-    view = facts.ceph_state(osds=(osd, *others), safe_to_destroy=safe)
+    ceph_state = facts.ceph_state(osds=(osd, *others), safe_to_destroy=safe)
     hosts = [replace(host, pods=pods) for host in cluster_facts.hosts.values()]
     cluster_facts = facts.with_changes(
-        cluster_facts, *hosts, replace(here, daemons=daemons, pods=pods)
+        cluster_facts, *hosts, replace(store_a, daemons=daemons, pods=pods)
     )
-    return replace(cluster_facts, cluster=view)
+    return replace(cluster_facts, cluster=ceph_state)
 
 
 def without_deployment(cluster_facts):
     """Return the facts after the Deployment of the OSD on store-a was removed."""
-    here = cluster_facts.hosts["store-a"]
-    daemons = tuple(daemon for daemon in here.daemons if daemon.type != "osd")
-    return facts.with_changes(cluster_facts, replace(here, daemons=daemons))
+    store_a = cluster_facts.hosts["store-a"]
+    daemons = tuple(daemon for daemon in store_a.daemons if daemon.type != "osd")
+    return facts.with_changes(cluster_facts, replace(store_a, daemons=daemons))
 
 
 def removed_daemons(cluster_facts, **spec):
@@ -71,22 +72,22 @@ def test_the_deployment_of_an_osd_that_is_down_out_and_safe_to_destroy_is_remove
 
 
 @pytest.mark.parametrize(
-    "found",
+    "cluster_facts",
     [
         facts_with_osd0(safe=()),
         facts_with_osd0(safe=None),
         facts_with_osd0(osd=replace(SPARE, in_=True)),
         facts_with_osd0(osd=replace(SPARE, up=True)),
-        facts_with_osd0(made=HOUR - 1),
-        facts_with_osd0(made=-1.0),
+        facts_with_osd0(age_seconds=HOUR - 1),
+        facts_with_osd0(age_seconds=-1.0),
         facts_with_osd0(left_alone=True),
         facts_with_osd0(osd_uuid=facts.osd_uuid(9)),
         facts_with_osd0(pods=False),
     ],
     ids=["not safe", "not told", "in", "up", "young", "unknown age", "left alone", "other", "host"],
 )
-def test_any_other_deployment_stays(found):
-    assert removed_daemons(found) == []
+def test_any_other_deployment_stays(cluster_facts):
+    assert removed_daemons(cluster_facts) == []
 
 
 def test_without_the_field_no_deployment_is_removed():
@@ -95,9 +96,9 @@ def test_without_the_field_no_deployment_is_removed():
 
 def test_the_deployment_on_a_lost_node_is_removed_too():
     cluster_facts = facts_with_osd0()
-    (daemon,) = (
+    (daemon,) = [
         candidate for candidate in cluster_facts.hosts["store-a"].daemons if candidate.type == "osd"
-    )
+    ]
     lost = replace(cluster_facts.hosts["store-a"], reachable=False, error="not ready", daemons=())
     other = replace(cluster_facts.hosts["store-b"], stranded=(daemon,))
     context = facts.planner_context(
@@ -122,13 +123,13 @@ def test_the_osd_is_not_started_again_while_ceph_does_not_need_it():
 
 def test_a_new_disk_on_its_host_does_not_start_the_osd():
     cluster_facts = without_deployment(facts_with_osd0())
-    here = cluster_facts.hosts["store-a"]
+    store_a = cluster_facts.hosts["store-a"]
     cluster_facts = facts.with_changes(
-        cluster_facts, replace(here, devices=(*here.devices, facts.disk("sdc")))
+        cluster_facts, replace(store_a, devices=(*store_a.devices, facts.disk("sdc")))
     )
-    every = {"storage": {"useAllNodes": True, "useAllDevices": True}}
+    all_devices = {"storage": {"useAllNodes": True, "useAllDevices": True}}
     (step,) = osds.plan_osds(
-        facts.planner_context(cluster_facts, **AUTO_REMOVAL_SPEC, **every)
+        facts.planner_context(cluster_facts, **AUTO_REMOVAL_SPEC, **all_devices)
     ).steps
 
     (work,) = step.hosts
@@ -146,7 +147,7 @@ def test_the_osd_is_not_started_while_ceph_cannot_say_whether_it_is_needed():
 def test_an_osd_that_will_be_removed_is_not_repaired_before():
     assert started_osds(facts_with_osd0(drifted=("Deployment rook-ceph-osd-0 was edited",))) == []
     young = facts_with_osd0(
-        made=5.0, active="active", drifted=("Deployment rook-ceph-osd-0 was edited",)
+        age_seconds=5.0, active="active", drifted=("Deployment rook-ceph-osd-0 was edited",)
     )
     assert started_osds(young) == ["osd.0"]
 

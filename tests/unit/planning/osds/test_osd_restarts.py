@@ -27,23 +27,25 @@ from tests.fakes.osds import (
 )
 
 
-def with_outdated_osds(*names, **view):
+def with_outdated_osds(*names, **ceph_fields):
     """Return facts where the OSDs of the named hosts run with outdated settings."""
     cluster_facts = facts.healthy_cluster()
     for name in names:
         cluster_facts = facts.with_daemon_fields(
             cluster_facts, name, DaemonType.OSD, record="old.net"
         )
-    return replace(cluster_facts, cluster=facts.ceph_state(**view))
+    return replace(cluster_facts, cluster=facts.ceph_state(**ceph_fields))
 
 
 def test_ceph_is_asked_before_any_osd_restarts():
-    part = osds.plan_osds(facts.planner_context(with_outdated_osds("store-a", "store-b")))
+    osd_plan = osds.plan_osds(facts.planner_context(with_outdated_osds("store-a", "store-b")))
 
-    assert part.needs_ok_to_stop
-    assert part.steps == ()
-    assert part.restarts == Restarts(waiting=(0, 1), begun=(0, 1), at_once=20)
-    assert [(reason.code, reason.transient) for reason in part.blocked] == [("NotOkToStop", True)]
+    assert osd_plan.needs_ok_to_stop
+    assert osd_plan.steps == ()
+    assert osd_plan.restarts == Restarts(waiting=(0, 1), begun=(0, 1), at_once=20)
+    assert [(reason.code, reason.transient) for reason in osd_plan.blocked] == [
+        ("NotOkToStop", True)
+    ]
 
 
 @pytest.mark.parametrize("spec", [{}, {"continueUpgradeAfterChecksEvenIfNotHealthy": True}])
@@ -52,10 +54,10 @@ def test_a_timeout_neither_advises_nor_causes_a_restart_without_consent(spec):
     cluster_facts = with_outdated_osds("store-a", ok_to_stop=(timeout,))
     late = replace(cluster_facts, restarts=Restarts(refused_seconds=3600))
 
-    part = osds.plan_osds(facts.planner_context(late, **spec))
+    osd_plan = osds.plan_osds(facts.planner_context(late, **spec))
 
-    (reason,) = part.blocked
-    assert (part.steps, part.restarts.refused) == ((), False)
+    (reason,) = osd_plan.blocked
+    assert (osd_plan.steps, osd_plan.restarts.refused) == ((), False)
     assert (reason.code, reason.transient) == ("StopCheckUnanswered", True)
     assert reason.message == (
         "OSDs still to restart: 1; Ceph did not say yet whether osd.0 may be stopped "
@@ -63,11 +65,11 @@ def test_a_timeout_neither_advises_nor_causes_a_restart_without_consent(spec):
     )
 
 
-def with_one_that_tried(cluster_facts, **changes):
+def with_updated_osd3(cluster_facts, **changes):
     """Add a fourth OSD, on store-c, that already runs with the new settings."""
     host = cluster_facts.hosts["store-c"]
-    more = replace(facts.osd(3, host), **changes)
-    return facts.with_changes(cluster_facts, replace(host, daemons=(*host.daemons, more)))
+    osd3 = replace(facts.osd(3, host), **changes)
+    return facts.with_changes(cluster_facts, replace(host, daemons=(*host.daemons, osd3)))
 
 
 FOUR_OSDS = tuple(
@@ -87,8 +89,10 @@ def test_one_osd_tries_a_new_description_before_others_restart_with_it():
 
 
 def test_osds_that_may_stop_together_restart_in_one_step_across_hosts():
-    view = {"ok_to_stop": (ok_to_stop_answer(0, 2),), "osds": FOUR_OSDS}
-    cluster_facts = with_one_that_tried(with_outdated_osds("store-a", "store-b", "store-c", **view))
+    ceph_fields = {"ok_to_stop": (ok_to_stop_answer(0, 2),), "osds": FOUR_OSDS}
+    cluster_facts = with_updated_osd3(
+        with_outdated_osds("store-a", "store-b", "store-c", **ceph_fields)
+    )
 
     (step,) = osds.plan_osds(facts.planner_context(cluster_facts)).steps
 
@@ -104,33 +108,35 @@ def test_osds_that_may_stop_together_restart_in_one_step_across_hosts():
     ]
 
 
-@pytest.mark.parametrize("failed", [False, True], ids=["by an earlier run", "in this run"])
+@pytest.mark.parametrize("host_failed", [False, True], ids=["by an earlier run", "in this run"])
 @pytest.mark.parametrize("spec", [{}, {"skipUpgradeChecks": True}], ids=["checks", "no checks"])
 @pytest.mark.parametrize(
-    "left", [{}, {"record": "old.net", "drifted": ("x.conf: changed",)}], ids=["up once", "never"]
+    "osd3_fields",
+    [{}, {"record": "old.net", "drifted": ("x.conf: changed",)}],
+    ids=["up once", "never"],
 )
-def test_no_osd_restarts_while_another_did_not_come_back(failed, spec, left):
-    view = {
+def test_no_osd_restarts_while_another_did_not_come_back(host_failed, spec, osd3_fields):
+    ceph_fields = {
         "ok_to_stop": (ok_to_stop_answer(0),),
         "osds": (*FOUR_OSDS[:3], replace(FOUR_OSDS[3], up=False)),
     }
-    cluster_facts = with_one_that_tried(
-        with_outdated_osds("store-a", "store-b", **view), active="failed", **left
+    cluster_facts = with_updated_osd3(
+        with_outdated_osds("store-a", "store-b", **ceph_fields), active="failed", **osd3_fields
     )
-    if failed:
+    if host_failed:
         lost = replace(
             cluster_facts.hosts["store-c"], reachable=False, refusal="HostFailed", devices=()
         )
         cluster_facts = facts.with_changes(cluster_facts, lost)
 
-    part = osds.plan_osds(facts.planner_context(cluster_facts, **spec))
+    osd_plan = osds.plan_osds(facts.planner_context(cluster_facts, **spec))
 
-    assert [host.restarts for step in part.steps for host in step.hosts if host.restarts] == []
+    assert not any(host.restarts for step in osd_plan.steps for host in step.hosts)
     text = (
         "osd.3 was started with its new description and is not up; 2 running OSDs are not "
         "restarted until it is"
     )
-    assert [(reason.code, reason.host, reason.message) for reason in part.blocked] == [
+    assert [(reason.code, reason.host, reason.message) for reason in osd_plan.blocked] == [
         (
             "OsdNotBack",
             "store-c",
@@ -140,16 +146,18 @@ def test_no_osd_restarts_while_another_did_not_come_back(failed, spec, left):
 
 
 def test_an_osd_that_was_down_before_the_change_blocks_nothing():
-    view = {
+    ceph_fields = {
         "ok_to_stop": (ok_to_stop_answer(0),),
         "osds": (*FOUR_OSDS[:3], replace(FOUR_OSDS[3], up=False)),
     }
     down = {"active": "failed", "record": "old.net"}
-    cluster_facts = with_one_that_tried(with_outdated_osds("store-a", "store-b", **view), **down)
+    cluster_facts = with_updated_osd3(
+        with_outdated_osds("store-a", "store-b", **ceph_fields), **down
+    )
 
-    part = osds.plan_osds(facts.planner_context(cluster_facts))
+    osd_plan = osds.plan_osds(facts.planner_context(cluster_facts))
 
-    assert [host.restarts for step in part.steps for host in step.hosts] == [(0,)]
+    assert [host.restarts for step in osd_plan.steps for host in step.hosts] == [(0,)]
 
 
 def test_an_osd_that_may_not_stop_is_reported_and_does_not_delay_others():
@@ -157,13 +165,13 @@ def test_an_osd_that_may_not_stop_is_reported_and_does_not_delay_others():
     cluster_facts = with_outdated_osds(
         "store-a", "store-b", ok_to_stop=(refused, ok_to_stop_answer(1))
     )
-    begun = replace(cluster_facts, restarts=Restarts(begun=(0, 1, 2)))
+    mid_restart = replace(cluster_facts, restarts=Restarts(begun=(0, 1, 2)))
 
-    part = osds.plan_osds(facts.planner_context(begun))
+    osd_plan = osds.plan_osds(facts.planner_context(mid_restart))
 
-    assert [host.restarts for step in part.steps for host in step.hosts] == [(1,)]
-    assert part.blocked == ()
-    (notice,) = (candidate for candidate in part.notices if candidate.code == "RestartsFollow")
+    assert [host.restarts for step in osd_plan.steps for host in step.hosts] == [(1,)]
+    assert osd_plan.blocked == ()
+    (notice,) = [candidate for candidate in osd_plan.notices if candidate.code == "RestartsFollow"]
     assert notice.message == ("OSDs restarted so far: 1 of 3; osd.0: pg 11.3 would become inactive")
 
 
@@ -171,16 +179,16 @@ def test_if_no_osd_may_stop_other_work_continues_and_ceph_is_asked_again():
     refused = StopAnswer(osd=0, ok=False, reason="pg 11.3 would become inactive")
     cluster_facts = with_outdated_osds("store-a", ok_to_stop=(refused,))
     cluster_facts = with_extra_disks(cluster_facts, "store-a", facts.disk("sdc"))
-    begun = replace(cluster_facts, restarts=Restarts(begun=(0, 1, 2)))
+    mid_restart = replace(cluster_facts, restarts=Restarts(begun=(0, 1, 2)))
 
-    part = osds.plan_osds(facts.planner_context(begun))
+    osd_plan = osds.plan_osds(facts.planner_context(mid_restart))
 
     assert [
         (len(host_work.devices), host_work.osds, host_work.ignored_uuids)
-        for host_work in part.steps[0].hosts
+        for host_work in osd_plan.steps[0].hosts
     ] == [(1, (), (facts.osd_uuid(0),))]
-    assert len(part.steps) == 1
-    (reason,) = part.blocked
+    assert len(osd_plan.steps) == 1
+    (reason,) = osd_plan.blocked
     assert (reason.code, reason.transient) == ("NotOkToStop", True)
     assert reason.message == (
         "OSDs restarted so far: 2 of 3; osd.0: pg 11.3 would become inactive; wait, or set "
@@ -197,10 +205,8 @@ def test_after_the_waiting_time_no_consent_is_needed():
 
     (step,) = osds.plan_osds(context).steps
 
-    assert (step.needs_ok_to_stop, [host_work.restarts for host_work in step.hosts]) == (
-        False,
-        [(0,)],
-    )
+    assert step.needs_ok_to_stop is False
+    assert [host_work.restarts for host_work in step.hosts] == [(0,)]
 
 
 def test_a_restart_without_consent_waits_first_and_says_how_long():
@@ -212,10 +218,10 @@ def test_a_restart_without_consent_waits_first_and_says_how_long():
         "waitTimeoutForHealthyOSDInMinutes": 5,
     }
 
-    part = osds.plan_osds(facts.planner_context(waited, **spec))
+    osd_plan = osds.plan_osds(facts.planner_context(waited, **spec))
 
-    assert (part.steps, part.restarts.refused) == ((), True)
-    (reason,) = part.blocked
+    assert (osd_plan.steps, osd_plan.restarts.refused) == ((), True)
+    (reason,) = osd_plan.blocked
     assert (reason.code, reason.transient) == ("NotOkToStop", True)
     assert reason.message.endswith(
         "pg 11.3 would become inactive; one of them restarts anyway in 3 min, if Ceph does "
@@ -224,23 +230,21 @@ def test_a_restart_without_consent_waits_first_and_says_how_long():
 
 
 def test_without_checks_osds_restart_one_at_a_time_and_ceph_is_not_asked():
-    part = osds.plan_osds(
+    osd_plan = osds.plan_osds(
         facts.planner_context(with_outdated_osds("store-a", "store-b"), skipUpgradeChecks=True)
     )
 
-    (step,) = part.steps
-    assert (step.needs_ok_to_stop, [host_work.restarts for host_work in step.hosts]) == (
-        False,
-        [(0,)],
-    )
-    assert (part.needs_ok_to_stop, step.next_restarts.waiting) == (False, ())
+    (step,) = osd_plan.steps
+    assert step.needs_ok_to_stop is False
+    assert [host_work.restarts for host_work in step.hosts] == [(0,)]
+    assert (osd_plan.needs_ok_to_stop, step.next_restarts.waiting) == (False, ())
 
 
 def test_a_step_for_new_osds_does_not_touch_waiting_ones():
     cluster_facts = with_outdated_osds("store-a", ok_to_stop=(ok_to_stop_answer(0),))
     cluster_facts = with_extra_disks(cluster_facts, "store-a", facts.disk("sdc"))
 
-    creation_step, restarts = osds.plan_osds(facts.planner_context(cluster_facts)).steps
+    creation_step, restart_step = osds.plan_osds(facts.planner_context(cluster_facts)).steps
 
     assert [
         (len(host_work.devices), host_work.osds, host_work.ignored_uuids)
@@ -248,7 +252,7 @@ def test_a_step_for_new_osds_does_not_touch_waiting_ones():
     ] == [(1, (), (facts.osd_uuid(0),))]
     assert [
         (len(host_work.devices), host_work.osds, host_work.ignored_uuids)
-        for host_work in restarts.hosts
+        for host_work in restart_step.hosts
     ] == [(0, (0,), ())]
 
 
@@ -281,34 +285,38 @@ def test_changes_without_a_restart_do_not_wait():
         cluster_facts = facts.with_daemon_fields(
             facts.healthy_cluster(), "store-a", DaemonType.OSD, **values
         )
-        part = osds.plan_osds(facts.planner_context(cluster_facts))
+        osd_plan = osds.plan_osds(facts.planner_context(cluster_facts))
 
-        assert [(host.osds, host.restarts) for host in part.steps[0].hosts] == [((0,), ())]
-        assert not part.needs_ok_to_stop
+        assert [(host.osds, host.restarts) for host in osd_plan.steps[0].hosts] == [((0,), ())]
+        assert not osd_plan.needs_ok_to_stop
 
 
 def test_osds_of_hosts_that_left_the_manifest_are_not_restarted():
     storage = {"nodes": [{"name": "store-b", "useAllDevices": True}]}
-    part = osds.plan_osds(facts.planner_context(with_outdated_osds("store-a"), storage=storage))
+    osd_plan = osds.plan_osds(facts.planner_context(with_outdated_osds("store-a"), storage=storage))
 
-    assert (part.steps, part.blocked, part.needs_ok_to_stop) == ((), (), False)
+    assert (osd_plan.steps, osd_plan.blocked, osd_plan.needs_ok_to_stop) == ((), (), False)
 
 
-DIRTY = {"pgmap": {"num_pgs": 2, "pgs_by_state": [{"state_name": "active+clean", "count": 1}]}}
+UNCLEAN_PGS = {
+    "pgmap": {"num_pgs": 2, "pgs_by_state": [{"state_name": "active+clean", "count": 1}]}
+}
 
 
 def test_restarts_wait_for_clean_placement_groups_if_wanted_and_new_osds_do_not():
-    cluster_facts = with_outdated_osds("store-a", status=DIRTY, ok_to_stop=(ok_to_stop_answer(0),))
+    cluster_facts = with_outdated_osds(
+        "store-a", status=UNCLEAN_PGS, ok_to_stop=(ok_to_stop_answer(0),)
+    )
     cluster_facts = with_extra_disks(cluster_facts, "store-b", facts.disk("sdc"))
-    wanted = {"upgradeOSDRequiresHealthyPGs": True}
+    spec_fields = {"upgradeOSDRequiresHealthyPGs": True}
 
-    assert osd_changes_by_step(cluster_facts, **wanted) == [
+    assert osd_changes_by_step(cluster_facts, **spec_fields) == [
         [f"prepare osd on {SDC_BY_ID} on store-b: 10.0 GiB disk, matched by useAllDevices"]
     ]
-    assert osd_blockers(cluster_facts, **wanted) == [("PgsNotClean", None)]
+    assert osd_blockers(cluster_facts, **spec_fields) == [("PgsNotClean", None)]
     assert osd_blockers(cluster_facts) == []
     assert len(osd_changes_by_step(cluster_facts)) == 2
-    assert len(osd_changes_by_step(cluster_facts, **wanted, skipUpgradeChecks=True)) == 2
+    assert len(osd_changes_by_step(cluster_facts, **spec_fields, skipUpgradeChecks=True)) == 2
 
 
 def test_the_wait_for_clean_placement_groups_names_osds_and_states():
@@ -329,7 +337,7 @@ def test_stopped_osds_start_whatever_the_placement_groups_are():
     cluster_facts = facts.with_daemon_fields(
         facts.healthy_cluster(), "store-a", DaemonType.OSD, active="failed"
     )
-    cluster_facts = replace(cluster_facts, cluster=facts.ceph_state(status=DIRTY))
+    cluster_facts = replace(cluster_facts, cluster=facts.ceph_state(status=UNCLEAN_PGS))
 
     assert osd_changes_by_step(cluster_facts) == [["start osd.0 on store-a: ceph-osd@0 is failed"]]
     assert osd_blockers(cluster_facts) == []
@@ -340,24 +348,24 @@ def test_the_plan_has_a_line_for_each_osd_that_waits():
         "store-a", "store-b", "store-c", ok_to_stop=(ok_to_stop_answer(0),)
     )
 
-    later = osds.plan_osds(facts.planner_context(cluster_facts)).postponed
+    postponed = osds.plan_osds(facts.planner_context(cluster_facts)).postponed
 
-    assert [change.subject for change in later] == ["osd.1", "osd.2"]
+    assert [change.subject for change in postponed] == ["osd.1", "osd.2"]
 
 
 def test_an_osd_on_a_dead_host_is_not_counted_and_must_come_back_first():
-    known = tuple(
+    osds_in_map = tuple(
         replace(osd, host=f"store-{name}", up=name != "c")
         for osd, name in zip(FOUR_OSDS, "abc", strict=False)
     )
     refusal = StopAnswer(osd=0, ok=False, reason="PGs would stop")
     cluster_facts = facts.with_changes(
-        with_outdated_osds("store-a", osds=known, ok_to_stop=(refusal,)),
+        with_outdated_osds("store-a", osds=osds_in_map, ok_to_stop=(refusal,)),
         facts.unreachable_host("store-c"),
     )
-    part = osds.plan_osds(
+    osd_plan = osds.plan_osds(
         facts.planner_context(replace(cluster_facts, restarts=Restarts(begun=(0, 2))))
     )
-    assert [reason.message for reason in part.blocked if reason.code == "NotOkToStop"] == [
+    assert [reason.message for reason in osd_plan.blocked if reason.code == "NotOkToStop"] == [
         "OSDs still to restart: 1; osd.0: PGs would stop; first bring back osd.2"
     ]

@@ -83,10 +83,10 @@ def test_large_disks_are_shown_in_tebibytes_with_the_number_of_osds():
 
 def test_an_interrupted_preparation_is_removed_even_if_the_disk_is_not_selected():
     host = facts.healthy_cluster().hosts["store-a"]
-    left = Unfinished(device="/dev/sdq", by_id="/dev/disk/by-id/wwn-sdq", fsid=facts.OUR_FSID)
+    unfinished = Unfinished(device="/dev/sdq", by_id="/dev/disk/by-id/wwn-sdq", fsid=facts.OUR_FSID)
     foreign = Unfinished(by_id="/dev/sdr", fsid=facts.FOREIGN_FSID)
     cluster_facts = facts.with_changes(
-        facts.healthy_cluster(), replace(host, unfinished=(left, foreign))
+        facts.healthy_cluster(), replace(host, unfinished=(unfinished, foreign))
     )
 
     (step,) = osds.plan_osds(facts.planner_context(cluster_facts)).steps
@@ -102,12 +102,12 @@ def test_an_interrupted_preparation_is_removed_even_if_the_disk_is_not_selected(
 def test_an_interrupted_preparation_on_a_selected_disk_is_one_change():
     disk = facts.disk("sdc", unfinished=True, filesystem="ceph_bluestore")
     host = facts.healthy_cluster().hosts["store-a"]
-    left = Unfinished(device="/dev/sdc", by_id=SDC_BY_ID, fsid=facts.OUR_FSID)
-    again = "its preparation was interrupted; matched by useAllDevices"
-    changed = replace(host, unfinished=(left,), devices=(*host.devices, disk))
+    unfinished = Unfinished(device="/dev/sdc", by_id=SDC_BY_ID, fsid=facts.OUR_FSID)
+    reason = "its preparation was interrupted; matched by useAllDevices"
+    changed = replace(host, unfinished=(unfinished,), devices=(*host.devices, disk))
 
     assert osd_changes_by_step(facts.with_changes(facts.healthy_cluster(), changed)) == [
-        [f"prepare osd on {SDC_BY_ID} on store-a: 10.0 GiB disk, {again}"]
+        [f"prepare osd on {SDC_BY_ID} on store-a: 10.0 GiB disk, {reason}"]
     ]
 
 
@@ -141,12 +141,12 @@ def test_an_outdated_ceph_conf_is_named_once_for_all_osds_of_a_host():
         devices=tuple(facts.osd_disk(f"sd{number}", osd_id=number) for number in numbers),
         daemons=tuple(facts.osd(number, bare) for number in numbers),
     )
-    known = tuple(Osd(id=number, uuid=facts.osd_uuid(number), up=True) for number in numbers)
-    view = facts.ceph_state(osds=(*facts.ceph_state().osds, *known))
+    osds_in_map = tuple(Osd(id=number, uuid=facts.osd_uuid(number), up=True) for number in numbers)
+    ceph_state = facts.ceph_state(osds=(*facts.ceph_state().osds, *osds_in_map))
 
-    assert osd_changes_by_step(facts.with_changes(facts.healthy_cluster(), host, cluster=view)) == [
-        ["repair /etc/ceph/ceph.conf on store-d: it is missing"]
-    ]
+    assert osd_changes_by_step(
+        facts.with_changes(facts.healthy_cluster(), host, cluster=ceph_state)
+    ) == [["repair /etc/ceph/ceph.conf on store-d: it is missing"]]
 
 
 def test_an_osd_that_ceph_does_not_know_is_left_alone_and_named():
@@ -159,13 +159,13 @@ def test_an_osd_that_ceph_does_not_know_is_left_alone_and_named():
 
 
 def test_an_osd_with_another_uuid_than_in_ceph_is_left_alone():
-    view = facts.ceph_state(
+    ceph_state = facts.ceph_state(
         osds=(Osd(id=0, uuid=facts.osd_uuid(99), up=True), *facts.ceph_state().osds[1:])
     )
     cluster_facts = facts.with_daemon_fields(
         facts.healthy_cluster(), "store-a", DaemonType.OSD, active="failed"
     )
-    cluster_facts = replace(cluster_facts, cluster=view)
+    cluster_facts = replace(cluster_facts, cluster=ceph_state)
 
     assert osd_changes_by_step(cluster_facts) == []
     assert osd_notices(cluster_facts) == [("OrphanOsd", "store-a")]
@@ -248,7 +248,7 @@ EXCLUDING_PLACEMENT = {
         }
     }
 }
-WHY = "placement of osd: nodeAffinity asks for disk Exists (it has none)"
+EXCLUSION_REASON = "placement of osd: nodeAffinity asks for disk Exists (it has none)"
 
 
 def notice_tuples(cluster_facts, **spec):
@@ -266,8 +266,8 @@ def test_a_host_excluded_by_the_placement_gets_no_osd_and_keeps_existing_ones():
     assert osd_changes_by_step(
         cluster_facts, placement=EXCLUDING_PLACEMENT, storage=USE_ALL_DEVICES
     ) == [[f"prepare osd on {SDC_BY_ID} on store-b: 10.0 GiB disk, matched by useAllDevices"]]
-    kept = f"this host keeps osd.0, but gets no new OSD: {WHY}"
-    assert ("OsdNotInManifest", "store-a", kept) in notice_tuples(
+    message = f"this host keeps osd.0, but gets no new OSD: {EXCLUSION_REASON}"
+    assert ("OsdNotInManifest", "store-a", message) in notice_tuples(
         cluster_facts, placement=EXCLUDING_PLACEMENT, storage=USE_ALL_DEVICES
     )
 
@@ -285,7 +285,7 @@ def test_a_stopped_osd_is_started_even_if_its_host_would_get_no_new_one():
 def test_a_named_host_that_the_placement_excludes_is_reported():
     named = {"nodes": ({"name": "store-a", "useAllDevices": True},)}
 
-    text = f"no OSD is made on store-a: {WHY}"
+    text = f"no OSD is made on store-a: {EXCLUSION_REASON}"
     reported = notice_tuples(
         facts.healthy_cluster(), placement=EXCLUDING_PLACEMENT, storage=named, dataDirHostPath="/a"
     )
@@ -293,7 +293,7 @@ def test_a_named_host_that_the_placement_excludes_is_reported():
 
 
 def test_if_all_hosts_are_excluded_that_is_reported():
-    text = f"no OSD is made on store-a, store-b, store-c: {WHY}"
+    text = f"no OSD is made on store-a, store-b, store-c: {EXCLUSION_REASON}"
     reported = notice_tuples(
         facts.healthy_cluster(), placement=EXCLUDING_PLACEMENT, storage=USE_ALL_DEVICES
     )
@@ -320,7 +320,8 @@ def test_an_osd_reads_its_networks_only_when_it_starts():
     host = facts.healthy_cluster().hosts["store-a"]
     ranges = {"public": ["192.0.2.0/24"], "cluster": ["10.0.0.0/24", "10.0.1.0/24"]}
     spec = facts.make_spec(network={"addressRanges": ranges})
-    plain, more = osds.osd_config_hash(facts.make_spec(), host), osds.osd_config_hash(spec, host)
+    default_hash = osds.osd_config_hash(facts.make_spec(), host)
+    main_hash, _, restart_hash = osds.osd_config_hash(spec, host).partition(".")
 
     assert osds.startup_network_options(facts.make_spec()) == ""
     assert (
@@ -329,8 +330,8 @@ def test_an_osd_reads_its_networks_only_when_it_starts():
     assert osds.startup_network_options(facts.make_spec(network={"ipFamily": "IPv6"})) == (
         "ms_bind_ipv4=false ms_bind_ipv6=true"
     )
-    assert more.partition(".")[0] == plain
-    assert more.partition(".")[2]
+    assert main_hash == default_hash
+    assert restart_hash
 
 
 def spec_with_limits(**resources):
@@ -398,24 +399,22 @@ def test_the_resources_of_a_node_apply_to_its_osds():
 
 def test_a_carried_disk_that_lvm_ignores_is_named():
     """A disk came from another host, so this host's LVM devices file does not list it."""
-    cluster_facts, system = (
-        facts.healthy_cluster(),
-        System(ignored_groups={"ceph-x": (facts.osd_uuid(7),)}),
-    )
+    cluster_facts = facts.healthy_cluster()
+    system = System(ignored_groups={"ceph-x": (facts.osd_uuid(7),)})
     host = replace(cluster_facts.hosts["store-a"], system=system)
 
-    def told(*, up):
+    def ignored_volume_notices(*, up):
         """Return the notices about ignored volumes, while osd.7 is up or down."""
-        view = facts.ceph_state(
+        ceph_state = facts.ceph_state(
             osds=(*cluster_facts.cluster.osds, Osd(id=7, uuid=facts.osd_uuid(7), up=up))
         )
         plan = osds.plan_osds(
-            facts.planner_context(facts.with_changes(cluster_facts, host, cluster=view))
+            facts.planner_context(facts.with_changes(cluster_facts, host, cluster=ceph_state))
         )
         return [notice.message for notice in plan.notices if notice.code == "VolumesIgnored"]
 
-    assert told(up=True) == []
-    assert told(up=False) == [
+    assert ignored_volume_notices(up=True) == []
+    assert ignored_volume_notices(up=False) == [
         (
             "LVM does not see osd.7, because its devices file lacks the disks of ceph-x; run "
             "`lvm vgimportdevices ceph-x` and `vgchange -ay ceph-x` there"

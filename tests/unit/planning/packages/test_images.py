@@ -65,8 +65,10 @@ def facts_in_containers(containers=CONTAINERS_IN_USE):
             replace(daemon, unit=f"ceph-f@{daemon.name}.service", image="old")
             for daemon in host.daemons
         )
-        own = replace(containers, services={daemon.name: str(daemon.type) for daemon in daemons})
-        facts = with_host_fields(facts, host.name, daemons=daemons, containers=own)
+        host_containers = replace(
+            containers, services={daemon.name: str(daemon.type) for daemon in daemons}
+        )
+        facts = with_host_fields(facts, host.name, daemons=daemons, containers=host_containers)
     return facts
 
 
@@ -82,9 +84,10 @@ def facts_under_cephadm(*obstacles, hosts=ALL_HOSTS):
 
 def plan_for_version(facts, version=OLD_VERSION, *, deleting=False, **memory):
     """Return the plan for a manifest with the image of `version`, or with none if it is ""."""
-    wanted = make_ceph_cluster(cephVersion={"image": version and ceph_image(version).name})
+    image = ceph_image(version).name if version else ""
+    manifest = make_ceph_cluster(cephVersion={"image": image})
     return planner.plan(
-        Objects(cluster=replace(wanted, deleting=deleting)), facts, planner.Memory(**memory)
+        Objects(cluster=replace(manifest, deleting=deleting)), facts, planner.Memory(**memory)
     )
 
 
@@ -165,9 +168,7 @@ def test_one_mon_moves_at_a_time_and_no_osd_without_consent():
     planned = plan_for_version(facts_on_packages())
     assert len(planned.first.redeployed) == 1
     assert planned.first.changes[0].reason == "it restarts as a container"
-    assert not [
-        name for step in planned.steps for name in step.redeployed if name.startswith("osd")
-    ]
+    assert not any(name.startswith("osd") for step in planned.steps for name in step.redeployed)
 
 
 def test_no_daemon_leaves_for_packages_of_another_version():
@@ -189,7 +190,7 @@ def test_nothing_comes_before_or_without_the_take_over():
 
 
 @pytest.mark.parametrize(
-    ("facts", "more", "words"),
+    ("facts", "arguments", "expected_text"),
     [
         (facts_under_cephadm("an upgrade is under way"), {}, "an upgrade is under way"),
         (facts_under_cephadm(hosts=(*ALL_HOSTS, "store-d")), {}, "lacks store-d"),
@@ -197,11 +198,11 @@ def test_nothing_comes_before_or_without_the_take_over():
         (facts_under_cephadm(), {"mode": planner.Restarts()}, "cephadm manages"),
     ],
 )
-def test_cephadm_keeps_its_cluster(facts, more, words):
+def test_cephadm_keeps_its_cluster(facts, arguments, expected_text):
     """In these cases no takeover is planned, and the plan says why."""
-    planned = plan_for_version(facts, **more)
+    planned = plan_for_version(facts, **arguments)
     assert not planned.steps
-    assert words in planned.blocked[0].message
+    assert expected_text in planned.blocked[0].message
 
 
 def test_cephadms_gateways_are_peers_and_its_other_services_are_listed():
@@ -209,11 +210,11 @@ def test_cephadms_gateways_are_peers_and_its_other_services_are_listed():
     for host in ALL_HOSTS:
         gateway = replace(facts.hosts[host].daemons[0], type=DaemonType.RGW, id=f"s3.{host}.abcdef")
         nfs = OtherContainer(name=f"nfs.{host}", unit="unit", active="failed")
-        own = replace(
+        host_containers = replace(
             CONTAINERS_IN_USE, services={gateway.name: "rgw.s3", nfs.name: "nfs"}, others=(nfs,)
         )
         facts = with_host_fields(
-            facts, host, daemons=(*facts.hosts[host].daemons, gateway), containers=own
+            facts, host, daemons=(*facts.hosts[host].daemons, gateway), containers=host_containers
         )
     assert {row.service for row in roster.rows(facts) if row.type == "rgw"} == {"rgw.s3"}
     assert [addon.serves for addon in roster.addons(facts)] == [False] * 3
@@ -232,9 +233,8 @@ def test_cephadms_gateways_are_peers_and_its_other_services_are_listed():
 
 
 def test_a_new_tag_before_the_old_digest_is_refused():
-    (reason,) = plan_for_version(
-        facts_in_containers(), f"{NEW_VERSION}@{ceph_image(OLD_VERSION).digest.partition('@')[2]}"
-    ).blocked
+    _, _, old_digest = ceph_image(OLD_VERSION).digest.partition("@")
+    (reason,) = plan_for_version(facts_in_containers(), f"{NEW_VERSION}@{old_digest}").blocked
     assert f"its digest is that of Ceph {OLD_VERSION}" in reason.message
 
 

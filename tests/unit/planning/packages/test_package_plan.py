@@ -21,15 +21,23 @@ from tests.fakes import facts as fake
 from tests.fakes.clusters import make_ceph_cluster
 from tests.fakes.plans import plan_for
 
-NAMES = ("ceph-common", "ceph-mon", "ceph-mgr", "ceph-osd", "ceph-volume", "ceph-mgr-dashboard")
+PACKAGE_NAMES = (
+    "ceph-common",
+    "ceph-mon",
+    "ceph-mgr",
+    "ceph-osd",
+    "ceph-volume",
+    "ceph-mgr-dashboard",
+)
 ALL_HOSTS = ("store-a", "store-b", "store-c")
-OLD_VERSION, NEW_VERSION = "18.2.7", "20.2.4"
+OLD_VERSION = "18.2.7"
+NEW_VERSION = "20.2.4"
 
 
 def package_state(*versions: str, **values: Any) -> Packages:
     """Return a host's package state. Its repositories offer `versions`, or were not queried."""
     offers = Offers(
-        versions={version: dict.fromkeys(NAMES, f"{version}-1") for version in versions}
+        versions={version: dict.fromkeys(PACKAGE_NAMES, f"{version}-1") for version in versions}
     )
     return Packages(manager="apt", offers=offers if versions else None, **values)
 
@@ -39,26 +47,27 @@ def host_without_ceph(name: str, *versions: str, **values: Any) -> Host:
     return fake.host(name, binaries=(), packages=package_state(*versions), **values)
 
 
+def empty_host_facts(*versions: str) -> Facts:
+    """Return the facts of three hosts without Ceph, whose repositories offer these versions."""
+    hosts = [host_without_ceph(name, *versions) for name in ALL_HOSTS]
+    return Facts(hosts=fake.hosts_by_name(*hosts))
+
+
 def running_cluster_facts(packages: Packages, **values: Any) -> Facts:
     """Return the facts of a healthy cluster whose daemons run the old version."""
     facts = fake.healthy_cluster()
     values = {"ceph_version": OLD_VERSION, "binaries": ("ceph", *fake.CEPH_PROGRAMS), **values}
-    hosts = (
-        replace(
-            host,
-            packages=packages,
-            daemons=tuple(replace(daemon, version=OLD_VERSION) for daemon in host.daemons),
-            **values,
-        )
-        for host in facts.hosts.values()
-    )
+    hosts = []
+    for host in facts.hosts.values():
+        daemons = tuple(replace(daemon, version=OLD_VERSION) for daemon in host.daemons)
+        hosts.append(replace(host, packages=packages, daemons=daemons, **values))
     counts = {"mon": 3, "mgr": 2, "osd": 3, "overall": 8}
-    view = fake.ceph_state(
+    ceph_state = fake.ceph_state(
         versions={kind: {f"ceph version {OLD_VERSION}": count} for kind, count in counts.items()},
         status={"health": {"status": "HEALTH_OK"}},
         intents={},
     )
-    return fake.with_changes(facts, *hosts, cluster=view)
+    return fake.with_changes(facts, *hosts, cluster=ceph_state)
 
 
 def with_host_fields(facts: Facts, name: str, **values: Any) -> Facts:
@@ -68,24 +77,24 @@ def with_host_fields(facts: Facts, name: str, **values: Any) -> Facts:
 
 def plan_for_tag(facts: Facts, tag: str = "", **spec: Any) -> Plan:
     """Return the plan for a manifest whose image has this tag, or that names no image."""
-    wanted = make_ceph_cluster(
-        cephVersion={"image": tag and f"quay.io/ceph/ceph:{tag}"},
+    manifest = make_ceph_cluster(
+        cephVersion={"image": f"quay.io/ceph/ceph:{tag}" if tag else ""},
         mgr={"count": 2},
         storage={"useAllNodes": True, "useAllDevices": True},
         **spec,
     )
-    return plan_for(wanted.spec, facts)
+    return plan_for(manifest.spec, facts)
 
 
-def installed_versions(found: Plan) -> dict[str, str]:
+def installed_versions(plan: Plan) -> dict[str, str]:
     """Return the Ceph version that the plan's first step installs on each host."""
-    orders = found.first.hosts if isinstance(found.first, PackageStep) else {}
+    orders = plan.first.hosts if isinstance(plan.first, PackageStep) else {}
     return {name: order.version for name, order in orders.items()}
 
 
-def messages_by_code(found: Plan) -> dict[str, str]:
+def messages_by_code(plan: Plan) -> dict[str, str]:
     """Return the messages of the plan's obstacles and notices, by their codes."""
-    return {reason.code: reason.message for reason in (*found.blocked, *found.notices)}
+    return {reason.code: reason.message for reason in (*plan.blocked, *plan.notices)}
 
 
 @pytest.mark.parametrize(
@@ -107,7 +116,7 @@ def test_the_tag_names_the_version(image: str, tag: tuple[int, ...]) -> None:
     [("", "tentacle"), ("v18", "reef"), ("v21", "umbrella"), ("v18.2.7", OLD_VERSION)],
 )
 def test_the_repositories_of_empty_hosts_are_asked_first(tag: str, release: str) -> None:
-    planned = plan_for_tag(Facts(hosts=fake.hosts_by_name(*map(host_without_ceph, ALL_HOSTS))), tag)
+    planned = plan_for_tag(empty_host_facts(), tag)
 
     assert [query.release for query in planned.package_queries.values()] == [release] * 3
     assert planned.steps == ()
@@ -117,17 +126,7 @@ def test_the_repositories_of_empty_hosts_are_asked_first(tag: str, release: str)
     ("tag", "version"), [("", NEW_VERSION), ("v18", "18.2.10"), ("v18.2.7", OLD_VERSION)]
 )
 def test_empty_hosts_get_packages_and_then_the_cluster(tag: str, version: str) -> None:
-    planned = plan_for_tag(
-        Facts(
-            hosts=fake.hosts_by_name(
-                *(
-                    host_without_ceph(host_name, OLD_VERSION, "18.2.10", NEW_VERSION)
-                    for host_name in ALL_HOSTS
-                )
-            )
-        ),
-        tag,
-    )
+    planned = plan_for_tag(empty_host_facts(OLD_VERSION, "18.2.10", NEW_VERSION), tag)
 
     assert installed_versions(planned) == dict.fromkeys(ALL_HOSTS, version)
     assert isinstance(planned.steps[1], CreationStep)
@@ -228,16 +227,16 @@ def test_the_dashboard_is_added_at_the_installed_version() -> None:
 def test_a_host_with_only_osds_gets_its_packages_after_the_mons() -> None:
     facts = running_cluster_facts(package_state(NEW_VERSION), package_policy=Policy.MANAGED)
     osds = (fake.daemon(DaemonType.OSD, "7", version=OLD_VERSION, record="r"),)
-    more = fake.host(
+    osd_host = fake.host(
         "store-d",
         ceph_version=OLD_VERSION,
         packages=package_state(NEW_VERSION, ours=True),
         daemons=osds,
     )
 
-    assert installed_versions(plan_for_tag(fake.with_changes(facts, more), "v20")) == dict.fromkeys(
-        ALL_HOSTS, NEW_VERSION
-    )
+    assert installed_versions(
+        plan_for_tag(fake.with_changes(facts, osd_host), "v20")
+    ) == dict.fromkeys(ALL_HOSTS, NEW_VERSION)
 
 
 def test_no_upgrade_begins_if_one_host_cannot_get_the_packages() -> None:
@@ -264,25 +263,22 @@ def test_a_refused_version_is_not_installed(tag: str, code: str) -> None:
     assert (planned.steps, list(messages_by_code(planned))) == ((), [code])
 
 
-@pytest.mark.parametrize("view", [{"intents": {"upgrade/pause": {}}}, {"status": {}}, None])
+@pytest.mark.parametrize("ceph_fields", [{"intents": {"upgrade/pause": {}}}, {"status": {}}, None])
 def test_no_upgrade_in_a_pause_in_bad_health_or_without_a_quorum(
-    view: dict[str, Any] | None,
+    ceph_fields: dict[str, Any] | None,
 ) -> None:
     facts = running_cluster_facts(package_state(NEW_VERSION, ours=True))
 
-    assert (
-        installed_versions(
-            plan_for_tag(replace(facts, cluster=view and replace(facts.cluster, **view)), "v20")
-        )
-        == {}
-    )
+    cluster = None if ceph_fields is None else replace(facts.cluster, **ceph_fields)
+
+    assert installed_versions(plan_for_tag(replace(facts, cluster=cluster), "v20")) == {}
 
 
 def test_an_interrupted_installation_is_completed_before_its_daemons_restart() -> None:
     facts = running_cluster_facts(package_state(ours=True), ceph_version=NEW_VERSION)
-    half = package_state(NEW_VERSION, ours=True, unfinished=NEW_VERSION)
+    interrupted = package_state(NEW_VERSION, ours=True, unfinished=NEW_VERSION)
     planned = plan_for_tag(
-        with_host_fields(facts, "store-a", ceph_version="", packages=half), "v20"
+        with_host_fields(facts, "store-a", ceph_version="", packages=interrupted), "v20"
     )
 
     assert installed_versions(planned) == {"store-a": NEW_VERSION}
@@ -294,8 +290,10 @@ def test_an_interrupted_installation_is_completed_before_its_daemons_restart() -
     [("v20", NEW_VERSION, "tentacle"), ("v20.2.5", "20.2.5", "20.2.5")],
 )
 def test_an_interrupted_installation_follows_the_tag(tag: str, version: str, release: str) -> None:
-    half = package_state(NEW_VERSION, "20.2.5", ours=True, unfinished=NEW_VERSION)
-    order = plan_for_tag(running_cluster_facts(half, ceph_version=""), tag).first.hosts["store-a"]
+    interrupted = package_state(NEW_VERSION, "20.2.5", ours=True, unfinished=NEW_VERSION)
+    order = plan_for_tag(running_cluster_facts(interrupted, ceph_version=""), tag).first.hosts[
+        "store-a"
+    ]
 
     assert (order.version, order.release) == (version, release)
 
@@ -338,7 +336,7 @@ def test_a_lost_mon_can_be_replaced_during_a_pause(quorum: str, installed: dict[
             facts, name, daemons=(fake.mon(name[-1], version=NEW_VERSION), *others)
         )
     versions = {**facts.cluster.versions, "mon": {f"ceph version {NEW_VERSION}": 3}}
-    view = replace(
+    ceph_state = replace(
         facts.cluster, versions=versions, quorum_names=tuple(quorum), intents={"upgrade/pause": {}}
     )
     spare = fake.host(
@@ -346,7 +344,7 @@ def test_a_lost_mon_can_be_replaced_during_a_pause(quorum: str, installed: dict[
     )
 
     assert (
-        installed_versions(plan_for_tag(fake.with_changes(facts, spare, cluster=view), "v20"))
+        installed_versions(plan_for_tag(fake.with_changes(facts, spare, cluster=ceph_state), "v20"))
         == installed
     )
 
@@ -354,7 +352,7 @@ def test_a_lost_mon_can_be_replaced_during_a_pause(quorum: str, installed: dict[
 GANESHA = dict.fromkeys(("nfs-ganesha", "nfs-ganesha-ceph", "nfs-ganesha-rados-grace"), "4.3-2")
 
 
-def for_kind(kind: str, facts: Facts) -> package_plan.PackagePlan:
+def package_plan_with_child(kind: str, facts: Facts) -> package_plan.PackagePlan:
     """Return the package plan for a cluster with one resource of this kind, such as CephNFS."""
     child = Child(key=ObjectKey(kind, "rook-ceph", "x"), spec=None)
     return package_plan.plan_packages(
@@ -364,7 +362,7 @@ def for_kind(kind: str, facts: Facts) -> package_plan.PackagePlan:
 
 def packages_offering(*names: str, others: dict[str, str]) -> Packages:
     """Return packages at `OLD_VERSION`, with offers of `names` and of the non-Ceph `others`."""
-    full = dict.fromkeys(NAMES, f"{OLD_VERSION}-1")
+    full = dict.fromkeys(PACKAGE_NAMES, f"{OLD_VERSION}-1")
     versions = {OLD_VERSION: full | dict.fromkeys(names, f"{OLD_VERSION}-1")}
     offers = Offers(versions=versions, others=others, installed=full)
     return Packages(manager="apt", ours=True, offers=offers)
@@ -380,7 +378,7 @@ def packages_offering(*names: str, others: dict[str, str]) -> Packages:
     ],
 )
 def test_packages_come_with_the_resource_that_needs_them(kind: str, names: list[str]) -> None:
-    planned = for_kind(
+    planned = package_plan_with_child(
         kind,
         running_cluster_facts(packages_offering("rbd-mirror", "cephfs-mirror", others=GANESHA)),
     )
@@ -393,7 +391,7 @@ def test_ceph_is_installed_even_if_no_repository_has_ganesha() -> None:
         running_cluster_facts(packages_offering(others={})), "store-a", binaries=("ceph",)
     )
 
-    planned = for_kind("CephNFS", facts)
+    planned = package_plan_with_child("CephNFS", facts)
 
     assert {name: order.others for name, order in planned.requests.items()} == {"store-a": ()}
     assert "ganesha.nfsd" not in planned.predicted_hosts["store-a"].binaries
@@ -403,26 +401,13 @@ def test_ceph_is_installed_even_if_no_repository_has_ganesha() -> None:
 
 
 def test_without_a_tag_the_default_release_is_preferred() -> None:
-    planned = plan_for_tag(
-        Facts(
-            hosts=fake.hosts_by_name(
-                *(host_without_ceph(host_name, NEW_VERSION, "21.2.0") for host_name in ALL_HOSTS)
-            )
-        )
-    )
+    planned = plan_for_tag(empty_host_facts(NEW_VERSION, "21.2.0"))
 
     assert installed_versions(planned) == dict.fromkeys(ALL_HOSTS, NEW_VERSION)
 
 
 def test_a_bad_version_is_named_before_it_is_installed() -> None:
-    planned = plan_for_tag(
-        Facts(
-            hosts=fake.hosts_by_name(
-                *(host_without_ceph(host_name, "19.2.1") for host_name in ALL_HOSTS)
-            )
-        ),
-        "v19",
-    )
+    planned = plan_for_tag(empty_host_facts("19.2.1"), "v19")
 
     assert installed_versions(planned) == dict.fromkeys(ALL_HOSTS, "19.2.1")
     assert (
@@ -445,11 +430,12 @@ def packages_with_offers(**values: Any) -> Packages:
 )
 def test_no_mon_is_upgraded_if_a_host_with_only_osds_could_not_follow(answer, code) -> None:
     osds = (fake.daemon(DaemonType.OSD, "7", version=OLD_VERSION, record="r"),)
-    last = fake.host(
+    osd_host = fake.host(
         "store-d", ceph_version=OLD_VERSION, packages=packages_with_offers(**answer), daemons=osds
     )
     planned = plan_for_tag(
-        fake.with_changes(running_cluster_facts(package_state(NEW_VERSION, ours=True)), last), "v20"
+        fake.with_changes(running_cluster_facts(package_state(NEW_VERSION, ours=True)), osd_host),
+        "v20",
     )
 
     assert (installed_versions(planned), planned.upgrade) == ({}, None)
@@ -473,18 +459,18 @@ def test_a_failed_repository_of_the_host_is_named_and_stops_nothing() -> None:
 def test_the_mgrs_optional_modules_are_installed_where_they_are_apart(version, is_needed):
     """The package with the mgr's standard modules is needed for Ceph 21, but not for 20."""
     name = "ceph-mgr-modules-standard"
-    offers = Offers(versions={version: dict.fromkeys((*NAMES, name), f"{version}-1")})
+    offers = Offers(versions={version: dict.fromkeys((*PACKAGE_NAMES, name), f"{version}-1")})
     packages = Packages(manager="apt", offers=offers)
     hosts = (fake.host(host_name, binaries=(), packages=packages) for host_name in ALL_HOSTS)
     planned = plan_for_tag(fake.with_changes(fake.empty_hosts(), *hosts))
     assert (name in planned.first.hosts["store-a"].names) is is_needed
-    asked = plan_for_tag(
+    queries = plan_for_tag(
         fake.with_changes(fake.empty_hosts(), *map(host_without_ceph, ALL_HOSTS))
     ).package_queries
-    assert name in asked["store-a"].names
+    assert name in queries["store-a"].names
 
 
-def client(name: str, version: str, *offered: str) -> Host:
+def client_host(name: str, version: str, *offered: str) -> Host:
     """Return a host that has only the `ceph` command, at `version`."""
     return replace(host_without_ceph(name, *offered), binaries=("ceph",), ceph_version=version)
 
@@ -493,8 +479,8 @@ def client(name: str, version: str, *offered: str) -> Host:
 @pytest.mark.parametrize("tag", ["", "v20"])
 def test_a_client_alone_is_an_empty_host_for_a_new_cluster(version: str, tag: str) -> None:
     hosts = (
-        client("store-a", version, NEW_VERSION),
-        client("store-b", NEW_VERSION, NEW_VERSION),
+        client_host("store-a", version, NEW_VERSION),
+        client_host("store-b", NEW_VERSION, NEW_VERSION),
         host_without_ceph("store-c", NEW_VERSION),
     )
 
@@ -510,7 +496,7 @@ def test_a_client_alone_is_an_empty_host_for_a_new_cluster(version: str, tag: st
 def test_a_client_of_an_existing_cluster_gets_no_packages() -> None:
     facts = fake.with_changes(
         running_cluster_facts(package_state(OLD_VERSION, ours=True)),
-        client("store-d", OLD_VERSION, OLD_VERSION),
+        client_host("store-d", OLD_VERSION, OLD_VERSION),
     )
 
     assert installed_versions(plan_for_tag(facts)) == {}
@@ -522,7 +508,7 @@ def test_a_distribution_without_ceph_gives_only_that_cause() -> None:
 
     planned = plan_for_tag(Facts(hosts=fake.hosts_by_name(*hosts)))
 
-    assert [(why.code, why.host) for why in planned.blocked] == [
+    assert [(reason.code, reason.host) for reason in planned.blocked] == [
         ("PackageUnavailable", name) for name in ALL_HOSTS
     ]
     assert planned.blocked[0].message == (

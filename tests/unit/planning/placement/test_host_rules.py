@@ -14,8 +14,8 @@ from orchestrator.planning.placement import host_choice, host_rules
 from orchestrator.planning.placement.host_rules import Rules
 from tests.fakes import facts
 
-ZONE, RACK = "topology.kubernetes.io/zone", "topology.rook.io/rack"
-MON = "app: rook-ceph-mon"
+ZONE = "topology.kubernetes.io/zone"
+RACK = "topology.rook.io/rack"
 
 
 def node_affinity(*expressions, fields=(), preferred=()):
@@ -52,9 +52,9 @@ def parse_taint(text):
     return Taint(key=key, value=value, effect=effect)
 
 
-def facts_with_hosts(*given):
+def facts_with_hosts(*hosts):
     """Return facts with these hosts."""
-    return Facts(hosts=facts.hosts_by_name(*given))
+    return Facts(hosts=facts.hosts_by_name(*hosts))
 
 
 def make_host(name, *taints, daemons=(), groups=(), **labels):
@@ -69,18 +69,18 @@ def make_host(name, *taints, daemons=(), groups=(), **labels):
     )
 
 
-def make_rules(placements, *given, kind=DaemonType.MON, **more):
-    """Return the rules for one type of daemon, from `spec.placement` and the `given` hosts."""
+def make_rules(placements, *hosts, kind=DaemonType.MON, **rule_fields):
+    """Return the rules for one type of daemon, from `spec.placement` and these hosts."""
     return Rules(
         spec=facts.make_spec(placement=placements),
-        facts=facts_with_hosts(*given),
+        facts=facts_with_hosts(*hosts),
         kind=kind,
-        **more,
+        **rule_fields,
     )
 
 
 @pytest.mark.parametrize(
-    ("asked", "expected"),
+    ("expression", "expected"),
     [
         (match_expression("disk", "In", "ssd", "nvme"), "disk In [ssd, nvme] (it has hdd)"),
         (match_expression("gpu", "Exists"), "gpu Exists (it has none)"),
@@ -89,13 +89,13 @@ def make_rules(placements, *given, kind=DaemonType.MON, **more):
         (match_expression("slots", "Gt", "12"), "slots Gt [12] (it has 12)"),
     ],
 )
-def test_an_unmet_requirement_is_named_with_what_the_host_has(asked, expected):
-    given = make_host("a", disk="hdd", slots="12")
+def test_an_unmet_requirement_is_named_with_what_the_host_has(expression, expected):
+    host = make_host("a", disk="hdd", slots="12")
 
-    placement_rules = make_rules({"mon": node_affinity(asked)}, given)
+    placement_rules = make_rules({"mon": node_affinity(expression)}, host)
 
-    assert placement_rules.refusal_reason(given) == f"nodeAffinity asks for {expected}"
-    assert placement_rules.eviction_reason(given) == placement_rules.refusal_reason(given)
+    assert placement_rules.refusal_reason(host) == f"nodeAffinity asks for {expected}"
+    assert placement_rules.eviction_reason(host) == placement_rules.refusal_reason(host)
 
 
 def test_a_host_can_be_selected_by_its_own_name():
@@ -118,35 +118,35 @@ def test_a_host_can_be_selected_by_its_own_name():
 def test_a_taint_keeps_new_daemons_away_and_only_no_execute_removes_running_ones(
     effect, refused, evicted
 ):
-    given = make_host("a", f"dedicated=db:{effect}")
-    placement_rules = make_rules({}, given)
+    host = make_host("a", f"dedicated=db:{effect}")
+    placement_rules = make_rules({}, host)
 
     text = f"nothing tolerates its taint dedicated=db:{effect}"
-    assert placement_rules.refusal_reason(given) == (text if refused else "")
-    assert placement_rules.eviction_reason(given) == (text if evicted else "")
+    assert placement_rules.refusal_reason(host) == (text if refused else "")
+    assert placement_rules.eviction_reason(host) == (text if evicted else "")
 
 
 def test_a_toleration_under_all_applies_to_each_kind():
-    every = {
+    placements = {
         "all": {"tolerations": ({"operator": "Exists"},)},
         "mon": node_affinity(match_expression("a", "Exists")),
     }
-    given = make_host("a", "dedicated=db:NoExecute", a="1")
+    host = make_host("a", "dedicated=db:NoExecute", a="1")
 
-    assert make_rules(every, given).refusal_reason(given) == ""
-    assert make_rules(every, given, kind=DaemonType.MGR).refusal_reason(given) == ""
+    assert make_rules(placements, host).refusal_reason(host) == ""
+    assert make_rules(placements, host, kind=DaemonType.MGR).refusal_reason(host) == ""
 
 
 def test_a_part_of_a_kinds_own_placement_replaces_that_of_all():
-    given = make_host("a", mgr="yes")
-    every = {
+    host = make_host("a", mgr="yes")
+    placements = {
         "all": node_affinity(match_expression("mon", "Exists")),
         "mgr": node_affinity(match_expression("mgr", "Exists")),
     }
 
-    assert make_rules(every, given, kind=DaemonType.MGR).refusal_reason(given) == ""
+    assert make_rules(placements, host, kind=DaemonType.MGR).refusal_reason(host) == ""
     assert (
-        make_rules(every, given).refusal_reason(given)
+        make_rules(placements, host).refusal_reason(host)
         == "nodeAffinity asks for mon Exists (it has none)"
     )
 
@@ -164,17 +164,17 @@ def test_mons_can_be_kept_in_different_zones():
     hosts = [make_host(name, zone=zone) for name, zone in zip("abcd", "xxyz", strict=True)]
     placement_rules = make_rules({"mon": pod_anti_affinity(ZONE)}, *hosts)
 
-    places = host_choice.choose(3, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
+    chosen_hosts = host_choice.choose(3, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
 
-    assert [chosen.name for chosen in places] == ["store-a", "store-c", "store-d"]
+    assert [chosen.name for chosen in chosen_hosts] == ["store-a", "store-c", "store-d"]
     text = f"a new mon is in the same {ZONE} (x), and podAntiAffinity keeps them apart"
-    assert placement_rules.refusal_reason(hosts[1], places) == text
+    assert placement_rules.refusal_reason(hosts[1], chosen_hosts) == text
 
 
 def test_a_daemon_with_anti_affinity_also_keeps_new_ones_away():
     mon = make_host("a", zone="x", daemons=(facts.mon("a"),))
-    asked = {"mon": pod_anti_affinity(ZONE, app="rook-ceph-mgr")}
-    placement_rules = make_rules(asked, mon, make_host("b", zone="x"), kind=DaemonType.MGR)
+    placement = {"mon": pod_anti_affinity(ZONE, app="rook-ceph-mgr")}
+    placement_rules = make_rules(placement, mon, make_host("b", zone="x"), kind=DaemonType.MGR)
 
     text = f"mon.a is in the same {ZONE} (x), and its podAntiAffinity keeps them apart"
     assert placement_rules.refusal_reason(make_host("b", zone="x")) == text
@@ -194,38 +194,38 @@ def test_a_daemon_that_will_leave_keeps_no_other_away():
 
 def test_mgrs_can_be_placed_near_mons():
     hosts = [make_host("a"), make_host("b", daemons=(facts.mon("a"),)), make_host("c")]
-    asked = {"mgr": pod_anti_affinity("kubernetes.io/hostname", side="podAffinity")}
-    placement_rules = make_rules(asked, *hosts, kind=DaemonType.MGR)
+    placement = {"mgr": pod_anti_affinity("kubernetes.io/hostname", side="podAffinity")}
+    placement_rules = make_rules(placement, *hosts, kind=DaemonType.MGR)
 
-    places = host_choice.choose(2, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
+    chosen_hosts = host_choice.choose(2, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
 
-    assert [chosen.name for chosen in places] == ["store-b"]
+    assert [chosen.name for chosen in chosen_hosts] == ["store-b"]
     text = "no daemon that podAffinity asks for is in its kubernetes.io/hostname (store-a)"
     assert placement_rules.refusal_reason(hosts[0]) == text
 
 
 def test_the_first_daemon_of_a_group_that_must_be_together_may_be_anywhere():
     hosts = [make_host("a", zone="x"), make_host("b", zone="y"), make_host("c", zone="x")]
-    asked = {"mgr": pod_anti_affinity(ZONE, app="rook-ceph-mgr", side="podAffinity")}
-    placement_rules = make_rules(asked, *hosts, kind=DaemonType.MGR)
+    placement = {"mgr": pod_anti_affinity(ZONE, app="rook-ceph-mgr", side="podAffinity")}
+    placement_rules = make_rules(placement, *hosts, kind=DaemonType.MGR)
 
-    places = host_choice.choose(3, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
+    chosen_hosts = host_choice.choose(3, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
 
-    assert [chosen.name for chosen in places] == ["store-a", "store-c"]
+    assert [chosen.name for chosen in chosen_hosts] == ["store-a", "store-c"]
 
 
 def test_spreading_counts_the_daemons_of_each_zone():
     hosts = [make_host(name, zone=zone) for name, zone in zip("abcde", "xxxyz", strict=True)]
     limit = {"maxSkew": 1, "topologyKey": ZONE, "whenUnsatisfiable": "DoNotSchedule"}
     selector = {"labelSelector": {"matchLabels": {"app": "rook-ceph-mon"}}}
-    asked = {"mon": {"topologySpreadConstraints": ({**limit, **selector},)}}
-    placement_rules = make_rules(asked, *hosts)
+    placement = {"mon": {"topologySpreadConstraints": ({**limit, **selector},)}}
+    placement_rules = make_rules(placement, *hosts)
 
-    places = host_choice.choose(5, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
+    chosen_hosts = host_choice.choose(5, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
 
-    assert [chosen.name[-1] for chosen in places] == ["a", "d", "e", "b"]
+    assert [chosen.name[-1] for chosen in chosen_hosts] == ["a", "d", "e", "b"]
     text = f"{ZONE} x would have 2 more than another, and maxSkew is 1"
-    assert placement_rules.refusal_reason(hosts[2], places) == text
+    assert placement_rules.refusal_reason(hosts[2], chosen_hosts) == text
 
 
 def test_preferences_rank_hosts_and_exclude_none():
@@ -234,17 +234,17 @@ def test_preferences_rank_hosts_and_exclude_none():
         make_host("b"),
         make_host("c", disk="nvme", zone="x"),
     ]
-    liked = node_affinity(
+    affinity = node_affinity(
         preferred=[
             (10, match_expression("disk", "In", "nvme")),
             (90, match_expression(ZONE, "Exists")),
         ]
     )
-    placement_rules = make_rules({"mon": liked}, *hosts)
+    placement_rules = make_rules({"mon": affinity}, *hosts)
 
-    places = host_choice.choose(3, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
+    chosen_hosts = host_choice.choose(3, hosts, load=lambda _: 0, per_host=1, rules=placement_rules)
 
-    assert [chosen.name[-1] for chosen in places] == ["c", "b", "a"]
+    assert [chosen.name[-1] for chosen in chosen_hosts] == ["c", "b", "a"]
     assert placement_rules.scores(hosts) == [0, 300, 500]
 
 
@@ -256,9 +256,9 @@ def test_for_osds_the_placements_all_osd_and_prepareosd_must_match():
             "prepareosd": node_affinity(match_expression("ready", "Exists")),
         }
     )
-    right = make_host("a", storage="1", disk="hdd", ready="1")
+    matching_host = make_host("a", storage="1", disk="hdd", ready="1")
 
-    assert host_rules.osd_exclusion_reason(spec, right) == ""
+    assert host_rules.osd_exclusion_reason(spec, matching_host) == ""
     assert host_rules.osd_exclusion_reason(spec, make_host("a", disk="hdd", ready="1")) == (
         "placement of osd: nodeAffinity asks for storage Exists (it has none)"
     )
@@ -268,9 +268,9 @@ def test_for_osds_the_placements_all_osd_and_prepareosd_must_match():
 
 
 def test_hosts_with_the_same_reason_are_named_together():
-    given = [make_host("a", "x:NoSchedule"), make_host("b"), make_host("c", "x:NoSchedule")]
+    hosts = [make_host("a", "x:NoSchedule"), make_host("b"), make_host("c", "x:NoSchedule")]
 
-    reasons = list(host_rules.excluded_host_reasons(make_rules({}, *given), given))
+    reasons = list(host_rules.excluded_host_reasons(make_rules({}, *hosts), hosts))
 
     text = "no new mon goes to store-a, store-c: nothing tolerates its taint x:NoSchedule"
     assert [(reason.code, reason.message) for reason in reasons] == [("HostExcluded", text)]
@@ -290,13 +290,15 @@ def test_hosts_with_the_same_reason_are_named_together():
 )
 def test_a_term_only_selects_daemons_in_its_namespaces(term, expected):
     selector = {"labelSelector": {"matchLabels": {"rook_cluster": "store"}}}
-    one_term = {"topologyKey": ZONE, **selector, **term}
-    asked = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": (one_term,)}}
-    there = make_host("a", zone="x", daemons=(facts.mon("a"),))
-    cluster_facts = replace(facts_with_hosts(there, make_host("b", zone="x")), namespace="store")
+    full_term = {"topologyKey": ZONE, **selector, **term}
+    placement = {
+        "podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": (full_term,)}
+    }
+    mon_host = make_host("a", zone="x", daemons=(facts.mon("a"),))
+    cluster_facts = replace(facts_with_hosts(mon_host, make_host("b", zone="x")), namespace="store")
 
     placement_rules = Rules(
-        spec=facts.make_spec(placement={"mgr": asked}), facts=cluster_facts, kind=DaemonType.MGR
+        spec=facts.make_spec(placement={"mgr": placement}), facts=cluster_facts, kind=DaemonType.MGR
     )
 
     assert bool(placement_rules.refusal_reason(make_host("b", zone="x"))) is expected
@@ -304,12 +306,12 @@ def test_a_term_only_selects_daemons_in_its_namespaces(term, expected):
 
 def test_labels_in_the_manifest_are_added_to_the_daemons():
     term = {"topologyKey": ZONE, "labelSelector": {"matchLabels": {"team": "a"}}}
-    asked = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": (term,)}}
-    there = make_host("a", zone="x", daemons=(facts.mon("a"),))
+    placement = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": (term,)}}
+    mon_host = make_host("a", zone="x", daemons=(facts.mon("a"),))
     other = make_host("b", zone="x")
-    spec = facts.make_spec(placement={"mgr": asked}, labels={"mon": {"team": "a"}})
+    spec = facts.make_spec(placement={"mgr": placement}, labels={"mon": {"team": "a"}})
 
-    placement_rules = Rules(spec=spec, facts=facts_with_hosts(there, other), kind=DaemonType.MGR)
+    placement_rules = Rules(spec=spec, facts=facts_with_hosts(mon_host, other), kind=DaemonType.MGR)
 
     assert placement_rules.refusal_reason(other) == (
         f"mon.a is in the same {ZONE} (x), and podAntiAffinity keeps them apart"

@@ -19,11 +19,11 @@ ROTATE = Service(name="logrotate", installed=True, active="inactive")
 LOGS = {"logCollector": {"enabled": True, "periodicity": "1h", "maxLogSize": "10M"}}
 
 
-def running_service(spec, name, **more):
-    """Return a running service that was set up as `spec` asks. `more` overrides its fields."""
+def running_service(spec, name, **overrides):
+    """Return a running service that was set up as `spec` asks."""
     record = host_services.service_from_spec(spec, name, present=True).config_hash
     plain = {"installed": True, "active": "active", "enabled": True, "record": record}
-    return Service(**{"name": name, "keyring": name == "crash", **plain, **more})
+    return Service(**{"name": name, "keyring": name == "crash", **plain, **overrides})
 
 
 def facts_with_services(*services):
@@ -52,11 +52,13 @@ def test_every_host_with_a_daemon_has_a_crash_collector_and_no_unwanted_rotation
 
 def test_a_node_whose_disks_could_not_be_read_keeps_its_collector():
     cluster_facts = facts_with_services(running_service(facts.make_spec(), "crash"))
-    doubtful = {"reachable": False, "refusal": "HostFailed", "pods": True}
+    failed_node = {"reachable": False, "refusal": "HostFailed", "pods": True}
 
     assert (
         service_change_lines(
-            facts.with_changes(cluster_facts, replace(cluster_facts.hosts["store-b"], **doubtful))
+            facts.with_changes(
+                cluster_facts, replace(cluster_facts.hosts["store-b"], **failed_node)
+            )
         )
         == []
     )
@@ -134,8 +136,8 @@ def test_a_disabled_collector_is_stopped_even_if_the_package_started_it():
     assert service_change_lines(facts_with_services(CRASH), **off)[0] == (
         "disable crash on store-a: spec.crashCollector.disable is true"
     )
-    ours = running_service(facts.make_spec(), "crash")
-    assert service_change_lines(facts_with_services(ours), **off)[0] == (
+    our_collector = running_service(facts.make_spec(), "crash")
+    assert service_change_lines(facts_with_services(our_collector), **off)[0] == (
         "remove crash on store-a: the manifest does not ask for it here"
     )
     gone = replace(CRASH, active="inactive", enabled=False)
@@ -145,12 +147,14 @@ def test_a_disabled_collector_is_stopped_even_if_the_package_started_it():
 
 
 KEYRING = "/etc/ceph/ceph.client.crash.keyring"
-BEFORE = ("ceph-crash.service", KEYRING)
+EXISTED_BEFORE = ("ceph-crash.service", KEYRING)
 
 
 def test_a_collector_that_was_there_before_stays_unless_the_manifest_forbids_it():
-    ours = running_service(facts.make_spec(), "crash", stays=BEFORE)
-    idle = facts.with_changes(facts_with_services(), facts.host("store-d", services=(ours,)))
+    our_collector = running_service(facts.make_spec(), "crash", stays=EXISTED_BEFORE)
+    idle = facts.with_changes(
+        facts_with_services(), facts.host("store-d", services=(our_collector,))
+    )
     (step,) = steps_of_planner(host_services.propose, facts.planner_context(idle))
 
     (change,) = step.changes
@@ -162,7 +166,7 @@ def test_a_collector_that_was_there_before_stays_unless_the_manifest_forbids_it(
 
     (step,) = steps_of_planner(
         host_services.propose,
-        facts.planner_context(facts_with_services(ours), crashCollector={"disable": True}),
+        facts.planner_context(facts_with_services(our_collector), crashCollector={"disable": True}),
     )
 
     assert step.changes[0].reason == (
@@ -226,10 +230,10 @@ def test_services_are_set_up_in_the_step_that_creates_osds_or_in_their_own():
 
 
 def test_the_days_to_keep_crashes_are_an_option_of_the_crash_module():
-    kept = facts.make_spec(crashCollector={"daysToRetain": 30})
+    retention = facts.make_spec(crashCollector={"daysToRetain": 30})
     off = facts.make_spec(crashCollector={"daysToRetain": 30, "disable": True})
 
-    assert host_services.crash_retention_options(kept) == {
+    assert host_services.crash_retention_options(retention) == {
         ("mgr", "mgr/crash/retain_interval"): "2592000"
     }
     assert (
@@ -275,19 +279,20 @@ def test_settings_for_csi_drivers_exist_once_whatever_runs_on_the_node():
 
 def test_users_for_csi_drivers_are_created_unless_the_manifest_skips_them():
     skipping = {"csi": {"skipUserCreation": True}}
-    made = facts_with_services(running_service(facts.make_spec(), "csi", keyring=True))
-    lost = facts_with_services(running_service(facts.make_spec(), "csi"))
-    without = facts_with_services(running_service(facts.make_spec(**skipping), "csi"))
+    set_up = facts_with_services(running_service(facts.make_spec(), "csi", keyring=True))
+    secret_lost = facts_with_services(running_service(facts.make_spec(), "csi"))
+    users_skipped = facts_with_services(running_service(facts.make_spec(**skipping), "csi"))
 
-    assert service_change_lines(made) == []
+    assert service_change_lines(set_up) == []
     assert (
-        service_change_lines(lost)[0] == "repair csi on store-a: a Secret of its users is missing"
+        service_change_lines(secret_lost)[0]
+        == "repair csi on store-a: a Secret of its users is missing"
     )
     assert (
-        service_change_lines(made, **skipping)[0]
+        service_change_lines(set_up, **skipping)[0]
         == "update csi on store-a: users false (earlier settings unknown)"
     )
-    assert service_change_lines(without, **skipping) == []
+    assert service_change_lines(users_skipped, **skipping) == []
     assert host_services.service_from_spec(facts.make_spec(), "csi", present=True).settings == {
         "users": True
     }
@@ -304,11 +309,11 @@ def test_service_monitors_are_created_if_wanted_and_available():
     )
     off = {"monitoring": {"enabled": True, "metricsDisabled": True}}
     assert service_change_lines(facts_with_services(served), **off) == []
-    made = facts_with_services(
+    set_up = facts_with_services(
         running_service(facts.make_spec(**MONITORING), "monitors", keyring=True)
     )
-    assert service_change_lines(made, **MONITORING) == []
-    assert service_change_lines(made)[0] == (
+    assert service_change_lines(set_up, **MONITORING) == []
+    assert service_change_lines(set_up)[0] == (
         "remove monitors on store-a: the manifest does not ask for it here"
     )
 
@@ -325,17 +330,19 @@ def test_missing_service_monitors_are_reported_once_and_nothing_fails():
 
 
 def test_old_crash_reports_are_deleted_after_the_days_in_the_manifest():
-    kept = {"crashCollector": {"daysToRetain": 30}}
+    retention = {"crashCollector": {"daysToRetain": 30}}
     bare = facts_with_services(Service(name="pruner", installed=True, keyring=True))
     assert service_change_lines(bare) == []
     assert "create pruner on store-a: as spec.crashCollector says" in service_change_lines(
-        bare, **kept
+        bare, **retention
     )
     off = {"crashCollector": {"daysToRetain": 30, "disable": True}}
     assert not any("pruner" in line for line in service_change_lines(bare, **off))
-    made = facts_with_services(running_service(facts.make_spec(**kept), "pruner", keyring=True))
-    assert not any("pruner" in line for line in service_change_lines(made, **kept))
+    set_up = facts_with_services(
+        running_service(facts.make_spec(**retention), "pruner", keyring=True)
+    )
+    assert not any("pruner" in line for line in service_change_lines(set_up, **retention))
     assert (
-        service_change_lines(made)[0]
+        service_change_lines(set_up)[0]
         == "remove pruner on store-a: the manifest does not ask for it here"
     )

@@ -21,24 +21,24 @@ def advice_for_old_key(old_key, policy, generation):
     `policy` is the manifest's `cephx.daemon`, and `generation` is that of the OSDs' keys.
     """
     types = {"osd.0": "aes256k", old_key: "aes"}
-    view = facts.ceph_state(
+    ceph_state = facts.ceph_state(
         status=status_with_checks(*CODES, severity="HEALTH_ERR"),
         ciphers=("aes", "aes256k"),
         auth=tuple(AuthEntity(entity=name, caps={}, key_type=types[name]) for name in types),
         intents={"keys/osd": {"keyGeneration": generation}},
     )
     spec = facts.make_spec(security={"cephx": {"daemon": policy}})
-    plan = plan_for(spec, facts.with_changes(facts.healthy_cluster(), cluster=view))
-    (note,) = (note.message for note in plan.notices if note.code == "KeysInsecure")
+    plan = plan_for(spec, facts.with_changes(facts.healthy_cluster(), cluster=ceph_state))
+    (note,) = [note.message for note in plan.notices if note.code == "KeysInsecure"]
     return note.partition("keep working; ")[2]
 
 
 def test_after_the_rotation_only_the_command_is_left_although_the_health_lags():
-    assert advice_for_old_key("client.app", ROTATION_SETTINGS, 2) == COMMAND
+    assert advice_for_old_key("client.app", ROTATION_SETTINGS, generation=2) == COMMAND
 
 
 @pytest.mark.parametrize(
-    ("old_key", "policy", "generation", "words"),
+    ("old_key", "policy", "generation", "expected_text"),
     [
         ("osd.1", {}, 1, "keyType: aes256k, keyRotationPolicy: KeyGeneration, keyGeneration: 2,"),
         ("osd.1", ROTATION_SETTINGS, 1, "let the rotation that the manifest asks for finish"),
@@ -46,7 +46,7 @@ def test_after_the_rotation_only_the_command_is_left_although_the_health_lags():
         ("mds.gone", ROTATION_SETTINGS, 2, "replace the keys of mds.gone yourself"),
     ],
 )
-def test_an_old_key_gets_the_step_that_replaces_it(old_key, policy, generation, words):
+def test_an_old_key_gets_the_step_that_replaces_it(old_key, policy, generation, expected_text):
     first, last = advice_for_old_key(old_key, policy, generation).split("; then ")
-    assert words in first
+    assert expected_text in first
     assert last == COMMAND

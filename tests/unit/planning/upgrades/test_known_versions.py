@@ -16,23 +16,25 @@ def plan_between_versions(request):
     """Return a function that plans an upgrade from `old` to `new`, on hosts or in pods."""
 
     def plan(old, new, **fields):
-        hosts = (
-            replace(
-                host,
-                pods=request.param == "pods",
-                ceph_version=new,
-                package_policy=Policy.MANAGED,
-                daemons=tuple(replace(daemon, version=old) for daemon in host.daemons),
+        hosts = []
+        for host in facts.healthy_cluster().hosts.values():
+            daemons = tuple(replace(daemon, version=old) for daemon in host.daemons)
+            hosts.append(
+                replace(
+                    host,
+                    pods=request.param == "pods",
+                    ceph_version=new,
+                    package_policy=Policy.MANAGED,
+                    daemons=daemons,
+                )
             )
-            for host in facts.healthy_cluster().hosts.values()
-        )
-        view = facts.ceph_state(
+        ceph_state = facts.ceph_state(
             versions={section: {f"ceph version {old}": 3} for section in ("mon", "overall")},
             status={"health": {"status": "HEALTH_OK"}},
             intents={},
         )
         spec = facts.make_spec(cephVersion={"image": f"ceph:v{new}", **fields})
-        cluster_facts = facts.with_changes(facts.healthy_cluster(), *hosts, cluster=view)
+        cluster_facts = facts.with_changes(facts.healthy_cluster(), *hosts, cluster=ceph_state)
         return plan_for(spec, cluster_facts)
 
     return plan
@@ -44,7 +46,7 @@ def advice_text(plan):
 
 
 @pytest.mark.parametrize(
-    ("old", "new", "words"),
+    ("old", "new", "expected_text"),
     [
         ("18.2.4", "18.2.5", "Ceph 18.2.5 has a critical bug in BlueStore; use 18.2.7 or later"),
         ("18.2.6", "18.2.6", "Ceph 18.2.6 has a critical bug"),
@@ -53,9 +55,9 @@ def advice_text(plan):
         ("22.2.0", "22.2.1", "newer than 21 (umbrella)"),
     ],
 )
-def test_what_is_unwise_gets_a_note_and_goes_on(plan_between_versions, old, new, words):
+def test_what_is_unwise_gets_a_note_and_goes_on(plan_between_versions, old, new, expected_text):
     plan = plan_between_versions(old, new)
-    assert words in advice_text(plan)
+    assert expected_text in advice_text(plan)
     assert not [reason for reason in plan.blocked if reason.code.startswith("Upgrade")]
 
 
@@ -64,20 +66,16 @@ def test_leaving_a_bad_version_gets_no_note(plan_between_versions):
 
 
 @pytest.mark.parametrize("new", ["22.2.0", "22.0.0"])
-def test_an_upgrade_beyond_the_newest_release_needs_words(plan_between_versions, new):
-    """Such an upgrade needs `allowUnsupported` in the manifest."""
-    refused, allowed = (
-        plan_between_versions("20.2.4", new),
-        plan_between_versions("20.2.4", new, allowUnsupported=True),
-    )
+def test_an_upgrade_beyond_the_newest_release_needs_allow_unsupported(plan_between_versions, new):
+    refused = plan_between_versions("20.2.4", new)
+    allowed = plan_between_versions("20.2.4", new, allowUnsupported=True)
     assert refused.steps == ()
     assert "set spec.cephVersion.allowUnsupported" in refused.blocked[0].message
     assert (allowed.upgrade.target, advice_text(allowed)) == (new, "")
 
 
 @pytest.mark.parametrize("old", ["19.2.7", "20.2.5"])
-def test_ceph_21_needs_no_words(plan_between_versions, old):
-    """An upgrade to Ceph 21 does not need `allowUnsupported`."""
+def test_ceph_21_needs_no_allow_unsupported(plan_between_versions, old):
     plan = plan_between_versions(old, "21.2.0")
     assert (plan.upgrade.target, advice_text(plan)) == ("21.2.0", "")
     assert not [reason for reason in plan.blocked if reason.code.startswith("Upgrade")]
@@ -102,4 +100,5 @@ def test_the_examples_name_no_version_with_a_known_fault(pytestconfig):
     ]
     faults = (*single_faults, *known_versions.BAD_VERSIONS, *known_versions.BAD_FOR_GATEWAYS)
     assert named
-    assert [tag for tag in named for fault in faults if releases.parse_version(tag) in fault] == []
+    for tag in named:
+        assert not any(releases.parse_version(tag) in fault for fault in faults), tag

@@ -23,36 +23,35 @@ from tests.unit.planning.upgrades.test_turns import (
 )
 
 upgrade_facts = test_turns.upgrade_facts
-WARNING, MUTED = (
-    status_with_checks("MDS_CLIENT_RECALL"),
-    status_with_checks("MDS_CLIENT_RECALL", muted=True),
-)
+WARNING = status_with_checks("MDS_CLIENT_RECALL")
+MUTED = status_with_checks("MDS_CLIENT_RECALL", muted=True)
 
 
-def max_mds_commands(plan, present, role="filesystems", variable="filesystems_wanted"):
-    """Return the value and the confirmation of each `fs set max_mds`.
-
-    `present` is the filesystem's current `max_mds`.
-    """
+def max_mds_commands(plan, current_max_mds, role="filesystems", variable="filesystems_wanted"):
+    """Return the value and the confirmation of each `fs set max_mds`."""
+    commands = []
+    for entry in plan.roles.get(role, {}).get(variable, ()):
+        commands += filesystems.commands(entry, {**entry, "max_mds": current_max_mds})
     return [
         (command.arguments["val"], command.arguments.get("yes_i_really_mean_it"))
-        for entry in plan.roles.get(role, {}).get(variable, ())
-        for command in filesystems.commands(entry, {**entry, "max_mds": present})
+        for command in commands
         if command.arguments["var"] == "max_mds"
     ]
 
 
-def plan_active_count_change(present, wanted, status, version="20.2.4"):
-    """Return the filesystem's plan after `activeCount` changed from `present` to `wanted`."""
+def plan_active_count_change(current_max_mds, active_count, status, version="20.2.4"):
+    """Return the filesystem's plan after `activeCount` has changed."""
     cluster_facts = files.facts_with_filesystem(
         *files.BOTH_MDS,
         files.mds_on_host("c", "files-c"),
-        filesystems=(replace(files.FILESYSTEM_IN_CEPH, max_mds=present, ranks=present),),
+        filesystems=(
+            replace(files.FILESYSTEM_IN_CEPH, max_mds=current_max_mds, ranks=current_max_mds),
+        ),
         versions={"mon": {f"ceph version {version}": 3}},
         status=status,
     )
     return files.plan_filesystem(
-        cluster_facts, metadataServer={"activeCount": wanted, "activeStandby": True}
+        cluster_facts, metadataServer={"activeCount": active_count, "activeStandby": True}
     )
 
 
@@ -80,12 +79,12 @@ def test_fewer_ranks_are_confirmed_if_nothing_objects(status, version):
     assert max_mds_commands(plan_active_count_change(2, 1, status, version), 2) == [("1", True)]
 
 
-def plan_mds_upgrade(seen, ranks, status, **fields):
+def plan_mds_upgrade(cluster_facts, ranks, status, **fields):
     """Return the codes of the upgrade's obstacles, and the plan, when the MDS are next."""
-    seen = with_upgraded(
-        with_filesystem(seen, max_mds=ranks, ranks=ranks), *CORE_TYPES, status=status
+    cluster_facts = with_upgraded(
+        with_filesystem(cluster_facts, max_mds=ranks, ranks=ranks), *CORE_TYPES, status=status
     )
-    plan = test_turns.plan_upgrade(seen, children=(files.make_filesystem(),), **fields)
+    plan = test_turns.plan_upgrade(cluster_facts, children=(files.make_filesystem(),), **fields)
     return [obstacle.code for obstacle in plan.upgrade.obstacles], plan
 
 
@@ -95,7 +94,8 @@ def test_an_upgrade_waits_before_it_reduces_the_ranks(upgrade_facts):
 
 
 def test_an_upgrade_with_one_rank_goes_on(upgrade_facts):
-    assert upgraded_names(plan_mds_upgrade(upgrade_facts, 1, WARNING)[1].changes)
+    _, plan = plan_mds_upgrade(upgrade_facts, 1, WARNING)
+    assert upgraded_names(plan.changes)
 
 
 @pytest.mark.parametrize(

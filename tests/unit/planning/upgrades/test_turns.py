@@ -24,7 +24,8 @@ from tests.fakes import facts
 from tests.fakes.plans import plan_for
 from tests.unit.kinds.filesystems import test_filesystem_planning as filesystems
 
-OLD, NEW = "18.2.7", "20.2.4"
+OLD = "18.2.7"
+NEW = "20.2.4"
 TEXTS = {OLD: f"ceph version {OLD} (1) reef (stable)", NEW: f"ceph version {NEW} (2) tentacle"}
 CORE_TYPES = ("mon", "mgr", "osd")
 
@@ -38,27 +39,27 @@ def upgrade_facts(request, monkeypatch):
     return facts.with_changes(cluster_facts, *hosts)
 
 
-def with_upgraded(cluster_facts, *done, **view):
+def with_upgraded(cluster_facts, *done, **ceph_fields):
     """Return the facts after a part of the upgrade.
 
     A daemon has the new version if its name begins with one of the prefixes in `done`.
     """
 
-    def running(one):
-        return replace(one, version=NEW if one.name.startswith(done) else OLD, running_seconds=9)
+    def with_running_version(daemon):
+        return replace(
+            daemon, version=NEW if daemon.name.startswith(done) else OLD, running_seconds=9
+        )
 
     hosts = [
-        replace(host, ceph_version=NEW, daemons=tuple(map(running, host.daemons)))
+        replace(host, ceph_version=NEW, daemons=tuple(map(with_running_version, host.daemons)))
         for host in cluster_facts.hosts.values()
     ]
-    every = [daemon for host in hosts for daemon in host.daemons]
-    usual = {
-        "versions": {
-            section: Counter(
-                TEXTS[daemon.version] for daemon in every if section in {daemon.type, "overall"}
-            )
-            for section in ("overall", *DaemonType)
-        },
+    daemons = [daemon for host in hosts for daemon in host.daemons]
+    versions = {"overall": Counter(TEXTS[daemon.version] for daemon in daemons)}
+    for kind in DaemonType:
+        versions[kind] = Counter(TEXTS[daemon.version] for daemon in daemons if daemon.type == kind)
+    defaults = {
+        "versions": versions,
         "status": {"health": {"status": "HEALTH_OK"}},
         "intents": {},
         "osd_flags": {"": ("noautoscale",)},
@@ -67,7 +68,7 @@ def with_upgraded(cluster_facts, *done, **view):
         "ok_to_stop": tuple(StopAnswer(osd=osd, ok=True, osds=(0, 1, 2)) for osd in range(3)),
     }
     return facts.with_changes(
-        cluster_facts, *hosts, cluster=replace(cluster_facts.cluster, **{**usual, **view})
+        cluster_facts, *hosts, cluster=replace(cluster_facts.cluster, **{**defaults, **ceph_fields})
     )
 
 
@@ -95,13 +96,13 @@ def blocker_codes(plan):
 
 def with_filesystem(cluster_facts, **filesystem):
     """Add the filesystem `files`, whose active MDS is files-a."""
-    view = filesystems.facts_with_filesystem(
+    ceph_state = filesystems.facts_with_filesystem(
         filesystems=(replace(filesystems.FILESYSTEM_IN_CEPH, **filesystem),)
     ).cluster
     host = cluster_facts.hosts["store-a"]
-    own = (facts.daemon(DaemonType.MDS, f"files-{letter}", record="r") for letter in "ab")
+    mds_daemons = (facts.daemon(DaemonType.MDS, f"files-{letter}", record="r") for letter in "ab")
     return facts.with_changes(
-        cluster_facts, replace(host, daemons=(*host.daemons, *own)), cluster=view
+        cluster_facts, replace(host, daemons=(*host.daemons, *mds_daemons)), cluster=ceph_state
     )
 
 
@@ -112,7 +113,8 @@ def test_daemons_are_upgraded_in_cephs_order_from_facts_alone(upgrade_facts):
     done, batches = [], []
     while (plan := plan_upgrade(with_upgraded(upgrade_facts, *done))).upgrade:
         assert "oldest release of OSDs" not in [change.subject for change in plan.changes]
-        batch = next(filter(None, (upgraded_names(step.changes) for step in plan.steps)))
+        first_upgrade = next(step for step in plan.steps if upgraded_names(step.changes))
+        batch = upgraded_names(first_upgrade.changes)
         done += batch
         batches.append(" ".join(batch))
     leader_last = not upgrade_facts.hosts["store-a"].pods
@@ -206,7 +208,7 @@ def test_the_upgrade_waits_for_a_dead_osd_only_while_it_is_in(upgrade_facts, is_
 
 @pytest.mark.parametrize("upgrade_facts", ["hosts"], indirect=True)
 @pytest.mark.parametrize(
-    ("since", "is_in", "waits"),
+    ("down_since", "is_in", "waits"),
     [
         (99, False, False),
         (99, True, True),
@@ -216,14 +218,19 @@ def test_the_upgrade_waits_for_a_dead_osd_only_while_it_is_in(upgrade_facts, is_
     ],
 )
 def test_osds_go_on_without_one_that_was_dead_before_the_upgrade(
-    upgrade_facts, since, is_in, waits
+    upgrade_facts, down_since, is_in, waits
 ):
-    """osd.0 has been down `since` that time, and the mons began at 100, the mgrs at 140."""
+    """osd.0 is down. The upgrade of the mons began at the time 100, that of the mgrs at 140."""
     first, *others = upgrade_facts.cluster.osds
-    osds = (replace(first, up=False, in_=is_in, down_since=since), *others)
+    osds = (replace(first, up=False, in_=is_in, down_since=down_since), *others)
     times = {
-        f"upgrade/times/{NEW}/{kind}": {"began": at, "ended": at + 30, "seconds": 9, "daemons": 3}
-        for kind, at in (("mon", 100), ("mgr", 140))
+        f"upgrade/times/{NEW}/{kind}": {
+            "began": began,
+            "ended": began + 30,
+            "seconds": 9,
+            "daemons": 3,
+        }
+        for kind, began in (("mon", 100), ("mgr", 140))
     }
     cluster_facts = with_upgraded(upgrade_facts, "mon", "mgr", osds=osds, intents=times)
     plan = plan_upgrade(
@@ -250,7 +257,8 @@ def test_no_working_mon_gets_the_new_version_while_ceph_does_not_answer(upgrade_
 
 @pytest.mark.parametrize("upgrade_facts", ["hosts"], indirect=True)
 def test_a_gateway_that_does_not_tell_its_version_is_not_taken_for_upgraded(upgrade_facts):
-    host, gateway = upgrade_facts.hosts["store-a"], facts.daemon(DaemonType.RGW, "s.a", record="r")
+    host = upgrade_facts.hosts["store-a"]
+    gateway = facts.daemon(DaemonType.RGW, "s.a", record="r")
     cluster_facts = with_upgraded(
         facts.with_changes(upgrade_facts, replace(host, daemons=(*host.daemons, gateway))),
         *CORE_TYPES,
@@ -279,13 +287,15 @@ def test_both_kinds_of_pause_hold_from_the_named_daemons_on(upgrade_facts, befor
         plan_upgrade(stored),
         plan_upgrade(with_upgraded(upgrade_facts, "mon"), pause=before),
     ):
-        assert blocker_codes(plan) == ["UpgradePaused"] * paused
+        assert blocker_codes(plan) == (["UpgradePaused"] if paused else [])
         assert bool(upgraded_names(plan.changes)) is not paused
 
 
-@pytest.mark.parametrize("unknown", [{"intents": None}, {"versions": {}}, {"status": {}}])
-def test_nothing_is_upgraded_without_cephs_answers(upgrade_facts, unknown):
-    assert upgraded_names(plan_upgrade(with_upgraded(upgrade_facts, **unknown)).changes) == []
+@pytest.mark.parametrize("missing_answer", [{"intents": None}, {"versions": {}}, {"status": {}}])
+def test_nothing_is_upgraded_without_cephs_answers(upgrade_facts, missing_answer):
+    assert (
+        upgraded_names(plan_upgrade(with_upgraded(upgrade_facts, **missing_answer)).changes) == []
+    )
 
 
 def test_the_plan_shows_the_whole_path_with_the_last_times(upgrade_facts):
@@ -352,15 +362,15 @@ def test_the_short_playbook_asks_consent_for_the_whole_batch(upgrade_facts):
 
 @pytest.mark.parametrize("upgrade_facts", ["hosts"], indirect=True)
 @pytest.mark.parametrize(
-    ("done", "asked"),
+    ("done", "queried_osds"),
     [("mon.a", None), ("mon.a mon.b", [0, 1, 2]), ("mon", None), ("mon mgr.b", [0, 1, 2])],
 )
-def test_the_last_mon_and_the_last_mgr_ask_which_osds_may_follow(upgrade_facts, done, asked):
+def test_the_last_mon_and_the_last_mgr_ask_which_osds_may_follow(upgrade_facts, done, queried_osds):
     cluster_facts = with_upgraded(upgrade_facts, *done.split())
     extra = variables.for_step(
         plan_upgrade(cluster_facts).first, cluster_facts, facts.OUR_FSID
     ).extra
-    assert extra.get("facts_restarting_osds") == asked
+    assert extra.get("facts_restarting_osds") == queried_osds
     assert bool(extra.get("upgrade_respawning_mgrs")) is (done == "mon.a mon.b")
 
 
@@ -371,8 +381,8 @@ def test_the_host_of_an_upgraded_mon_is_locked_too(upgrade_facts):
 
 
 def test_errors_about_old_keys_are_announced_and_explained_until_they_end(upgrade_facts):
-    def note(*done, **view):
-        notices = plan_upgrade(with_upgraded(upgrade_facts, *done, **view)).notices
+    def note(*done, **ceph_fields):
+        notices = plan_upgrade(with_upgraded(upgrade_facts, *done, **ceph_fields)).notices
         return "".join(notice.message for notice in notices if notice.code == "KeysInsecure")
 
     code = "AUTH_INSECURE_SERVICE_TICKETS"
@@ -394,9 +404,9 @@ def test_the_upgrade_is_not_finished_before_the_mds(upgrade_facts):
     assert not plan.converged
 
 
-def filesystem_plan(found, pause="false"):
+def filesystem_plan(cluster_facts, pause="false"):
     """Return the plan for a manifest that also has the CephFilesystem `files`."""
-    return plan_upgrade(found, pause, (filesystems.make_filesystem(),))
+    return plan_upgrade(cluster_facts, pause, (filesystems.make_filesystem(),))
 
 
 @pytest.mark.parametrize("upgrade_facts", ["pods"], indirect=True)
@@ -427,16 +437,16 @@ def test_a_filesystem_has_one_rank_before_its_standby_is_upgraded(upgrade_facts,
 def test_its_settings_return_only_when_all_its_mds_are_upgraded(upgrade_facts, done, restored):
     plan = filesystem_plan(
         with_upgraded(with_filesystem(upgrade_facts, standby_replay=False), *CORE_TYPES, done),
-        "true",
+        pause="true",
     )
     assert ("set standby_replay of filesystem files" in filesystems.change_lines(plan)) is restored
 
 
 def test_a_known_passing_cause_is_named_without_an_override(upgrade_facts):
-    def message(code, **view):
-        status = {**status_with_checks(code), "pgmap": view.pop("pgmap", {})}
+    def message(code, **ceph_fields):
+        status = {**status_with_checks(code), "pgmap": ceph_fields.pop("pgmap", {})}
         return (
-            plan_upgrade(with_upgraded(upgrade_facts, "mon", status=status, **view))
+            plan_upgrade(with_upgraded(upgrade_facts, "mon", status=status, **ceph_fields))
             .blocked[0]
             .message
         )

@@ -24,10 +24,11 @@ def facts_with_versions(*versions, health="HEALTH_OK", image="20.2.4", pods=True
     return facts.with_changes(cluster_facts, *hosts)
 
 
-def refusal_codes(found, **spec):
+def refusal_codes(cluster_facts, **spec):
     """Return the codes of the reasons why the image's version is refused."""
     return [
-        reason.code for reason in version_checks.blocking_reasons(facts.make_spec(**spec), found)
+        reason.code
+        for reason in version_checks.blocking_reasons(facts.make_spec(**spec), cluster_facts)
     ]
 
 
@@ -45,25 +46,23 @@ def test_a_cluster_in_error_is_not_upgraded(health, expected):
 
 
 @pytest.mark.parametrize(
-    ("hosts", "before", "expected"),
+    ("hosts", "old_image_and_policy", "expected"),
     [
         ("abc", ["ceph:v20.2.4-1", None], ["UpgradeRefused"]),
         ("ab", ["ceph:v20.2.4-1", None], []),  # it has begun
         ("abc", ["ceph:v20.2.4-2", "Always"], []),
     ],
 )
-def test_another_build_of_the_release_is_an_upgrade_too(hosts, before, expected):
-    """The mons on `hosts` still have the image and pull policy in `before`."""
-    cluster_facts, settings = (
-        facts_with_versions("20.2.4", health="HEALTH_ERR"),
-        {"image": ["ceph:v20.2.4-2", None]},
-    )
+def test_another_build_of_the_release_is_an_upgrade_too(hosts, old_image_and_policy, expected):
+    """The mons on `hosts` still have the old image and pull policy."""
+    cluster_facts = facts_with_versions("20.2.4", health="HEALTH_ERR")
+    settings = {"image": ["ceph:v20.2.4-2", None]}
     for host in hosts:
         cluster_facts = facts.with_daemon_fields(
             cluster_facts,
             f"store-{host}",
             DaemonType.MON,
-            pod_settings=(settings, {"image": before}),
+            pod_settings=(settings, {"image": old_image_and_policy}),
         )
     assert refusal_codes(cluster_facts) == expected
 
@@ -98,7 +97,7 @@ def test_an_upgrade_that_has_begun_continues():
 
 
 @pytest.mark.parametrize(
-    "found",
+    "cluster_facts",
     [
         facts_with_versions("20.2.4", health="HEALTH_ERR"),
         facts_with_versions("19.2.3", health="HEALTH_ERR", pods=False),
@@ -107,8 +106,8 @@ def test_an_upgrade_that_has_begun_continues():
         facts.with_changes(facts_with_versions("19.2.3"), cluster=None),
     ],
 )
-def test_the_same_release_or_an_unknown_one_is_not_refused(found):
-    assert refusal_codes(found) == []
+def test_the_same_release_or_an_unknown_one_is_not_refused(cluster_facts):
+    assert refusal_codes(cluster_facts) == []
 
 
 @pytest.mark.parametrize("skip", [True, False])
@@ -119,7 +118,7 @@ def test_a_downgrade_is_always_refused(skip):
 
 
 @pytest.mark.parametrize(
-    ("versions", "required", "words"),
+    ("versions", "required", "expected_text"),
     [
         (["16.2.15"], "pacific", "(the path is 16 -> 17 -> 19 -> 20)"),
         (["15.2.17"], "octopus", "15 -> 17 -> 19 -> 20"),
@@ -128,7 +127,7 @@ def test_a_downgrade_is_always_refused(skip):
         (["18.2.7"], "pacific", "require-osd-release is still pacific"),
     ],
 )
-def test_a_jump_is_refused_with_the_release_to_take_first(versions, required, words):
+def test_a_jump_is_refused_with_the_release_to_take_first(versions, required, expected_text):
     cluster_facts = facts_with_versions(*versions)
     cluster_facts = facts.with_changes(
         cluster_facts, cluster=replace(cluster_facts.cluster, required_osd_release=required)
@@ -136,7 +135,7 @@ def test_a_jump_is_refused_with_the_release_to_take_first(versions, required, wo
     plan = plan_for(facts.make_spec(skipUpgradeChecks=True), cluster_facts)
     (reason,) = plan.blocked
     assert (plan.steps, reason.code, reason.transient) == ((), "UpgradeTooFar", False)
-    assert words in reason.message
+    assert expected_text in reason.message
 
 
 def test_a_gateway_that_is_ahead_does_not_allow_a_jump():
@@ -202,10 +201,12 @@ def test_our_own_mirroring_daemons_do_not_stop_an_upgrade():
         versions={**cluster_facts.cluster.versions, "cephfs-mirror": one_old_daemon},
     )
     host = next(iter(cluster_facts.hosts.values()))
-    ours = facts.daemon(facts.DaemonType.FS_MIRROR, "fs-mirror", record="set up")
-    host = replace(host, daemons=(*host.daemons, ours))
+    our_mirror = facts.daemon(facts.DaemonType.FS_MIRROR, "fs-mirror", record="set up")
+    host = replace(host, daemons=(*host.daemons, our_mirror))
     assert refusal_codes(facts.with_changes(cluster_facts, host, cluster=cluster), **spec) == []
 
-    two = {**cluster.versions, "cephfs-mirror": dict.fromkeys(one_old_daemon, 2)}
-    beside_another = facts.with_changes(cluster_facts, host, cluster=replace(cluster, versions=two))
+    two_mirrors = {**cluster.versions, "cephfs-mirror": dict.fromkeys(one_old_daemon, 2)}
+    beside_another = facts.with_changes(
+        cluster_facts, host, cluster=replace(cluster, versions=two_mirrors)
+    )
     assert refusal_codes(beside_another, **spec) == ["UpgradeRefused"]

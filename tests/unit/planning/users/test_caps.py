@@ -11,17 +11,17 @@ from orchestrator.planning.users import caps
 from tests.fakes import facts
 
 
-def facts_with_users(*found):
+def facts_with_users(*users):
     """Return a healthy cluster with these Ceph users, given as pairs of name and caps."""
-    auth = tuple(AuthEntity(entity=entity, caps=user_caps) for entity, user_caps in found)
+    auth = tuple(AuthEntity(entity=entity, caps=user_caps) for entity, user_caps in users)
     return facts.with_changes(facts.healthy_cluster(), cluster=facts.ceph_state(auth=auth))
 
 
-OSD = {"mon": "allow profile osd", "osd": "allow *"}
+INCOMPLETE_OSD_CAPS = {"mon": "allow profile osd", "osd": "allow *"}
 
 
 def test_a_missing_cap_of_an_osd_is_repaired_with_the_whole_set():
-    (step,) = config.steps(facts.planner_context(facts_with_users(("osd.1", OSD))))
+    (step,) = config.steps(facts.planner_context(facts_with_users(("osd.1", INCOMPLETE_OSD_CAPS))))
 
     (user,) = step.users
     assert user.entity == "osd.1"
@@ -85,13 +85,13 @@ def test_the_user_of_a_service_is_ours_if_a_host_runs_the_service(service, entit
 
 
 def test_cephs_two_ways_to_write_a_profile_are_equal():
-    own = {"mds": "allow *", "mon": "profile mgr", "osd": "allow *"}
+    short_form = {"mds": "allow *", "mon": "profile mgr", "osd": "allow *"}
 
-    assert not list(caps.plan_repairs(facts_with_users(("mgr.a", own))))
+    assert not list(caps.plan_repairs(facts_with_users(("mgr.a", short_form))))
 
 
 @pytest.mark.parametrize(
-    ("found", "count"),
+    ("current_caps", "count"),
     [
         ({"mgr": "profile crash", "mon": "profile crash"}, 0),
         ({"mgr": "allow rw", "mon": "profile crash", "osd": "allow r"}, 0),
@@ -100,9 +100,11 @@ def test_cephs_two_ways_to_write_a_profile_are_equal():
     ids=["ceph's manual", "more of a person", "too little"],
 )
 def test_caps_that_somebody_gave_the_crash_collector_stay_or_the_first_plan_names_them(
-    found, count
+    current_caps, count
 ):
-    steps = list(config.steps(facts.planner_context(facts_with_users(("client.crash", found)))))
+    steps = list(
+        config.steps(facts.planner_context(facts_with_users(("client.crash", current_caps))))
+    )
 
     assert [change.subject for step in steps for change in step.changes] == [
         "user client.crash"

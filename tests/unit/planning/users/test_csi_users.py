@@ -17,7 +17,7 @@ from tests.fakes.foreign import MGR_USERS
 from tests.fakes.plans import plan_for, steps_of_planner
 
 AES_KEYS_SPEC = {"security": {"cephx": {"csi": {"keyType": "aes"}}}}
-NEWEST = ("aes256k",)
+ONLY_AES256K = ("aes256k",)
 BOTH_KEY_TYPES = ("aes", "aes256k")
 
 
@@ -29,29 +29,33 @@ def csi_user_entities(key_type, generation=""):
     )
 
 
-def facts_with_csi_users(auth=(), ciphers=NEWEST, **view):
+def facts_with_csi_users(auth=(), ciphers=ONLY_AES256K, **ceph_fields):
     """Return the facts of a cluster in Kubernetes that already has the CSI users."""
     record = host_services.service_from_spec(facts.make_spec(), "csi", present=True).config_hash
-    kept = Service(
+    csi_service = Service(
         name="csi", installed=True, active="active", enabled=True, record=record, keyring=True
     )
     cluster_facts = facts.healthy_cluster()
     hosts = [
         replace(host, pods=True, ceph_version="20.2.4") for host in cluster_facts.hosts.values()
     ]
-    hosts[0] = replace(hosts[0], services=(kept,))
+    hosts[0] = replace(hosts[0], services=(csi_service,))
     admin = AuthEntity(entity="client.admin", caps=caps.CAPS["client.admin"], key_type="aes256k")
-    ceph = facts.ceph_state(auth=(admin, *auth), ciphers=ciphers, **view)
+    ceph = facts.ceph_state(auth=(admin, *auth), ciphers=ciphers, **ceph_fields)
     return facts.with_changes(cluster_facts, *hosts, cluster=ceph)
 
 
 def service_changes(cluster_facts, **spec):
     """Return the reason and the service's settings for each planned change of a service."""
     steps = steps_of_planner(host_services.propose, facts.planner_context(cluster_facts, **spec))
-    return [(change.reason, service.settings) for step in steps for change, service in _each(step)]
+    return [
+        (change.reason, service.settings)
+        for step in steps
+        for change, service in _changes_with_services(step)
+    ]
 
 
-def _each(step):
+def _changes_with_services(step):
     """Pair each change of the step with its service."""
     services = [service for host in step.services for service in host.services]
     return zip(step.changes, services, strict=True)
@@ -83,11 +87,15 @@ def test_another_type_of_keys_is_only_used_for_new_users():
             BOTH_KEY_TYPES,
             AES_KEYS_SPEC,
         ),
-        (csi_user_entities("aes256k"), NEWEST, {}),  # a manifest that says nothing changes no key
+        (
+            csi_user_entities("aes256k"),
+            ONLY_AES256K,
+            {},
+        ),  # a manifest that says nothing changes no key
         (csi_user_entities("aes"), (), AES_KEYS_SPEC),  # an older Ceph
         (
             csi_user_entities("aes256k"),
-            NEWEST,
+            ONLY_AES256K,
             {**AES_KEYS_SPEC, "csi": {"skipUserCreation": False}, "security": {}},
         ),
     ],
@@ -155,7 +163,7 @@ OUR_MUTES = {"owned": Owned(mutes=csi_users.WARNINGS), "mutes": MUTED}
 
 
 @pytest.mark.parametrize(
-    ("found", "spec", "expected"),
+    ("cluster_facts", "spec", "expected"),
     [
         (facts_with_csi_users(csi_user_entities("aes256k")), AES_KEYS_SPEC, csi_users.WARNINGS),
         (
@@ -178,13 +186,13 @@ OUR_MUTES = {"owned": Owned(mutes=csi_users.WARNINGS), "mutes": MUTED}
     ],
     ids=["beginning", "since", "rooks", "unsaid", "hosts", "new"],
 )
-def test_warnings_about_keys_that_the_manifest_needs_are_muted(found, spec, expected):
-    assert csi_users.warnings_to_mute(facts.make_spec(**spec), found) == expected
+def test_warnings_about_keys_that_the_manifest_needs_are_muted(cluster_facts, spec, expected):
+    assert csi_users.warnings_to_mute(facts.make_spec(**spec), cluster_facts) == expected
 
 
 def test_the_manifest_may_unmute_them():
-    shown = {"AUTH_INSECURE_KEYS_ALLOWED": {"policy": "unmute"}}
-    spec = {**AES_KEYS_SPEC, "healthCheck": {"muteHealthWarning": shown}}
+    unmuted = {"AUTH_INSECURE_KEYS_ALLOWED": {"policy": "unmute"}}
+    spec = {**AES_KEYS_SPEC, "healthCheck": {"muteHealthWarning": unmuted}}
     (step,) = config.steps(
         facts.planner_context(facts_with_csi_users(csi_user_entities("aes256k")), **spec)
     )
@@ -195,9 +203,11 @@ def test_the_manifest_may_unmute_them():
 
 
 def test_caps_of_the_newest_generation_are_kept():
-    (old, *_), (new, *rest) = csi_user_entities("aes256k"), csi_user_entities("aes", ".1")
+    old = csi_user_entities("aes256k")[0]
+    new, *other_new_users = csi_user_entities("aes", ".1")
     cluster_facts = facts_with_csi_users(
-        (replace(old, caps={}), replace(new, caps={"mon": "allow r"}), *rest), BOTH_KEY_TYPES
+        (replace(old, caps={}), replace(new, caps={"mon": "allow r"}), *other_new_users),
+        BOTH_KEY_TYPES,
     )
     ((_, user),) = caps.plan_repairs(cluster_facts)
     assert user.entity == "client.csi-rbd-provisioner.1"
@@ -212,9 +222,9 @@ def test_a_converged_cluster_has_an_empty_plan():
     assert plan_for(facts.make_spec(mgr={"count": 2}, **AES_KEYS_SPEC), cluster_facts).steps == ()
 
 
-def rotation_spec(generation, **more):
+def rotation_spec(generation, **policy_fields):
     """Return spec fields that ask for this generation of CSI keys."""
-    policy = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": generation, **more}
+    policy = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": generation, **policy_fields}
     return {"security": {"cephx": {"csi": policy}}}
 
 

@@ -140,7 +140,7 @@ class ClusterWithRecord:
             "auth get": fake_auth_get(self.users),
             "auth get-or-create": self.change,
             "auth caps": self.change,
-            "auth del": lambda entity: self.users.pop(entity) and None,
+            "auth del": self.delete,
             "config-key get": lambda **_key: self.note,
             "config-key set": self.write,
         }
@@ -150,6 +150,9 @@ class ClusterWithRecord:
             return CephError(errno.EINVAL, "bad cap")
         self.users[entity] = dict(zip(caps[::2], caps[1::2], strict=True))
         return None
+
+    def delete(self, entity: str) -> None:
+        del self.users[entity]
 
     def write(self, key: str, inbuf: bytes) -> None:
         self.note = json.loads(inbuf)
@@ -188,7 +191,8 @@ def key_of_type(number: int) -> str:
     return base64.b64encode(bytes([number, 0]) + bytes(26)).decode()
 
 
-AES, AES256K = key_of_type(1), key_of_type(2)
+AES = key_of_type(1)
+AES256K = key_of_type(2)
 
 
 @pytest.fixture
@@ -238,10 +242,14 @@ def test_the_mons_accept_a_type_before_a_key_of_it_is_made(run_module, ceph, key
     result = run_module(ceph_auth, users=[user], ciphers=["aes", "aes256k"])
 
     assert result["keys"] == {"client.csi-rbd-node": AES}
-    made = {"entity": "client.csi-rbd-node", "caps": ["mon", "allow r"], "key_type": "aes"}
+    creation_arguments = {
+        "entity": "client.csi-rbd-node",
+        "caps": ["mon", "allow r"],
+        "key_type": "aes",
+    }
     assert write_commands(ceph) == [
         ("mon set", {"name": "auth_allowed_ciphers", "value": "aes,aes256k"}),
-        ("auth get-or-create", made),
+        ("auth get-or-create", creation_arguments),
     ]
 
 
@@ -252,8 +260,8 @@ def test_a_key_is_requested_again_if_the_mon_is_not_ready(
     text = 'creating key with insecure key type ("aes") not allowed'
     make = ceph.answers["auth get-or-create"]
     refusals = [CephError(errno.EINVAL, text)] * 2
-    ceph.answers["auth get-or-create"] = lambda **given: (
-        refusals.pop() if refusals else make(**given)
+    ceph.answers["auth get-or-create"] = lambda **arguments: (
+        refusals.pop() if refusals else make(**arguments)
     )
 
     result = run_module(ceph_auth, users=[{**CSI, "key_type": "aes"}], ciphers=["aes", "aes256k"])
@@ -276,7 +284,7 @@ def test_a_rotation_waits_too_until_the_mon_takes_the_type(monkeypatch):
 
 
 @pytest.mark.parametrize(
-    ("there", "renewed", "name"),
+    ("existing_keys", "renewed", "name"),
     [
         ({"client.csi-rbd-node": AES256K}, True, "client.csi-rbd-node.1"),
         ({"client.csi-rbd-node.9": AES, "client.csi-rbd-node.10": AES256K}, True, ".11"),
@@ -287,22 +295,21 @@ def test_a_rotation_waits_too_until_the_mon_takes_the_type(monkeypatch):
     ids=["next", "by-number", "as-it-is", "rooks", "another-user"],
 )
 def test_a_key_of_another_type_belongs_to_a_new_user(
-    run_module, keys_by_user, there, renewed, name
+    run_module, keys_by_user, existing_keys, renewed, name
 ) -> None:
-    keys_by_user |= there
+    keys_by_user |= existing_keys
     user = {**CSI, "key_type": "aes", "renewed": renewed}
 
     (entity,) = run_module(ceph_auth, users=[user], ciphers=["aes", "aes256k"])["keys"]
 
     assert entity.endswith(name)
-    assert there.items() <= keys_by_user.items()
+    assert existing_keys.items() <= keys_by_user.items()
 
 
 def test_types_in_use_stay_accepted(run_module, ceph, keys_by_user) -> None:
     ceph.answers["quorum_status"] = quorum_status_accepting("aes", "aes256k")
-    assert not run_module(ceph_auth, users=[], ciphers=["aes"])[
-        "changed"
-    ]  # the admin would be locked out
+    # Without aes256k, the admin would be locked out.
+    assert not run_module(ceph_auth, users=[], ciphers=["aes"])["changed"]
     keys_by_user["client.old"] = AES
     assert not run_module(ceph_auth, users=[], ciphers=["aes256k"])["changed"]
     del keys_by_user["client.old"]
@@ -315,8 +322,8 @@ def test_types_in_use_stay_accepted(run_module, ceph, keys_by_user) -> None:
 def test_an_older_ceph_gets_no_types(run_module, ceph, keys_by_user) -> None:
     ceph.answers["quorum_status"] = quorum_status_accepting()
     run_module(ceph_auth, users=[{**CSI, "key_type": "aes", "renewed": True}], ciphers=["aes"])
-    made = {"entity": "client.csi-rbd-node", "caps": ["mon", "allow r"]}
-    assert write_commands(ceph) == [("auth get-or-create", made)]
+    creation_arguments = {"entity": "client.csi-rbd-node", "caps": ["mon", "allow r"]}
+    assert write_commands(ceph) == [("auth get-or-create", creation_arguments)]
 
 
 def test_a_user_is_noted_before_it_is_created(run_module, ceph) -> None:
@@ -329,6 +336,6 @@ def test_a_user_is_noted_before_it_is_created(run_module, ceph) -> None:
 def test_a_takeover_is_recorded_without_the_key(run_module, ceph) -> None:
     ceph.answers["auth get"] = fake_auth_get({"client.old": WANTED_CAPS})
     run_module(ceph_auth, users=[{"entity": "client.old", "caps": WANTED_CAPS, "taken_over": True}])
-    ((_, given),) = ceph.changes()
-    assert given["key"] == "ceph-orchestrator/made/CephClient/client.old"
-    assert given["inbuf"].startswith(b'"taken-sha256:')
+    ((_, arguments),) = ceph.changes()
+    assert arguments["key"] == "ceph-orchestrator/made/CephClient/client.old"
+    assert arguments["inbuf"].startswith(b'"taken-sha256:')

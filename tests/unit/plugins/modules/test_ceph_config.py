@@ -1,3 +1,5 @@
+"""The module sets and removes options in the mons' configuration database."""
+
 import errno
 
 import pytest
@@ -94,16 +96,18 @@ def test_the_name_of_a_mgr_keeps_its_dashes():
 
 
 @pytest.mark.parametrize(
-    ("name", "default", "told"),
+    ("name", "default", "sent_values"),
     [("mgr/m/x", True, ["true"]), ("mgr/m/x", "", [""]), ("mgr/m/x", 0, []), ("mgr/m/a/x", 9, [])],
 )
 def test_a_running_mgr_is_told_the_default_of_a_removed_option(
-    run_module, ceph, name, default, told
+    run_module, ceph, name, default, sent_values
 ):
-    """`told` lists the values that `config set` must send before the option is removed."""
+    """`config set` must send the default before the option is removed."""
     option = {"section": "mgr", "name": name}
     ceph.answers["config dump"] = [{**option, "value": "1"}]
     ceph.answers |= {"config help": {"default": default}, "version": {}}
     run_module(ceph_config, settings=[{**option, "state": "absent"}])
-    assert [given["value"] for prefix, given in ceph.changes() if prefix == "config set"] == told
+    assert [
+        arguments["value"] for prefix, arguments in ceph.changes() if prefix == "config set"
+    ] == sent_values
     assert ceph.changes()[-1][0] == "config rm"

@@ -21,14 +21,17 @@ POOLS = ("files-metadata", "files-data0", "files-wide")
 def fs_map(name="files", **values):
     """Return a filesystem with one active MDS, as `ceph fs dump` prints it."""
     info = {"gid_4123": {"name": f"{name}-a", "rank": 0, "state": "up:active"}}
-    plain = {"fs_name": name, "metadata_pool": 1, "data_pools": [2], "max_mds": 1, "flags": 18}
-    return {"id": 1, "mdsmap": {**plain, "in": [0], "info": info, **values}}
+    defaults = {"fs_name": name, "metadata_pool": 1, "data_pools": [2], "max_mds": 1, "flags": 18}
+    return {"id": 1, "mdsmap": {**defaults, "in": [0], "info": info, **values}}
 
 
 @pytest.fixture(autouse=True)
 def cluster_with_filesystem(ceph):
     """Give the fake cluster three pools and the filesystem `files` with an active MDS."""
-    pools = [{**REPLICATED_POOL, "pool": at, "pool_name": name} for at, name in enumerate(POOLS, 1)]
+    pools = [
+        {**REPLICATED_POOL, "pool": pool_id, "pool_name": name}
+        for pool_id, name in enumerate(POOLS, 1)
+    ]
     ceph.answers["osd dump"] = {"pools": pools}
     ceph.answers["fs dump"] = {"filesystems": [fs_map(standby_count_wanted=1)]}
     ceph.answers["fs subvolumegroup create"] = ""
@@ -71,11 +74,11 @@ def test_only_a_mgr_that_was_evicted_is_replaced(run_module, ceph, code, fails_o
     result = run_module(ceph_filesystem, filesystems=[FILES])
 
     assert ("failed" not in result) is fails_over
-    assert write_commands(ceph) == [("mgr fail", {})] * fails_over
+    assert write_commands(ceph) == ([("mgr fail", {})] if fails_over else [])
 
 
 def test_a_new_filesystem_is_made_on_its_pools(run_module, ceph):
-    def create(**_given):
+    def create(**_arguments):
         ceph.answers["fs dump"] = {"filesystems": [fs_map()]}
         return ""
 
@@ -140,18 +143,18 @@ FILESYSTEM_TO_REMOVE = {"name": "files", "pools": ["files-metadata", "files-data
 def add_subvolumes(ceph):
     """Return a function that gives the filesystem a group with the named subvolumes."""
 
-    def hold(*names):
+    def add(*names):
         ceph.answers["fs subvolumegroup ls"] = [{"name": "csi"}, {"name": "_index"}]
         subvolumes = [{"name": name} for name in names]
-        ceph.answers["fs subvolume ls"] = lambda **given: (
-            subvolumes if "group_name" in given else []
+        ceph.answers["fs subvolume ls"] = lambda **arguments: (
+            subvolumes if "group_name" in arguments else []
         )
         ceph.answers["osd crush rule dump"] = []
         for command in ("fs fail", "fs rm", "osd pool delete", "osd crush rule rm"):
             ceph.answers[command] = ""
         ceph.answers["osd erasure-code-profile rm"] = ""
 
-    return hold
+    return add
 
 
 def test_a_filesystem_with_subvolumes_stays_and_they_are_named(run_module, ceph, add_subvolumes):
@@ -203,12 +206,12 @@ def test_a_filesystem_that_is_to_stay_is_only_asked_for_its_subvolumes(
     run_module, ceph, add_subvolumes
 ):
     add_subvolumes()
-    stays = {"name": "files", "preserve": True}
-    assert run_module(ceph_filesystem, removed=[stays])["commands"] == []
+    preserved = {"name": "files", "preserve": True}
+    assert run_module(ceph_filesystem, removed=[preserved])["commands"] == []
     add_subvolumes("csi-vol-1")
-    assert "it is not empty: 1 subvolume" in run_module(ceph_filesystem, removed=[stays])["msg"]
+    assert "it is not empty: 1 subvolume" in run_module(ceph_filesystem, removed=[preserved])["msg"]
     ceph.answers["fs dump"] = {"filesystems": [fs_map(info={})]}  # nobody is served any more
-    assert run_module(ceph_filesystem, removed=[stays])["changed"] is False
+    assert run_module(ceph_filesystem, removed=[preserved])["changed"] is False
 
 
 def test_a_filesystem_is_made_although_the_mgr_cannot_load_volumes(run_module, ceph):

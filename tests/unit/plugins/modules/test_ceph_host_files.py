@@ -100,7 +100,8 @@ def test_data_and_keys_are_removed_on_request(run_module, host_root) -> None:
 def test_keyrings_of_applications_go_with_the_keys_unless_they_have_others_too(
     run_module, host_root
 ) -> None:
-    single_user, two_users = host_root / "etc" / "one.keyring", host_root / "etc" / "two.keyring"
+    single_user = host_root / "etc" / "one.keyring"
+    two_users = host_root / "etc" / "two.keyring"
     single_user.write_text("[client.a]\nkey = k\n")
     two_users.write_text("[client.a]\nkey = k\n[client.b]\nkey = k\n")
     client_keyrings.RECORD.write_text(json.dumps([str(single_user), str(two_users)]))
@@ -114,12 +115,12 @@ def test_without_conf_keys_and_crashes_stay_beside_data_of_another_cluster(
 ) -> None:
     (host_root / "etc" / "ceph.conf").unlink()
     run_module(ceph_host_files, fsid=FSID, data=True, daemons=DAEMONS)
-    kept = {
+    kept_files = {
         "etc/admin.keyring",
         "data/crash/2030-01-02T03:04:05_x/meta",
         "data/osd/ceph-7/ceph_fsid",
     }
-    assert kept <= set(remaining_files(host_root))
+    assert kept_files <= set(remaining_files(host_root))
     assert "data/mon/ceph-a/store.db/x" not in remaining_files(host_root)
 
 
@@ -151,12 +152,12 @@ def test_data_of_another_cluster_is_refused_before_anything_is_removed(
 
 def test_a_conf_of_others_stays_after_several_runs(run_module, host_root, record) -> None:
     conf = host_root / "etc" / "ceph.conf"
-    theirs = f"[global]\nfsid = {FSID}\nmon_host = v2:192.0.2.1:3300\n"
-    conf.write_text(theirs)
+    foreign_text = f"[global]\nfsid = {FSID}\nmon_host = v2:192.0.2.1:3300\n"
+    conf.write_text(foreign_text)
     record.write_text("{}")
     for _ in range(2):
         run_module(ceph_host_files, fsid=FSID)
-        assert conf.read_text() == theirs
+        assert conf.read_text() == foreign_text
 
 
 @needs_root
@@ -194,7 +195,8 @@ def test_crashes_of_containers_go_only_with_their_own_cluster(
     monkeypatch.setattr(layout, "container_cluster_fsid", lambda: owner)
     (host_root / "etc/ceph.conf").unlink()
     (host_root / "data/osd/ceph-7/ceph_fsid").unlink()
-    dump, daemon = host_root / "data" / owner / "crash/2030_z", host_root / "data" / owner / "mgr.x"
+    dump = host_root / "data" / owner / "crash/2030_z"
+    daemon = host_root / "data" / owner / "mgr.x"
     dump.mkdir(parents=True)
     daemon.mkdir()
     (daemon / "unit.run").touch()
@@ -202,4 +204,6 @@ def test_crashes_of_containers_go_only_with_their_own_cluster(
 
     run_module(ceph_host_files, fsid=FSID, data=True)
 
-    assert dump.exists() == (host_root / "etc/admin.keyring").exists() == (owner == FOREIGN_FSID)
+    is_foreign = owner == FOREIGN_FSID
+    assert dump.exists() == is_foreign
+    assert (host_root / "etc/admin.keyring").exists() == is_foreign

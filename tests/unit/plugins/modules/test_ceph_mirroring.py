@@ -3,8 +3,8 @@
 tests/e2e/small/test_mirroring.py shows that mirroring works.
 
 The module stores a "record" for each pool or filesystem that it mirrors; `OUR_RECORD` is the one of
-pool 7. `taken` means that somebody else had enabled the mirroring. A peer that is `kept` stays when
-it is no longer listed. `ceph_error` returns a Ceph error.
+pool 7. `taken` means that somebody else had enabled the mirroring. A "kept" peer stays when it is
+no longer listed. `ceph_error` returns a Ceph error.
 """
 
 import base64
@@ -29,7 +29,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_mirr
 
 from tests.unit.plugins.modules.conftest import FSID, Answer, ceph_error
 
-IMAGES, FILES = "pool/images", "filesystem/files"
+IMAGES = "pool/images"
+FILES = "filesystem/files"
 OUR_RECORD = {"id": 7, "taken": False, "mode": "image", "remote_namespace": ""}
 PEER = {"secret": "west", "digest": "", "kept": False, "site": "west", "uuid": "u"}
 
@@ -44,7 +45,7 @@ class Rbd:
         self.changes: list[str] = []
 
     def run(self, argv, _seconds):
-        words = " ".join(argv[1:])
+        command = " ".join(argv[1:])
         answers = {
             "mirror pool info": self.info,
             "mirror pool status": {"summary": {"states": self.states}, "images": self.images},
@@ -52,9 +53,9 @@ class Rbd:
             "namespace ls": [],
         }
         for prefix, answer in answers.items():
-            if words.startswith(prefix):
+            if command.startswith(prefix):
                 return json.dumps(answer)
-        self.changes.append(words)
+        self.changes.append(command)
         return ""
 
 
@@ -77,7 +78,7 @@ def stored_records(monkeypatch):
     stored = {}
     monkeypatch.setattr(stored_requests, "read_all", lambda _client: dict(stored))
     monkeypatch.setattr(
-        stored_requests, "put", lambda _client, key, one: stored.update({key: dict(one)})
+        stored_requests, "put", lambda _client, key, record: stored.update({key: dict(record)})
     )
     monkeypatch.setattr(stored_requests, "remove", lambda _client, key: stored.pop(key))
     return stored
@@ -85,14 +86,16 @@ def stored_records(monkeypatch):
 
 def bootstrap_token(**fields):
     """Return a bootstrap token of the peer `west`, with these fields changed."""
-    usual = {"fsid": "west", "client_id": "peer", "key": "k", "mon_host": "mon.example"}
-    return base64.b64encode(json.dumps(usual | fields).encode()).decode()
+    defaults = {"fsid": "west", "client_id": "peer", "key": "k", "mon_host": "mon.example"}
+    return base64.b64encode(json.dumps(defaults | fields).encode()).decode()
 
 
-def with_peer(run_module, **given):
+def mirror_with_peer(run_module, **secret_fields):
     """Run the module to mirror the pool with the peer `west`, whose Secret has the given fields."""
     entry = {"name": IMAGES, "peers": [{"secret": "west", "digest": "new"}]}
-    return run_module(ceph_mirroring, mirrored=[entry], tokens=[{"secret": "west", **given}])
+    return run_module(
+        ceph_mirroring, mirrored=[entry], tokens=[{"secret": "west", **secret_fields}]
+    )
 
 
 def test_nothing_is_turned_off_without_a_record(run_module, rbd):
@@ -102,7 +105,8 @@ def test_nothing_is_turned_off_without_a_record(run_module, rbd):
 
 @pytest.mark.parametrize("entry", [{"state": "absent"}, {"mode": "init-only"}])
 def test_mirrored_images_keep_the_mirroring_and_its_peer(run_module, rbd, stored_records, entry):
-    stored_records[f"mirroring/{IMAGES}"], rbd.states = OUR_RECORD, {"replaying": 1}
+    stored_records[f"mirroring/{IMAGES}"] = OUR_RECORD
+    rbd.states = {"replaying": 1}
     result = run_module(ceph_mirroring, mirrored=[{"name": IMAGES, **entry}])
     assert result["msg"].startswith("mirroring of pool images: 1 image is still mirrored")
     assert (rbd.changes, stored_records) == ([], {f"mirroring/{IMAGES}": OUR_RECORD})
@@ -114,14 +118,16 @@ def test_without_images_the_peers_go_first_and_the_record_last(
 ):
     stored_records[f"mirroring/{IMAGES}"] = OUR_RECORD
     result = run_module(ceph_mirroring, check=check, mirrored=[{"name": IMAGES, "state": "absent"}])
-    words = ["mirror pool peer remove images u", "mirror pool disable images"]
-    assert result["commands"] == [f"rbd {command}" for command in words]
-    assert (rbd.changes, bool(stored_records)) == ([] if check else words, check)
+    commands = ["mirror pool peer remove images u", "mirror pool disable images"]
+    assert result["commands"] == [f"rbd {command}" for command in commands]
+    assert rbd.changes == ([] if check else commands)
+    assert bool(stored_records) == check
 
 
 def test_a_run_that_is_cut_off_has_claimed_its_schedules(run_module, ceph, rbd, stored_records):
     """Schedules are recorded before they are added, so they stay ours if the run fails."""
-    rbd.info, hourly = {"mode": "disabled"}, {"interval": "1h", "start": "", "path": ""}
+    rbd.info = {"mode": "disabled"}
+    hourly = {"interval": "1h", "start": "", "path": ""}
     ceph.answers["rbd mirror snapshot schedule list"] = ceph_error(errno.EPIPE, "gone")
     assert run_module(ceph_mirroring, mirrored=[{"name": IMAGES, "schedules": [hourly]}])["failed"]
     record = stored_records[f"mirroring/{IMAGES}"]
@@ -129,7 +135,8 @@ def test_a_run_that_is_cut_off_has_claimed_its_schedules(run_module, ceph, rbd, 
 
 
 def test_a_command_that_hangs_while_the_mgr_restarts_is_sent_on_a_new_connection(run_module, ceph):
-    listing, hourly = "rbd mirror snapshot schedule list", {"interval": "1h", "start": ""}
+    listing = "rbd mirror snapshot schedule list"
+    hourly = {"interval": "1h", "start": ""}
     ceph.answers[listing] = ceph_error(errno.ETIMEDOUT, "no answer")
     ceph.reconnect = lambda: ceph.answers.update({listing: {}})
     result = run_module(ceph_mirroring, mirrored=[{"name": IMAGES, "schedules": [hourly]}])
@@ -142,17 +149,17 @@ def test_no_peer_is_removed_while_a_token_is_missing(run_module, rbd, stored_rec
     assert (rbd.changes, stored_records[f"mirroring/{IMAGES}"]["peers"]) == ([], [PEER])
 
 
-@pytest.mark.parametrize(("kept", "removed"), [(False, 1), (True, 0)])
+@pytest.mark.parametrize(("is_kept", "removed"), [(False, 1), (True, 0)])
 def test_a_peer_that_leaves_is_removed_unless_it_is_kept(
-    run_module, rbd, stored_records, kept, removed
+    run_module, rbd, stored_records, is_kept, removed
 ):
-    stored_records[f"mirroring/{IMAGES}"] = {**OUR_RECORD, "peers": [{**PEER, "kept": kept}]}
+    stored_records[f"mirroring/{IMAGES}"] = {**OUR_RECORD, "peers": [{**PEER, "kept": is_kept}]}
     run_module(ceph_mirroring, mirrored=[{"name": IMAGES}])
     assert (len(rbd.changes), stored_records[f"mirroring/{IMAGES}"]["peers"]) == (removed, [])
 
 
 @pytest.mark.parametrize(
-    ("given", "words"),
+    ("secret_fields", "expected_text"),
     [
         ({"token": "not base64!"}, "has no token of a pool"),
         ({"token": bootstrap_token(key="")}, "has no token of a pool"),
@@ -161,22 +168,23 @@ def test_a_peer_that_leaves_is_removed_unless_it_is_kept(
     ],
 )
 def test_a_bad_token_is_named_by_its_secret_and_removes_no_peer(
-    run_module, rbd, stored_records, given, words
+    run_module, rbd, stored_records, secret_fields, expected_text
 ):
     stored_records[f"mirroring/{IMAGES}"] = {**OUR_RECORD, "peers": [PEER]}
-    message = with_peer(run_module, **given)["msg"]
-    assert (words in message, given["token"] in message, rbd.changes) == (True, False, [])
+    message = mirror_with_peer(run_module, **secret_fields)["msg"]
+    assert expected_text in message
+    assert secret_fields["token"] not in message
+    assert rbd.changes == []
 
 
 @pytest.mark.parametrize("listed", [[], [{"uuid": "rebuilt", "direction": "tx-only"}]])
 def test_copies_are_not_given_to_another_peer(run_module, rbd, stored_records, listed):
     rbd.info["peers"] += listed
-    stored_records[f"mirroring/{IMAGES}"], rbd.images = (
-        {**OUR_RECORD, "peers": [PEER]},
-        [{"name": "disk"}],
-    )
-    message = with_peer(run_module, token=bootstrap_token(fsid="rebuilt"))["msg"]
-    assert ("would delete copies such as images/disk" in message, rbd.changes) == (True, [])
+    stored_records[f"mirroring/{IMAGES}"] = {**OUR_RECORD, "peers": [PEER]}
+    rbd.images = [{"name": "disk"}]
+    message = mirror_with_peer(run_module, token=bootstrap_token(fsid="rebuilt"))["msg"]
+    assert "would delete copies such as images/disk" in message
+    assert rbd.changes == []
 
 
 def test_a_peer_that_does_not_answer_fails_at_once_and_the_old_one_stays(
@@ -186,13 +194,14 @@ def test_a_peer_that_does_not_answer_fails_at_once_and_the_old_one_stays(
     with socket.socket() as silent:
         silent.bind(("127.0.0.1", 0))
         mons = f"[v2:127.0.0.1:{silent.getsockname()[1]}]"
-        message = with_peer(run_module, token=bootstrap_token(mon_host=mons))["msg"]
+        message = mirror_with_peer(run_module, token=bootstrap_token(mon_host=mons))["msg"]
     assert f"no mon of the peer answers at {mons}" in message
     assert rbd.changes == []
 
 
 def test_a_refused_schedule_leaves_the_old_one_and_can_be_undone(run_module, ceph, stored_records):
-    good, bad = ({"interval": "1h", "start": start, "path": ""} for start in ("", "25:00"))
+    good = {"interval": "1h", "start": "", "path": ""}
+    bad = {**good, "start": "25:00"}
     stored_records[f"mirroring/{IMAGES}"] = {**OUR_RECORD, "schedules": [good]}
     prefix = "rbd mirror snapshot schedule"
 
@@ -229,14 +238,16 @@ def test_the_key_of_another_user_with_the_same_name_is_not_given_away(
 ):
     ceph.answers["auth get"] = [{"key": "k", "caps": {"mds": "allow *"}}]
     message = run_module(ceph_mirroring, mirrored=[{"name": FILES}])["msg"]
-    assert (f"{FS_MIRROR_USER} exists for another" in message, stored_records) == (True, {})
+    assert f"{FS_MIRROR_USER} exists for another" in message
+    assert stored_records == {}
 
 
 def test_a_retention_of_somebody_else_is_not_shortened(run_module, ceph, stored_records):
     ceph.answers["fs snap-schedule status"] = [{"retention": {"h": 48}}]
     entry = {"name": FILES, "retention": [{"path": "/", "period": "h", "count": 24}]}
     message = run_module(ceph_mirroring, mirrored=[entry])["msg"]
-    assert ("the retention 48h" in message, stored_records) == (True, {})
+    assert "the retention 48h" in message
+    assert stored_records == {}
 
 
 def test_a_look_at_a_cluster_without_records_asks_nothing(ceph):

@@ -42,17 +42,17 @@ def write_calls(ceph, existing_users, monkeypatch) -> list[str]:
     changes: list[str] = []
 
     def run(argv, _seconds):
-        words = " ".join(argv[1:-3])
-        if words.startswith("bucket list"):
-            assert "--max-entries=6" in words
-            return json.dumps(existing_users[words.rpartition("=")[2]].get("buckets", []))
-        if words.startswith("user info --uid="):
-            name = words.partition("=")[2]
+        command = " ".join(argv[1:-3])
+        if command.startswith("bucket list"):
+            assert "--max-entries=6" in command
+            return json.dumps(existing_users[command.rpartition("=")[2]].get("buckets", []))
+        if command.startswith("user info --uid="):
+            name = command.partition("=")[2]
             if name not in existing_users:
                 raise HostError("rc 22: could not fetch user info: no user info saved")
             return json.dumps(existing_users[name])
-        changes.append(words)
-        if "--uid=bad" in words:
+        changes.append(command)
+        if "--uid=bad" in command:
             raise HostError(f"rc 5: {json.dumps({'keys': KEYS})}")
         return json.dumps(EXISTING_USER)
 
@@ -121,10 +121,10 @@ def test_check_mode(run_module, write_calls):
 
 def test_a_removed_user_goes_with_our_record(run_module, ceph, existing_users, write_calls):
     existing_users["alice"] = EXISTING_USER
-    gone = {"name": "alice", "store": "objects"}
-    assert run_module(ceph_object_user, check=True, removed=[gone])["changed"]
+    removed_user = {"name": "alice", "store": "objects"}
+    assert run_module(ceph_object_user, check=True, removed=[removed_user])["changed"]
     assert write_calls == []
-    assert run_module(ceph_object_user, removed=[gone])["changed"]
+    assert run_module(ceph_object_user, removed=[removed_user])["changed"]
     assert write_calls == ["user rm --uid=alice"]
     key = "ceph-orchestrator/made/CephObjectStoreUser/objects/alice"
     assert ceph.changes()[-1] == ("config-key rm", {"key": key})
@@ -160,13 +160,15 @@ def test_a_user_of_others_is_changed_only_with_consent(
 def test_an_interrupted_creation_is_ours(run_module, ceph, existing_users):
     run_module(ceph_object_user, users=[{**ALICE, "name": "bad"}])
     assert ceph.changes()[-1][1]["inbuf"] == b'"new-3"'
-    existing_users["alice"], ceph.answers["config-key get"] = EXISTING_USER, "new-3"
+    existing_users["alice"] = EXISTING_USER
+    ceph.answers["config-key get"] = "new-3"
     run_module(ceph_object_user, users=[ALICE])
     assert ceph.changes()[-1][1]["inbuf"] == b'"5e-3"'
 
 
 def test_a_right_that_stays_is_never_taken_away(run_module, ceph, existing_users, write_calls):
-    ceph.answers["config-key get"], existing_users["alice"] = "4d-3", EXISTING_USER
+    ceph.answers["config-key get"] = "4d-3"
+    existing_users["alice"] = EXISTING_USER
     run_module(ceph_object_user, users=[{**ALICE, "caps": {"users": "read"}}])
     assert write_calls == ["caps rm --uid=alice --caps=users=write"]
 
@@ -174,23 +176,24 @@ def test_a_right_that_stays_is_never_taken_away(run_module, ceph, existing_users
 def test_a_refused_edit_takes_nothing_away_and_voids_the_record(
     run_module, ceph, existing_users, write_calls
 ):
-    ceph.answers["config-key get"], existing_users["bad"] = "4d-3", EXISTING_USER
+    ceph.answers["config-key get"] = "4d-3"
+    existing_users["bad"] = EXISTING_USER
     run_module(ceph_object_user, users=[{**ALICE, "name": "bad", "caps": {"accounts": "*"}}])
     assert write_calls == ["caps add --uid=bad --caps=accounts=*"]
     assert ceph.changes()[-1][1]["inbuf"] == b'"unfinished-3"'
 
 
-@pytest.mark.parametrize(("record", "made"), [("5e-3", 1), ("taken-5e-3", 0)])
-def test_only_a_user_of_ours_gets_a_new_key(run_module, ceph, existing_users, record, made):
-    ceph.answers["config-key get"], existing_users["alice"] = (
-        record,
-        {**EXISTING_USER, "keys": [], "caps": []},
+@pytest.mark.parametrize(("record", "new_keys"), [("5e-3", 1), ("taken-5e-3", 0)])
+def test_only_a_user_of_ours_gets_a_new_key(run_module, ceph, existing_users, record, new_keys):
+    ceph.answers["config-key get"] = record
+    existing_users["alice"] = {**EXISTING_USER, "keys": [], "caps": []}
+    assert (
+        str(run_module(ceph_object_user, users=[ALICE])["commands"]).count("key create") == new_keys
     )
-    assert str(run_module(ceph_object_user, users=[ALICE])["commands"]).count("key create") == made
 
 
 @pytest.mark.parametrize(
-    ("secret_key", "present", "record", "taken"),
+    ("secret_key", "user_fields", "record", "is_taken_over"),
     [
         ("SECRET", {}, "", True),
         ("GUESS", {}, "", False),
@@ -200,14 +203,13 @@ def test_only_a_user_of_ours_gets_a_new_key(run_module, ceph, existing_users, re
     ],
 )
 def test_a_tenant_takes_over_only_an_ordinary_user_whose_keys_it_has(
-    run_module, ceph, existing_users, monkeypatch, *, secret_key, present, record, taken
+    run_module, ceph, existing_users, monkeypatch, *, secret_key, user_fields, record, is_taken_over
 ):
     """A tenant is a namespace other than the cluster's. `proof` names its Secret with the keys."""
     secret_values = {"AccessKey": "ACCESS", "SecretKey": secret_key}
     monkeypatch.setattr(ceph_object_user.given_keys, "read_secret", lambda *_: secret_values)
-    existing_users["alice"], ceph.answers["config-key get"] = (
-        EXISTING_USER | {"caps": []} | present,
-        record,
-    )
+    existing_users["alice"] = EXISTING_USER | {"caps": []} | user_fields
+    ceph.answers["config-key get"] = record
     result = run_module(ceph_object_user, users=[ALICE | {"tenant": "shop", "proof": "keys"}])
-    assert (not result.get("failed"), bool(ceph.changes())) == (taken, taken)
+    assert bool(result.get("failed")) != is_taken_over
+    assert bool(ceph.changes()) == is_taken_over

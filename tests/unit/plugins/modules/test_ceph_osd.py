@@ -36,21 +36,23 @@ def make_inspection(device: str, **fields: Any) -> blank.Inspection:
 
 def osd_label(fsid: str = FSID, **meta: str) -> bluestore_label.Label:
     """Return the BlueStore label of osd.0. `ready=""` makes it an unfinished OSD."""
-    whole = {"ceph_fsid": fsid, "whoami": "0", "ready": "ready", **meta}
-    return bluestore_label.Label(UUID, 1, "main", whole)
+    metadata = {"ceph_fsid": fsid, "whoami": "0", "ready": "ready", **meta}
+    return bluestore_label.Label(UUID, 1, "main", metadata)
 
 
-def device_entry(path: str, **more: Any) -> dict[str, Any]:
+def device_entry(path: str, **fields: Any) -> dict[str, Any]:
     """Return one of the module's `devices`."""
-    return {"path": path, "device_class": "", **more}
+    return {"path": path, "device_class": "", **fields}
 
 
 def plan_devices(
-    looks: list[blank.Inspection], *entries: dict[str, Any], osds: tuple[lvm_list.LvmOsd, ...] = ()
+    inspected: list[blank.Inspection],
+    *entries: dict[str, Any],
+    osds: tuple[lvm_list.LvmOsd, ...] = (),
 ) -> ceph_osd.Plan:
     """Return which devices the module would prepare or refuse. Without `entries` all are wanted."""
-    wanted = list(entries) or [device_entry(inspection.path) for inspection in looks]
-    inspections = {inspection.path: inspection for inspection in looks}
+    wanted = list(entries) or [device_entry(inspection.path) for inspection in inspected]
+    inspections = {inspection.path: inspection for inspection in inspected}
     return ceph_osd.difference(inspections, wanted, FSID, allow_loop=False, on_volumes=osds)
 
 
@@ -63,7 +65,7 @@ def test_blank_devices_are_prepared_and_ours_are_left_alone() -> None:
 
 
 @pytest.mark.parametrize(
-    ("fields", "words"),
+    ("fields", "expected_text"),
     [
         ({"label": osd_label(FOREIGN_FSID)}, f"of the cluster {FOREIGN_FSID}"),
         (
@@ -75,12 +77,12 @@ def test_blank_devices_are_prepared_and_ours_are_left_alone() -> None:
     ],
 )
 def test_all_other_devices_are_refused(
-    monkeypatch: pytest.MonkeyPatch, fields: dict[str, Any], words: str
+    monkeypatch: pytest.MonkeyPatch, fields: dict[str, Any], expected_text: str
 ) -> None:
     monkeypatch.setattr(prepare_records, "all_records", list)
     planned = plan_devices([make_inspection("/dev/sdb", **fields)])
     assert planned.prepare == ()
-    assert words in planned.refused[0][1]
+    assert expected_text in planned.refused[0][1]
 
 
 def test_another_device_with_the_same_name_is_refused() -> None:
@@ -101,7 +103,7 @@ def test_a_device_with_two_names_is_prepared_once() -> None:
 
 
 def test_our_unfinished_osd_is_made_again(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(osd_prepare, "is_unfinished", lambda _look: True)
+    monkeypatch.setattr(osd_prepare, "is_unfinished", lambda _inspection: True)
     assert len(plan_devices([make_inspection("/dev/sdb", label=osd_label(ready=""))]).prepare) == 1
 
 
@@ -145,7 +147,7 @@ class Host:
     """A fake host with a blank sdb and an sdc of size 0. `failure` makes preparations fail."""
 
     def __init__(self) -> None:
-        self.looks = {
+        self.inspections = {
             "/dev/sdb": make_inspection("/dev/sdb"),
             "/dev/sdc": make_inspection("/dev/sdc", size=0),
         }
@@ -167,11 +169,11 @@ def host(monkeypatch: pytest.MonkeyPatch) -> Host:
     host = Host()
 
     @contextmanager
-    def alone() -> Iterator[int]:
+    def hold_host_lock() -> Iterator[int]:
         yield 7
 
     @contextmanager
-    def asked(parameters: dict[str, Any]) -> Iterator[str]:
+    def connect_for_cleanup(parameters: dict[str, Any]) -> Iterator[str]:
         yield parameters["cleaner_key"]
 
     def recover(_fsid: str, osds: str, records: list[prepare_records.PrepareRecord]) -> list[str]:
@@ -180,14 +182,14 @@ def host(monkeypatch: pytest.MonkeyPatch) -> Host:
         return [f"{record.by_id}: cleared away" for record in records]
 
     monkeypatch.setattr(program, "require", lambda _names: None)
-    monkeypatch.setattr(osd_prepare, "hold_host_lock", alone)
-    monkeypatch.setattr(osd_prepare, "connect_for_cleanup", asked)
+    monkeypatch.setattr(osd_prepare, "hold_host_lock", hold_host_lock)
+    monkeypatch.setattr(osd_prepare, "connect_for_cleanup", connect_for_cleanup)
     monkeypatch.setattr(osd_prepare, "remove_leftover_secrets", lambda: None)
     monkeypatch.setattr(osd_prepare, "prepare_all", host.prepare_all)
     monkeypatch.setattr(prepare_recovery, "recover", recover)
     monkeypatch.setattr(prepare_records, "all_records", lambda: host.records)
     monkeypatch.setattr(
-        blank, "inspect_devices", lambda paths: {path: host.looks[path] for path in paths}
+        blank, "inspect_devices", lambda paths: {path: host.inspections[path] for path in paths}
     )
     monkeypatch.setattr(osd_listing, "collect", lambda _parameters, new: [{"new": list(new)}])
     return host
@@ -237,10 +239,15 @@ def test_keys_are_required_to_make_an_osd(run_module, host) -> None:
 def test_volumes_are_listed_only_if_there_are_any(
     run_module, host, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    asked: list[bool] = []
-    monkeypatch.setattr(prepare_planner, "list_lvm_osds", lambda: asked.append(True) or [])
+    listings: list[bool] = []
+
+    def list_lvm_osds() -> list[lvm_list.LvmOsd]:
+        listings.append(True)
+        return []
+
+    monkeypatch.setattr(prepare_planner, "list_lvm_osds", list_lvm_osds)
     run_module(ceph_osd, fsid=FSID, devices=DEVICES, **KEYS)
-    assert asked == []
-    host.looks["/dev/sdb"] = make_inspection("/dev/sdb", signatures=("LVM2_member",))
+    assert listings == []
+    host.inspections["/dev/sdb"] = make_inspection("/dev/sdb", signatures=("LVM2_member",))
     run_module(ceph_osd, fsid=FSID, devices=DEVICES, **KEYS)
-    assert asked == [True]
+    assert listings == [True]

@@ -28,7 +28,7 @@ def host(monkeypatch: pytest.MonkeyPatch) -> list[list[str]]:
 
     Return a list that collects the commands and the writes.
     """
-    done: list[list[str]] = []
+    actions: list[list[str]] = []
     fields_by_path = {
         "/dev/ours": {"label": bluestore_label.parse(encode_label())},
         "/dev/other": {
@@ -38,27 +38,29 @@ def host(monkeypatch: pytest.MonkeyPatch) -> list[list[str]]:
         "/dev/busy": {"label": bluestore_label.parse(encode_label())},
     }
 
-    def look(path: str) -> Any:
-        plain = {"type": "disk", "size": 1 << 30}
+    def inspect_device(path: str) -> Any:
+        defaults = {"type": "disk", "size": 1 << 30}
         return ceph_osd_disk.blank.Inspection(
-            path, path, **{**plain, **fields_by_path.get(path, {})}
+            path, path, **{**defaults, **fields_by_path.get(path, {})}
         )
 
-    def clear(device: str, owner: Any, way: Any) -> None:
+    def clear(device: str, owner: Any, sanitizing: Any) -> None:
         if device == "/dev/busy":
             raise ceph_osd_disk.HostError("/dev/busy: something has it open")
-        done.append(["clear", device, owner.fsid, way.method])
+        actions.append(["clear", device, owner.fsid, sanitizing.method])
 
-    monkeypatch.setattr(ceph_osd_disk.blank, "inspect_device", look)
+    monkeypatch.setattr(ceph_osd_disk.blank, "inspect_device", inspect_device)
     monkeypatch.setattr(
-        ceph_osd_disk.blank, "inspect_devices", lambda paths: {path: look(path) for path in paths}
+        ceph_osd_disk.blank,
+        "inspect_devices",
+        lambda paths: {path: inspect_device(path) for path in paths},
     )
     monkeypatch.setattr(ceph_osd_disk.sanitize, "clear", clear)
-    monkeypatch.setattr(ceph_osd_disk.program, "run", lambda argv, _seconds: done.append(argv))
+    monkeypatch.setattr(ceph_osd_disk.program, "run", lambda argv, _seconds: actions.append(argv))
     monkeypatch.setattr(lvm_list, "list_osds", lambda _seconds, _errors: [OSD, FOREIGN_OSD])
     monkeypatch.setattr(prepare_records, "all_records", list)
     monkeypatch.setattr(ceph_osd_disk.prepare_volumes, "read_group_disks", dict)
-    return done
+    return actions
 
 
 def test_only_our_disk_is_cleared(run_module, host) -> None:
@@ -97,7 +99,7 @@ def test_volumes_of_a_running_osd_stay(run_module, host, monkeypatch, path) -> N
 
 
 @pytest.mark.parametrize(
-    ("content", "kept"),
+    ("content", "is_kept"),
     [
         ({"filesystem": "xfs"}, True),
         ({"filesystem": "ceph_bluestore", "osd": {"id": -1, "uuid": "u1"}}, True),
@@ -106,7 +108,7 @@ def test_volumes_of_a_running_osd_stay(run_module, host, monkeypatch, path) -> N
     ],
 )
 def test_a_database_partition_that_was_used_again_stays(
-    run_module, host, monkeypatch, content, kept
+    run_module, host, monkeypatch, content, is_kept
 ):
     osd = dataclasses.replace(OSD, db="/dev/disk/by-partuuid/0a1b2c3d-01")
     devices = ceph_osd_disk.block_devices
@@ -114,9 +116,9 @@ def test_a_database_partition_that_was_used_again_stays(
     monkeypatch.setattr(lvm_list, "list_osds", lambda _seconds, _errors: [osd])
     monkeypatch.setattr(devices, "collect", lambda _seconds: [partition])
     result = run_module(ceph_osd_disk, fsid=FSID, osds=["u0"])
-    targets = ["/dev/vg/a"] if kept else ["--osd-fsid", "u0"]
+    targets = ["/dev/vg/a"] if is_kept else ["--osd-fsid", "u0"]
     assert host == [["ceph-volume", "lvm", "zap", "--destroy", *targets]]
-    assert [refusal["path"] for refusal in result["refused"]] == ([osd.db] if kept else [])
+    assert [refusal["path"] for refusal in result["refused"]] == ([osd.db] if is_kept else [])
 
 
 def test_unreadable_volumes_stay(run_module, host, monkeypatch) -> None:
@@ -138,9 +140,11 @@ def test_volumes_without_an_fsid_stay(run_module, host, monkeypatch) -> None:
 
 
 def test_the_module_fails_if_volumes_cannot_be_listed(run_module, host, monkeypatch) -> None:
-    monkeypatch.setattr(
-        lvm_list, "list_osds", lambda _seconds, errors: errors.append("hangs") or []
-    )
+    def list_osds(_seconds: float, errors: list[str]) -> list[lvm_list.LvmOsd]:
+        errors.append("hangs")
+        return []
+
+    monkeypatch.setattr(lvm_list, "list_osds", list_osds)
     result = run_module(ceph_osd_disk, fsid=FSID, osds=["u0"])
     assert (result["failed"], result["msg"]) == (True, "hangs")
     assert host == []

@@ -30,8 +30,8 @@ def test_other_osds_and_clusters_keep_their_volumes(wipe_data, also_wiped):
         "fast/b": lvm_tags("ours", "b", "db"),
         "fast/c": lvm_tags("theirs", "a", "db"),
     }
-    given = {"fsid": "ours", "uuid": "a", "data": wipe_data}
-    assert ceph_osd_wipe.volumes_to_wipe(volumes, given) == ["/dev/fast/a", *also_wiped]
+    parameters = {"fsid": "ours", "uuid": "a", "data": wipe_data}
+    assert ceph_osd_wipe.volumes_to_wipe(volumes, parameters) == ["/dev/fast/a", *also_wiped]
 
 
 @pytest.mark.parametrize(("wipe_data", "also_wiped"), [(False, []), (True, ["data"])])
@@ -40,12 +40,12 @@ def test_a_disk_is_found_by_its_uuid_and_not_by_its_id(wipe_data, also_wiped):
         SimpleNamespace(path=path, osd={"id": osd, "uuid": uuid}, holders=())
         for path, osd, uuid in (("db", -1, "a"), ("data", 2, "a"), ("successor", 2, "b"))
     ]
-    given = {"uuid": "a", "data": wipe_data, "device": None}
-    assert ceph_osd_wipe.devices_to_wipe(host_devices, given) == ["db", *also_wiped]
+    parameters = {"uuid": "a", "data": wipe_data, "device": None}
+    assert ceph_osd_wipe.devices_to_wipe(host_devices, parameters) == ["db", *also_wiped]
 
 
-def cryptsetup(*words):
-    command = ["cryptsetup", "--batch-mode", "--disable-locks", "--key-file=-", *words]
+def cryptsetup(*arguments):
+    command = ["cryptsetup", "--batch-mode", "--disable-locks", "--key-file=-", *arguments]
     subprocess.run(command, input=b"passphrase", check=True)
 
 

@@ -32,9 +32,9 @@ def rbd_calls(ceph, monkeypatch) -> list[str]:
     """Return a list that collects the calls of the `rbd` program."""
     ceph.answers["osd dump"] = {**ANSWERS["osd dump"], "pools": [REPLICATED_POOL]}
     ceph.answers["osd crush rule dump"] = ANSWERS["osd crush rule dump"]
-    called: list[str] = []
-    monkeypatch.setattr(program, "run", lambda argv, _seconds: called.append(" ".join(argv)))
-    return called
+    calls: list[str] = []
+    monkeypatch.setattr(program, "run", lambda argv, _seconds: calls.append(" ".join(argv)))
+    return calls
 
 
 def write_commands(ceph):
@@ -59,10 +59,13 @@ def test_a_new_pool_has_its_own_rule_and_is_made_ready_for_images(run_module, ce
     result = run_module(ceph_pool, pools=[{**new, "max_bytes": 5}])
     assert result["changed"] is True
     rule = {"name": "new", "root": "default", "type": "host", "class": "ssd"}
-    made = {"pool": "new", "pg_num_min": 8}
+    pool_arguments = {"pool": "new", "pg_num_min": 8}
     assert write_commands(ceph) == [
         ("osd crush rule create-replicated", rule),
-        ("osd pool create", {**made, "pool_type": "replicated", "rule": "new", "size": 3}),
+        (
+            "osd pool create",
+            {**pool_arguments, "pool_type": "replicated", "rule": "new", "size": 3},
+        ),
         ("osd pool set", {"pool": "new", "var": "compression_mode", "val": "force"}),
         ("osd pool set-quota", {"pool": "new", "field": "max_bytes", "val": "5"}),
     ]
@@ -72,8 +75,10 @@ def test_a_new_pool_has_its_own_rule_and_is_made_ready_for_images(run_module, ce
 def test_the_autoscaler_never_sees_a_new_pool_that_is_not_for_it(run_module, ceph):
     fixed = {"pg_num": "1", "pg_autoscale_mode": "off"}
     run_module(ceph_pool, pools=[{"name": "new", "parameters": fixed}])
-    made = next(given for command, given in write_commands(ceph) if command == "osd pool create")
-    assert (made["pg_num"], made["autoscale_mode"]) == (1, "off")
+    pool_arguments = next(
+        arguments for command, arguments in write_commands(ceph) if command == "osd pool create"
+    )
+    assert (pool_arguments["pg_num"], pool_arguments["autoscale_mode"]) == (1, "off")
 
 
 def test_an_erasure_coded_pool_has_its_profile(run_module, ceph):
@@ -116,16 +121,17 @@ def test_one_broken_pool_does_not_hold_up_the_others(run_module, ceph):
 
 
 def test_commands_for_several_pools_are_sent_together(run_module, ceph, monkeypatch):
-    waves: list[list[str]] = []
+    batches: list[list[str]] = []
     together = ceph.together
-    monkeypatch.setattr(
-        ceph,
-        "together",
-        lambda wave: waves.append([prefix for prefix, _ in wave]) or together(wave),
-    )
+
+    def record_batch(batch):
+        batches.append([prefix for prefix, _ in batch])
+        return together(batch)
+
+    monkeypatch.setattr(ceph, "together", record_batch)
     new = {**IMAGES, "application": "rgw"}
     run_module(ceph_pool, pools=[{**new, "name": name} for name in ("a", "b")])
-    assert waves == [
+    assert batches == [
         ["osd crush rule create-replicated"] * 2,
         ["osd pool create"] * 2,
         ["osd pool application enable"] * 2,
@@ -184,18 +190,19 @@ def test_statistics_are_turned_on(run_module, ceph):
 
 
 def test_a_creation_is_recorded_first_and_finished_by_the_next_run(run_module, ceph):
-    key, owner = "ceph-orchestrator/made/NewPool/new", "CephBlockPool=new"
+    key = "ceph-orchestrator/made/NewPool/new"
+    owner = "CephBlockPool=new"
     new = {**IMAGES, "name": "new", "data_chunks": 2, "coding_chunks": 1, "owner": owner}
     run_module(ceph_pool, pools=[new])
-    _, record, creation, *rest = write_commands(ceph)
+    _, record, creation, *later_commands = write_commands(ceph)
     assert record == ("config-key set", {"key": key, "val": owner})
-    assert (creation[0], rest[-1]) == ("osd pool create", ("config-key rm", {"key": key}))
+    assert (creation[0], later_commands[-1]) == ("osd pool create", ("config-key rm", {"key": key}))
     bare = {"pool_name": "new", "type": 3, "erasure_code_profile": "new_ecprofile"}
     ceph.answers["osd dump"] = {"pools": [{**REPLICATED_POOL, **bare, "application_metadata": {}}]}
     ceph.answers["config-key dump"] = {key: owner}
     before = len(write_commands(ceph))
     run_module(ceph_pool, pools=[new])
-    assert write_commands(ceph)[before:] == rest
+    assert write_commands(ceph)[before:] == later_commands
 
 
 def test_a_pool_of_others_is_only_ever_noted_as_taken_over(run_module, ceph):
@@ -208,7 +215,7 @@ def test_a_pool_of_others_is_only_ever_noted_as_taken_over(run_module, ceph):
 def test_min_size_is_set_again_after_a_new_size_has_reset_it(run_module, ceph):
     ceph.answers["osd dump"] = {"pools": [{**REPLICATED_POOL, "size": 3, "min_size": 2}]}
     run_module(ceph_pool, pools=[{**IMAGES, "size": 2, "parameters": {"min_size": "2"}}])
-    assert [given["var"] for _, given in write_commands(ceph) if "var" in given] == [
+    assert [arguments["var"] for _, arguments in write_commands(ceph) if "var" in arguments] == [
         "size",
         "min_size",
     ]
@@ -218,12 +225,13 @@ def test_a_flag_that_forbids_a_change_is_cleared_before_it_and_set_after_it(run_
     ceph.answers["osd dump"]["pools"] = [{**REPLICATED_POOL, "flags_names": "nosizechange"}]
     parameters = {"nopgchange": "true", "nosizechange": "false", "pg_num": "128"}
     run_module(ceph_pool, pools=[{**IMAGES, "size": 4, "parameters": parameters}])
-    order = [given["var"] for _, given in write_commands(ceph)]
+    order = [arguments["var"] for _, arguments in write_commands(ceph)]
     assert order == ["nosizechange", "size", "pg_num", "nopgchange"]
 
 
 def test_an_earlier_value_is_stored_before_the_change_and_forgotten_only_after_it(run_module, ceph):
-    store = ceph.answers["config-key dump"] = {}
+    store = {}
+    ceph.answers["config-key dump"] = store
     ceph.answers["config-key set"] = lambda key, inbuf: store.update({key: inbuf})
     key = "ceph-orchestrator/intents/earlier/pool/images"
     pool = {**IMAGES, "max_bytes": 9, "released": ["max_bytes"]}

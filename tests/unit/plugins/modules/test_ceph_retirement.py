@@ -44,7 +44,7 @@ def run_action(run_module, ceph, stretch_maps):
 
 
 @pytest.mark.parametrize(
-    ("given", "purges"),
+    ("arguments", "purges"),
     [
         ({}, 1),
         ({"check": True}, 0),
@@ -54,9 +54,9 @@ def run_action(run_module, ceph, stretch_maps):
         ({"request": {"done": True}, "osd": {"state": ["destroyed"]}}, 0),
     ],
 )
-def test_only_the_osd_of_an_open_request_is_purged(run_action, ceph, given, purges):
-    run_action("destroy", **given)
-    assert [sent[0] for sent in ceph.sent].count("osd purge-actual") == purges
+def test_only_the_osd_of_an_open_request_is_purged(run_action, ceph, arguments, purges):
+    run_action("destroy", **arguments)
+    assert [prefix for prefix, _ in ceph.sent].count("osd purge-actual") == purges
 
 
 @pytest.mark.parametrize(
@@ -131,7 +131,7 @@ def test_a_timeout_does_not_advise_force(run_module, ceph):
     assert begin_maintenance(run_module, 0) == expected
 
 
-@pytest.mark.parametrize("ours", [True, False])
-def test_only_our_own_noout_is_unset(run_action, ceph, ours):
-    run_action("return", {"goal": "maintenance", "bucket": "c", "noout": ours})
-    assert ("osd unset-group" in [sent[0] for sent in ceph.sent]) is ours
+@pytest.mark.parametrize("is_set_by_us", [True, False])
+def test_only_our_own_noout_is_unset(run_action, ceph, is_set_by_us):
+    run_action("return", {"goal": "maintenance", "bucket": "c", "noout": is_set_by_us})
+    assert ("osd unset-group" in [prefix for prefix, _ in ceph.sent]) is is_set_by_us

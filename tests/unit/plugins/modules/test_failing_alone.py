@@ -6,6 +6,7 @@
 import ast
 import errno
 import importlib
+import re
 from collections import defaultdict
 from types import SimpleNamespace
 
@@ -26,9 +27,9 @@ ERRORS = [ValueError("NUL"), OSError(errno.E2BIG, "too long"), KeyError("id"), R
 POOLS = [".nfs", ".rgw.root", "images", "s3.rgw.meta"]
 
 
-def bad_and_good(**more):
+def bad_and_good(**fields):
     """Return two objects with these fields: `bad`, which the tests make fail, and `good`."""
-    return [{"name": name, **more} for name in ("bad", "good")]
+    return [{"name": name, **fields} for name in ("bad", "good")]
 
 
 LISTS = {
@@ -72,11 +73,11 @@ def test_the_next_object_has_its_turn(case, error, ceph, run_module, monkeypatch
     calls = []
 
     def failing(answer):
-        def call(*words, **arguments):
-            calls.append(repr((words, arguments)))
+        def call(*args, **arguments):
+            calls.append(repr((args, arguments)))
             if "bad" in calls[-1]:
                 raise error
-            return answer(*words, **arguments)
+            return answer(*args, **arguments)
 
         return call
 
@@ -89,21 +90,22 @@ def test_the_next_object_has_its_turn(case, error, ceph, run_module, monkeypatch
     enabled = ["bad", "good"] if case.startswith("restarted") else []
     ceph.answers |= {"mgr module ls": {"enabled_modules": enabled}, "mgr dump": {"available": True}}
     monkeypatch.setattr(ceph, "command", failing(ceph.command))
-    monkeypatch.setattr(ceph, "call", failing(lambda *_given: []), raising=False)
-    monkeypatch.setattr(program, "run", failing(lambda *_given: "[]"))
+    monkeypatch.setattr(ceph, "call", failing(lambda *_args: []), raising=False)
+    monkeypatch.setattr(program, "run", failing(lambda *_args: "[]"))
     name, arguments = LISTS[case]
 
     first = run_module(importlib.import_module(f"{MODULES}.{name}"), **arguments)["failures"][0]
 
-    assert ("bad" in first["object"], type(error).__name__ in first["message"]) == (True, True)
-    assert any("good" in words for words in calls)
+    assert "bad" in first["object"]
+    assert type(error).__name__ in first["message"]
+    assert any("good" in call for call in calls)
 
 
 def recording_fake(calls, name, failing, answer=None):
     """Return a fake that notes its calls, and fails for a bad object if its name is `failing`."""
 
-    def call(*words, **_arguments):
-        shown = repr(words)
+    def call(*args, **_arguments):
+        shown = repr(args)
         if name == failing and "bad" in shown:
             raise KeyError(name)
         calls.append((name, "bad" if "bad" in shown else "good"))
@@ -114,7 +116,8 @@ def recording_fake(calls, name, failing, answer=None):
 
 @pytest.mark.parametrize("failing", ["remove", "is_current", "set_up"])
 def test_the_next_addon_has_its_turn(failing, run_module, monkeypatch):
-    module, calls = importlib.import_module(f"{MODULES}.ceph_addon"), []
+    module = importlib.import_module(f"{MODULES}.ceph_addon")
+    calls = []
     monkeypatch.setattr(module.found_addons, "names", lambda: ["bad-old", "good-old"])
     monkeypatch.setattr(module.addon_setup, "remove", recording_fake(calls, "remove", failing))
     for name in ("is_current", "set_up"):
@@ -148,16 +151,18 @@ def test_a_daemon_fails_with_its_own_set_and_no_other(case, failing, run_module,
 
     `case` is the daemon type, the ids that must fail together, and the ids that must succeed.
     """
-    module, calls = importlib.import_module(f"{MODULES}.ceph_systemd_daemon"), []
+    module = importlib.import_module(f"{MODULES}.ceph_systemd_daemon")
+    calls = []
     kind, failed, healthy = case
-    setup, unit = module.daemon_setup, SimpleNamespace(running=True)
+    setup = module.daemon_setup
+    unit = SimpleNamespace(running=True)
     monkeypatch.setattr(module.program, "require", lambda _programs: None)
-    monkeypatch.setattr(module, "_prepare_runtimes", lambda *_given: [])
+    monkeypatch.setattr(module, "_prepare_runtimes", lambda *_args: [])
     monkeypatch.setattr(setup, "daemons_with_postponed_restart", lambda _daemons: [])
     monkeypatch.setattr(
         setup, "observe", lambda *_: SimpleNamespace(units=defaultdict(lambda: unit))
     )
-    monkeypatch.setattr(setup, "difference", lambda *_given, **_named: setup.Changes())
+    monkeypatch.setattr(setup, "difference", lambda *_args, **_kwargs: setup.Changes())
     owners = (module.secret_files, setup, setup, setup, module.serving_setup)
     for owner, name in zip(owners, STEPS, strict=True):
         monkeypatch.setattr(owner, name, recording_fake(calls, name, failing, []))
@@ -171,8 +176,12 @@ def test_a_daemon_fails_with_its_own_set_and_no_other(case, failing, run_module,
     assert [daemon["name"] for daemon in result["daemons"]] == [
         f"{kind}.{name}" for name in healthy
     ]
-    assert [name for name, whose in calls if whose == "good" and healthy] == STEPS * len(healthy)
-    assert {name for name, whose in calls if whose == "bad"} == {*STEPS[: STEPS.index(failing)]}
+    if healthy:
+        assert [name for name, object_name in calls if object_name == "good"] == STEPS * len(
+            healthy
+        )
+    steps_before_failure = set(STEPS[: STEPS.index(failing)])
+    assert {name for name, object_name in calls if object_name == "bad"} == steps_before_failure
 
 
 @pytest.mark.parametrize("state", ["present", "absent"])
@@ -209,15 +218,17 @@ def test_no_handler_that_reports_an_object_lists_causes():
 
     The exceptions are a lost connection, and a request that Ceph refuses.
     """
-    narrow = [
-        (path.stem, ast.unparse(node.type))
-        for path in sorted((ROOT / "plugins").rglob("*.py"))
-        if "Failure(" in (source := path.read_text())
-        for node in ast.walk(ast.parse(source))
-        if isinstance(node, ast.ExceptHandler)
-        and " Failure(" in ast.unparse(node).replace("(F", " F")
-        if ast.unparse(node.type) != "ANY_ERROR"
-    ]
+    narrow = []
+    for path in sorted((ROOT / "plugins").rglob("*.py")):
+        source = path.read_text()
+        if "Failure(" not in source:
+            continue
+        for node in ast.walk(ast.parse(source)):
+            if not isinstance(node, ast.ExceptHandler):
+                continue
+            reports_failure = re.search(r"[ (]Failure\(", ast.unparse(node))
+            if reports_failure and ast.unparse(node.type) != "ANY_ERROR":
+                narrow.append((path.stem, ast.unparse(node.type)))
     assert narrow == [
         ("ceph_pool", "CephError"),
         ("ceph_retirement", "decommission_commands.RefusedError"),

@@ -1,8 +1,8 @@
 """Test how the filter `mon_identity` chooses a cluster's fsid and keys, and what it refuses.
 
 In a host's report, `formed` says that a mon there has been in a quorum, and `offer` has newly
-generated values. `given` has the user's values. `despite` lists the other clusters that may exist
-on the hosts; it is None if the orchestrator has already asked the user.
+generated values. `despite` lists the other clusters that may exist on the hosts; it is None if the
+orchestrator has already asked the user.
 """
 
 from typing import Any
@@ -30,10 +30,10 @@ REFUSED = (
 FORMED = {"fsid": FOREIGN_FSID, "formed": True, "mon_key": "mon", "admin_key": "admin"}
 
 
-def run_identity_filter(report, given=None, hosts="ab", **options):
+def run_identity_filter(report, user_values=None, hosts="ab", **options):
     """Run the filter for mons on `hosts`. Host a is blank, b has the report, c is unreachable."""
     answers = [("a", REPORT), ("b", REPORT | report), ("c", {"unreachable": True})]
-    return mon_identity(answers, [{"host": host} for host in hosts], given or {}, **options)
+    return mon_identity(answers, [{"host": host} for host in hosts], user_values or {}, **options)
 
 
 @pytest.mark.parametrize(
@@ -53,29 +53,29 @@ def test_a_playbook_run_by_hand_makes_no_second_cluster(report, despite, problem
 
 
 @pytest.mark.parametrize(
-    ("report", "options", "words"),
+    ("report", "options", "expected_text"),
     [
         ({}, {"hosts": ""}, "no mons are named"),
         ({}, {"hosts": "abc"}, "these gave none: c"),
         (FORMED, {"new": True}, "refused to make a new cluster"),
         (
             {"osd_fsids": [FOREIGN_FSID]},
-            {"given": {"fsid": FOREIGN_FSID.upper()}},
+            {"user_values": {"fsid": FOREIGN_FSID.upper()}},
             "refused to make new keys",
         ),
-        (FORMED, {"given": {"fsid": OUR_FSID}}, "no reachable mon host has the keys"),
+        (FORMED, {"user_values": {"fsid": OUR_FSID}}, "no reachable mon host has the keys"),
     ],
 )
-def test_refusals(report, options, words):
+def test_refusals(report, options, expected_text):
     (problem,) = run_identity_filter(report, **options)["problems"]
-    assert words in problem
+    assert expected_text in problem
 
 
 def test_keys_come_from_the_hosts_then_from_the_user_then_from_the_offer():
-    given = {"mon_key": "given"}
+    user_values = {"mon_key": "given"}
     chosen = [
-        run_identity_filter(FORMED, given),
-        run_identity_filter({}, given),
+        run_identity_filter(FORMED, user_values),
+        run_identity_filter({}, user_values),
         run_identity_filter({}),
     ]
     assert [choice["mon_key"] for choice in chosen] == ["mon", "given", "k"]

@@ -41,18 +41,18 @@ class Scene:
     """Files, a clock, and a script of what happens during each run. The last run ends the loop.
 
     The manifest holds only the number of mons. Each function in `script` plays one run, and each in
-    `resting` is called during one pause between runs. `started` collects each run's number of mons,
-    `starts` its start time, and `told` the messages that the loop prints.
+    `pause_actions` is called during one pause between runs. For each run, the scene collects the
+    number of mons and the start time. It also collects the lines that the loop prints.
     """
 
     manifest: object
     inventory: object
     script: list
-    resting: list = field(default_factory=list)
+    pause_actions: list = field(default_factory=list)
     time: float = 0.0
-    started: list = field(default_factory=list)
-    told: list = field(default_factory=list)
-    starts: list = field(default_factory=list)
+    mon_counts: list = field(default_factory=list)
+    printed: list = field(default_factory=list)
+    start_times: list = field(default_factory=list)
 
     def read(self):
         """Parse the manifest. "bad" is invalid, and "5" describes another cluster."""
@@ -65,18 +65,18 @@ class Scene:
 
     def run(self, workstation):
         """Play the next run of the script."""
-        self.started.append(workstation.cluster.spec.mon.count)
-        self.starts.append(self.time)
+        self.mon_counts.append(workstation.cluster.spec.mon.count)
+        self.start_times.append(self.time)
         result = self.script.pop(0)(self, workstation)
         if not self.script:
             self.watch.signals.stop_signal = signal.SIGTERM
         return result
 
     def pause(self, seconds):
-        """Advance the clock, and call the next function of `resting`."""
+        """Advance the clock, and call the next function of `pause_actions`."""
         self.time += max(seconds, 0.5)  # else a long rest reads the files ten thousand times
-        if self.resting:
-            self.resting.pop(0)(self)
+        if self.pause_actions:
+            self.pause_actions.pop(0)(self)
 
     def run_until_signal(self):
         """Run the loop, and return the number of the signal that ended it."""
@@ -94,7 +94,7 @@ class Scene:
                     text="converged" if result is CONVERGED_RESULT else "blocked",
                     converged=result is CONVERGED_RESULT,
                 ),
-                print_line=self.told.append,
+                print_line=self.printed.append,
                 pause=self.pause,
                 clock=lambda: self.time,
                 random_fraction=lambda: 0.5,
@@ -109,9 +109,7 @@ def converging_run(_scene, _station):
 
 
 def blocked_run(_scene, _station):
-    """Play a run that does not converge: the scene counts only `CONVERGED_RESULT` itself as
-    converged.
-    """
+    """Play a run that does not converge. Only `CONVERGED_RESULT` itself counts as converged."""
     return Result(plan=Plan())
 
 
@@ -145,11 +143,11 @@ def make_scene(tmp_path, monkeypatch):
     """Return a function that makes a Scene from a script of runs, with one mon at first."""
     monkeypatch.setattr(loop, "POLL_SECONDS", 0.01)
 
-    def make(*script, **more):
+    def make(*script, **fields):
         manifest, inventory = tmp_path / "cluster.yaml", tmp_path / "hosts.yml"
         manifest.write_text("1")
         inventory.write_text("")
-        return Scene(manifest, inventory, list(script), **more)
+        return Scene(manifest, inventory, list(script), **fields)
 
     return make
 
@@ -158,8 +156,8 @@ def test_it_runs_at_once_and_again_after_the_interval(make_scene):
     watcher = make_scene(converging_run, converging_run)
 
     assert watcher.run_until_signal() == signal.SIGTERM
-    assert watcher.starts == [0.0, pytest.approx(INTERVAL, abs=0.1)]
-    assert watcher.told == ["converged", "converged"]
+    assert watcher.start_times == [0.0, pytest.approx(INTERVAL, abs=0.1)]
+    assert watcher.printed == ["converged", "converged"]
 
 
 def test_a_run_that_did_not_converge_is_repeated_sooner(make_scene):
@@ -167,10 +165,11 @@ def test_a_run_that_did_not_converge_is_repeated_sooner(make_scene):
     watcher.run_until_signal()
 
     waits = [
-        after - before for before, after in zip(watcher.starts, watcher.starts[1:], strict=False)
+        after - before
+        for before, after in zip(watcher.start_times, watcher.start_times[1:], strict=False)
     ]
     assert waits == [pytest.approx(seconds, abs=0.1) for seconds in (10, 20, INTERVAL)]
-    assert watcher.told == ["blocked", "Error: held by another", "converged", "converged"]
+    assert watcher.printed == ["blocked", "Error: held by another", "converged", "converged"]
 
 
 def test_it_runs_again_when_the_timeout_of_a_missing_mon_ends(make_scene):
@@ -181,17 +180,17 @@ def test_it_runs_again_when_the_timeout_of_a_missing_mon_ends(make_scene):
     watcher = make_scene(lambda *_: Result(plan=Plan(), facts=cluster_facts), converging_run)
     watcher.run_until_signal()
 
-    assert watcher.starts == [0.0, pytest.approx(3, abs=0.1)]
+    assert watcher.start_times == [0.0, pytest.approx(3, abs=0.1)]
 
 
 def test_it_runs_again_when_the_plan_asks_for_that(make_scene):
     watcher = make_scene(lambda *_: Result(plan=Plan(replan_seconds=4)), converging_run)
     watcher.run_until_signal()
 
-    assert watcher.starts == [0.0, pytest.approx(4, abs=0.1)]
+    assert watcher.start_times == [0.0, pytest.approx(4, abs=0.1)]
 
 
-UNUSABLE = "Error: hosts.yml: all.hosts: none"
+INVENTORY_ERROR = "Error: hosts.yml: all.hosts: none"
 
 
 def test_the_same_reason_for_no_run_is_printed_once(make_scene):
@@ -208,12 +207,12 @@ def test_the_same_reason_for_no_run_is_printed_once(make_scene):
     )
     watcher.run_until_signal()
 
-    assert watcher.told == [
-        UNUSABLE,
+    assert watcher.printed == [
+        INVENTORY_ERROR,
         "Error: held by another",
-        UNUSABLE,
+        INVENTORY_ERROR,
         "converged",
-        UNUSABLE,
+        INVENTORY_ERROR,
         "converged",
     ]
 
@@ -227,44 +226,44 @@ def test_a_changed_inventory_repeats_the_error_and_a_corrected_one_is_run(make_s
         invalid_inventory_run,
         invalid_inventory_run,
         converging_run,
-        resting=[write("1"), *waits, write("2")],
+        pause_actions=[write("1"), *waits, write("2")],
     )
     watcher.run_until_signal()
 
-    assert watcher.told == [UNUSABLE, UNUSABLE, "converged"]
-    assert watcher.starts[-1] < 10  # sooner than the first retry
+    assert watcher.printed == [INVENTORY_ERROR, INVENTORY_ERROR, "converged"]
+    assert watcher.start_times[-1] < 10  # sooner than the first retry
 
 
 def test_sighup_repeats_the_reason_for_no_run(make_scene):
-    def ask(scene):
+    def send_sighup(scene):
         scene.watch.signals.rerun_requested = True
 
     watcher = make_scene(
-        invalid_inventory_run, invalid_inventory_run, converging_run, resting=[ask]
+        invalid_inventory_run, invalid_inventory_run, converging_run, pause_actions=[send_sighup]
     )
     watcher.run_until_signal()
 
-    assert watcher.told == [UNUSABLE, UNUSABLE, "converged"]
+    assert watcher.printed == [INVENTORY_ERROR, INVENTORY_ERROR, "converged"]
 
 
 def test_a_changed_manifest_cuts_the_run_off_and_is_run_at_once(make_scene):
     watcher = make_scene(run_that_writes("3"), converging_run)
     watcher.run_until_signal()
 
-    assert watcher.started == [1, 3]
-    assert watcher.told == [
+    assert watcher.mon_counts == [1, 3]
+    assert watcher.printed == [
         "the manifest changed; the run for what it said before is cut off",
         "converged",
     ]
-    assert watcher.starts == [0.0, 0.0]
+    assert watcher.start_times == [0.0, 0.0]
 
 
 def test_a_changed_inventory_cuts_the_run_off_too(make_scene):
     watcher = make_scene(run_that_writes("all: {}", inventory=True), converging_run)
     watcher.run_until_signal()
 
-    assert watcher.started == [1, 1]
-    assert "the inventory changed" in watcher.told[0]
+    assert watcher.mon_counts == [1, 1]
+    assert "the inventory changed" in watcher.printed[0]
 
 
 def test_a_manifest_that_says_the_same_in_other_words_ends_no_run(make_scene):
@@ -275,8 +274,8 @@ def test_a_manifest_that_says_the_same_in_other_words_ends_no_run(make_scene):
     watcher = make_scene(same, converging_run)
     watcher.run_until_signal()
 
-    assert watcher.told == ["converged", "converged"]
-    assert watcher.starts[1] < INTERVAL
+    assert watcher.printed == ["converged", "converged"]
+    assert watcher.start_times[1] < INTERVAL
 
 
 def test_a_manifest_that_is_not_understood_ends_no_run_and_starts_none(make_scene):
@@ -291,12 +290,12 @@ def test_a_manifest_that_is_not_understood_ends_no_run_and_starts_none(make_scen
         scene.manifest.write_text("3")
 
     watcher = make_scene(
-        spoil, converging_run, resting=[lambda _scene: None, much_later, much_later, mend]
+        spoil, converging_run, pause_actions=[lambda _scene: None, much_later, much_later, mend]
     )
     watcher.run_until_signal()
 
-    assert watcher.started == [1, 3]
-    assert watcher.told == ["converged", "Error: bad; waiting for a change", "converged"]
+    assert watcher.mon_counts == [1, 3]
+    assert watcher.printed == ["converged", "Error: bad; waiting for a change", "converged"]
 
 
 def test_a_manifest_of_another_cluster_is_not_run(make_scene):
@@ -305,12 +304,12 @@ def test_a_manifest_of_another_cluster_is_not_run(make_scene):
         return CONVERGED_RESULT
 
     watcher = make_scene(
-        rename, converging_run, resting=[*[lambda _scene: None] * 3, interrupt_loop]
+        rename, converging_run, pause_actions=[*[lambda _scene: None] * 3, interrupt_loop]
     )
     watcher.run_until_signal()
 
-    assert watcher.started == [1]
-    assert "is about rook-ceph/other now, and this watches rook-ceph/test" in watcher.told[1]
+    assert watcher.mon_counts == [1]
+    assert "is about rook-ceph/other now, and this watches rook-ceph/test" in watcher.printed[1]
 
 
 def interrupt_loop(scene):
@@ -319,13 +318,13 @@ def interrupt_loop(scene):
 
 
 def test_sighup_runs_again_now(make_scene):
-    def ask(scene):
+    def send_sighup(scene):
         scene.watch.signals.rerun_requested = True
 
-    watcher = make_scene(converging_run, converging_run, resting=[ask])
+    watcher = make_scene(converging_run, converging_run, pause_actions=[send_sighup])
     watcher.run_until_signal()
 
-    assert watcher.starts[1] < 1
+    assert watcher.start_times[1] < 1
 
 
 def test_an_end_cuts_the_run_off(make_scene):
@@ -336,7 +335,7 @@ def test_an_end_cuts_the_run_off(make_scene):
     watcher = make_scene(run)
 
     assert watcher.run_until_signal() == signal.SIGTERM
-    assert watcher.told == ["blocked"]
+    assert watcher.printed == ["blocked"]
 
 
 def test_a_signal_that_the_run_took_ends_the_watch(make_scene):
@@ -347,7 +346,7 @@ def test_a_signal_that_the_run_took_ends_the_watch(make_scene):
     watcher = make_scene(run, converging_run)
 
     assert watcher.run_until_signal() == signal.SIGINT
-    assert watcher.started == [1]
+    assert watcher.mon_counts == [1]
 
 
 def test_a_manifest_that_is_bad_from_the_beginning_is_refused(make_scene):

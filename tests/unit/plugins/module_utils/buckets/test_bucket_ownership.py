@@ -43,11 +43,9 @@ def test_a_refused_claim_changes_nothing(binding, owner, user, expected):
     entry = {"binding": BINDING | binding, "known": False}
     with pytest.raises(HostError, match=expected):
         provisioning.Provisioning(object_store, binding_records, entry).apply()
-    assert (
-        object_store.run_change.mock_calls,
-        object_store.s3.mock_calls,
-        binding_records.mock_calls,
-    ) == ([], [], [])
+    assert object_store.run_change.mock_calls == []
+    assert object_store.s3.mock_calls == []
+    assert binding_records.mock_calls == []
 
 
 @pytest.mark.parametrize(
@@ -67,11 +65,11 @@ def test_only_its_own_bucket_goes_with_a_claim(binding, owner, expected):
 
 def test_a_grant_comes_and_goes_beside_the_owners_statements():
     """A grant is the policy statement that gives a claim's user access. Its Sid is the user."""
-    theirs = {"Version": "2008-10-17", "Statement": [{"Sid": "mine", "Effect": "Deny"}]}
-    shared = policies.add_grant(theirs, "b", "obc-guest")
+    owner_policy = {"Version": "2008-10-17", "Statement": [{"Sid": "mine", "Effect": "Deny"}]}
+    shared = policies.add_grant(owner_policy, "b", "obc-guest")
     assert [statement["Sid"] for statement in shared["Statement"]] == ["mine", "obc-guest"]
     assert policies.add_grant(shared, "b", "obc-guest") == shared
-    assert policies.remove_grant(shared, "obc-guest") == theirs
+    assert policies.remove_grant(shared, "obc-guest") == owner_policy
     assert [
         statement["Sid"] for statement in policies.replace_keeping_grants(shared, "")["Statement"]
     ] == ["obc-guest"]
@@ -79,16 +77,17 @@ def test_a_grant_comes_and_goes_beside_the_owners_statements():
 
 def test_a_new_policy_keeps_the_grants_of_all_claims_and_no_other():
     """`ceph-user-Xy12` has the prefix of a claim, and alice has a claim on b. bob has none."""
-    own = BINDING | {"store": "s"}
-    guest = own | {"granted": True, "user": "alice"}
-    claims = (own, guest, guest | {"user": "bob", "bucket": "other"})
-    ceph = Mock(**{"command.return_value": dict(enumerate(map(json.dumps, claims)))})
+    owner_binding = BINDING | {"store": "s"}
+    guest_binding = owner_binding | {"granted": True, "user": "alice"}
+    claims = (owner_binding, guest_binding, guest_binding | {"user": "bob", "bucket": "other"})
+    ceph = Mock()
+    ceph.command.return_value = {key: json.dumps(claim) for key, claim in enumerate(claims)}
     policy = {}
     for user in ("alice", "bob", "ceph-user-Xy12"):
         policy = policies.add_grant(policy, "b", user)
 
     after = policies.replace_keeping_grants(
-        policy, "", records.BucketEntries(ceph, "ns/name", own).guest_users("s", "b")
+        policy, "", records.BucketEntries(ceph, "ns/name", owner_binding).guest_users("s", "b")
     )
 
     assert [statement["Sid"] for statement in after["Statement"]] == ["alice", "ceph-user-Xy12"]

@@ -4,7 +4,7 @@ import json
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_view, owned
 
-MARKER = "hunter2-4711"
+SENSITIVE_VALUE = "hunter2-4711"
 
 
 def config_dump_entry(name, value, section="osd", mask=""):
@@ -12,12 +12,12 @@ def config_dump_entry(name, value, section="osd", mask=""):
     return {"section": section, "mask": mask, "name": name, "value": value}
 
 
-def value_in_facts(one, record=None, secrets=()):
-    """Return the value that the facts show for the entry `one`.
+def value_in_facts(entry, record=None, secrets=()):
+    """Return the value that the facts show for this entry.
 
     `record` lists the options that the orchestrator set. `secrets` has digests of secret values.
     """
-    return config_view.describe_settings([one], record, secrets)[0]["value"]
+    return config_view.describe_settings([entry], record, secrets)[0]["value"]
 
 
 def test_a_plain_value_is_shown():
@@ -25,11 +25,13 @@ def test_a_plain_value_is_shown():
 
 
 def test_a_secret_is_hidden_by_its_name_by_our_record_or_by_its_value():
-    digest = owned.digest(MARKER)
+    digest = owned.digest(SENSITIVE_VALUE)
     record = {"secrets": {"osd/class:ssd": {"x": {"given": digest, "stored": digest}}}}
-    assert value_in_facts(config_dump_entry("smtp_password", MARKER)) == digest
-    assert value_in_facts(config_dump_entry("x", MARKER, mask="class:ssd"), record) == digest
-    assert value_in_facts(config_dump_entry("x", MARKER), None, {digest}) == digest
+    assert value_in_facts(config_dump_entry("smtp_password", SENSITIVE_VALUE)) == digest
+    assert (
+        value_in_facts(config_dump_entry("x", SENSITIVE_VALUE, mask="class:ssd"), record) == digest
+    )
+    assert value_in_facts(config_dump_entry("x", SENSITIVE_VALUE), secrets={digest}) == digest
     assert value_in_facts(config_dump_entry("x", "9", mask="class:hdd"), record) == "9"
 
 
@@ -37,13 +39,13 @@ def test_the_dashboards_users_are_shown_without_passwords():
     stored_dashboard = {
         "certificate": True,
         "accounts": {"users": {"admin": {"password": "$2b$12$hash"}}},
-        "login": {"username": "admin", "password": MARKER},
+        "login": {"username": "admin", "password": SENSITIVE_VALUE},
     }
     dashboard_facts = config_view.describe_dashboard(stored_dashboard)
     assert dashboard_facts == {
         "certificate": True,
         "users": ["admin"],
-        "password": owned.digest(MARKER),
+        "password": owned.digest(SENSITIVE_VALUE),
     }
     assert "$2b" not in json.dumps(dashboard_facts)
 
@@ -59,17 +61,17 @@ def test_a_new_dashboard_is_empty():
 
 
 def test_only_mons_are_asked_and_only_while_the_dashboard_is_on():
-    asked = []
+    commands = []
 
     class Client:
         def command(self, prefix, **arguments):
-            asked.append((prefix, arguments["key"]))
+            commands.append((prefix, arguments["key"]))
             return {"users": {}} if prefix == "config-key get" else {}
 
     assert config_view.read_dashboard(Client(), {"modules": ["prometheus"]}) is None
-    assert asked == []
+    assert commands == []
     assert config_view.read_dashboard(Client(), {"modules": ["dashboard"], "active_name": "a"})
-    assert asked == [
+    assert commands == [
         ("config-key exists", "mgr/dashboard/crt"),
         ("config-key dump", "mgr/dashboard/crt"),
         ("config-key get", "mgr/dashboard/accessdb_v2"),

@@ -18,41 +18,41 @@ from hypothesis import strategies as st
 SECONDS = 300.0
 
 
-def lock_claim(owner="a", *, expires=SECONDS, held=True, seconds=SECONDS):
-    """Return a claim on the lock that expires at that time. Unless `held`, it is only pending."""
-    return LockAttempt(f"root@{owner}", owner, seconds, expires, held)
+def lock_claim(owner="a", *, expires=SECONDS, is_granted=True, seconds=SECONDS):
+    """Return a granted or pending claim on the lock, which expires at that time."""
+    return LockAttempt(f"root@{owner}", owner, seconds, expires, is_granted)
 
 
 @dataclass
-class Memory:
+class MemoryStore:
     """A store that behaves like Ceph's: a reader sees everything that was written before."""
 
     stored: dict[str, LockAttempt] = field(default_factory=dict)
-    turn: Callable[[], None] = lambda: None
+    wait_for_turn: Callable[[], None] = lambda: None
     log: list[str] = field(default_factory=list)
 
     def claims(self):
-        self.turn()
+        self.wait_for_turn()
         return dict(self.stored)
 
-    def put(self, one):
-        self.turn()
-        self.log.append(f"put {one.id} {'held' if one.held else 'asking'}")
-        self.stored[one.id] = one
+    def put(self, claim):
+        self.wait_for_turn()
+        self.log.append(f"put {claim.id} {'held' if claim.held else 'asking'}")
+        self.stored[claim.id] = claim
 
     def remove(self, claim_id):
-        self.turn()
+        self.wait_for_turn()
         self.log.append(f"remove {claim_id}")
         self.stored.pop(claim_id, None)
 
 
-def try_take_lock(store, mine, now=0.0):
+def try_take_lock(store, our_claim, now=0.0):
     """Try to take the lock at the time `now`. Return None on success, or else the rival's claim."""
-    return lock_attempts.acquire_lock(store, mine, lambda: now, lambda _seconds: None)
+    return lock_attempts.acquire_lock(store, our_claim, lambda: now, lambda _seconds: None)
 
 
 def test_a_free_lock_is_taken():
-    store = Memory()
+    store = MemoryStore()
 
     assert try_take_lock(store, lock_claim("a")) is None
     assert store.log == ["put a asking", "put a held"]
@@ -60,14 +60,14 @@ def test_a_free_lock_is_taken():
 
 
 def test_the_holder_of_a_taken_lock_is_named():
-    store = Memory({"b": lock_claim("b")})
+    store = MemoryStore({"b": lock_claim("b")})
 
     assert try_take_lock(store, lock_claim("a"), now=10.0) == lock_claim("b")
     assert store.log == []
 
 
 def test_our_own_lock_can_be_extended():
-    store = Memory({"a": lock_claim("a")})
+    store = MemoryStore({"a": lock_claim("a")})
 
     assert try_take_lock(store, lock_claim("a"), now=100.0) is None
     assert store.log == ["put a held"]
@@ -75,7 +75,7 @@ def test_our_own_lock_can_be_extended():
 
 
 def test_an_expired_lock_is_removed_and_taken():
-    store = Memory({"b": lock_claim("b")})
+    store = MemoryStore({"b": lock_claim("b")})
 
     assert try_take_lock(store, lock_claim("a"), now=303.0) is None
     assert set(store.stored) == {"a"}
@@ -92,15 +92,15 @@ def test_a_clock_that_was_set_back_does_not_extend_a_lock():
 
 
 def test_the_wait_for_a_rival_that_only_asks_is_short():
-    store = Memory({"b": lock_claim("b", held=False, seconds=10.0, expires=10.0)})
+    store = MemoryStore({"b": lock_claim("b", is_granted=False, seconds=10.0, expires=10.0)})
 
     assert try_take_lock(store, lock_claim("a"), now=1.0).id == "b"
     assert try_take_lock(store, lock_claim("a"), now=13.0) is None
 
 
 def test_a_rival_that_only_asks_does_not_stop_the_owner():
-    store = Memory(
-        {"a": lock_claim("a"), "b": lock_claim("b", held=False, seconds=10.0, expires=110.0)}
+    store = MemoryStore(
+        {"a": lock_claim("a"), "b": lock_claim("b", is_granted=False, seconds=10.0, expires=110.0)}
     )
 
     assert try_take_lock(store, lock_claim("a"), now=100.0) is None
@@ -136,14 +136,13 @@ class Turns:
 
     def run(self, names, alive):
         """Give out turns, as `order` says, until `alive()` lists no thread."""
+
+        def are_all_waiting():
+            return self.turn is None and all(self.ready.get(name) for name in alive())
+
         while alive():
             with self.changed:
-                self.changed.wait_for(
-                    lambda: (
-                        all(self.ready.get(name) or name not in alive() for name in names)
-                        and self.turn is None
-                    )
-                )
+                self.changed.wait_for(are_all_waiting)
                 waiting = [name for name in names if name in alive() and self.ready.get(name)]
                 if not waiting:
                     continue
@@ -159,29 +158,32 @@ class Turns:
     earlier=st.sampled_from(["none", "ended", "own", "ended own"]),
 )
 def test_two_rivals_never_hold_the_lock_together(order, earlier):
-    """`earlier` is the claim at the start: `ended` has expired, and `own` belongs to a."""
-    before = {
+    """`earlier` is the claim at the start: "ended" has expired, and "own" belongs to a."""
+    initial_claims = {
         "none": {},
         "ended": {"old": lock_claim("old", expires=-5.0)},
         "own": {"a": lock_claim("a", expires=50.0)},
         "ended own": {"a": lock_claim("a", expires=-5.0)},
     }[earlier]
-    names, ended, results = ["a", "b", "c"], set(), {}
-    turns, memory = Turns(order), Memory(dict(before))
+    names = ["a", "b", "c"]
+    finished = set()
+    results = {}
+    turns = Turns(order)
+    memory = MemoryStore(dict(initial_claims))
 
     def contend(name):
-        store = replace(memory, turn=lambda: turns.wait(name))
+        store = replace(memory, wait_for_turn=lambda: turns.wait(name))
         results[name] = lock_attempts.acquire_lock(
             store, lock_claim(name), lambda: 0.0, lambda _seconds: None
         )
         with turns.changed:
-            ended.add(name)
+            finished.add(name)
             turns.changed.notify_all()
 
     threads = [threading.Thread(target=contend, args=(name,), daemon=True) for name in names]
     for thread in threads:
         thread.start()
-    turns.run(names, lambda: [name for name in names if name not in ended])
+    turns.run(names, lambda: [name for name in names if name not in finished])
     holders = [name for name in names if results[name] is None]
     assert len(holders) <= 1
     assert [

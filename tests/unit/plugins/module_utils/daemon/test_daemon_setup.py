@@ -40,7 +40,7 @@ def daemon_with_limits(
 
 
 @pytest.mark.parametrize(
-    ("given", "noted", "expected"),
+    ("passed_record", "state_file_content", "expected"),
     [
         ("", {"record": "5f1d0c2a"}, "5f1d0c2a"),
         ("77aa01b3", {"record": "5f1d0c2a"}, "77aa01b3"),
@@ -50,13 +50,17 @@ def daemon_with_limits(
     ids=["kept", "replaced", "none", "odd"],
 )
 def test_a_record_is_kept_if_none_is_given(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, given: str, noted: object, expected: str
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    passed_record: str,
+    state_file_content: object,
+    expected: str,
 ) -> None:
-    """`noted` is the content of the state file, or None if there is no file."""
+    """A content of None means that there is no state file."""
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
-    if noted is not None:
-        (tmp_path / "mgr.a.json").write_text(json.dumps(noted))
-    assert daemon_setup.fill_from_state_file(mgr_description(given)).config_hash == expected
+    if state_file_content is not None:
+        (tmp_path / "mgr.a.json").write_text(json.dumps(state_file_content))
+    assert daemon_setup.fill_from_state_file(mgr_description(passed_record)).config_hash == expected
 
 
 def test_a_run_by_hand_keeps_restart_on(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -67,15 +71,18 @@ def test_a_run_by_hand_keeps_restart_on(tmp_path: Path, monkeypatch: pytest.Monk
 
 
 @pytest.mark.parametrize(
-    ("given", "record", "limit"),
+    ("passed_limits", "record", "limit"),
     [({}, "r", "3221225472"), ({"memory_limit": 3221225472}, "r", "3221225472")],
     ids=["nothing", "the-same"],
 )
 def test_a_run_by_hand_keeps_limits_and_environment(
-    daemon_with_limits: daemon_description.Daemon, given: dict[str, int], record: str, limit: str
+    daemon_with_limits: daemon_description.Daemon,
+    passed_limits: dict[str, int],
+    record: str,
+    limit: str,
 ) -> None:
     by_hand = daemon_description.parse(
-        {**ENTRY, "resources": {"memory_limit": 0, "cpu_limit": 0, **given}}
+        {**ENTRY, "resources": {"memory_limit": 0, "cpu_limit": 0, **passed_limits}}
     )
     filled = daemon_setup.fill_from_state_file(by_hand)
     assert (filled.config_hash, dict(filled.resources)["memory_limit"]) == (record, limit)
@@ -110,16 +117,13 @@ def make_unit(active: str = "active") -> daemon_setup.systemctl.Unit:
     )
 
 
-def make_host_state(one: daemon_description.Daemon, **changes: object) -> daemon_setup.State:
-    """Return a host on which the daemon `one` runs as described, except for `changes`.
-
-    `files` and `records` are the files that must be written, and `missing` the absent paths.
-    """
+def make_host_state(daemon: daemon_description.Daemon, **changes: object) -> daemon_setup.State:
+    """Return a host on which the daemon runs as described, except for `changes`."""
     values: dict[str, object] = {
-        "units": {one.unit: make_unit(), one.target: make_unit(), "ceph.target": make_unit()},
+        "units": {daemon.unit: make_unit(), daemon.target: make_unit(), "ceph.target": make_unit()},
         "files_to_write": [],
         "state_files_to_write": [],
-        "saved_restart_hashes": {one.name: one.restart_hash},
+        "saved_restart_hashes": {daemon.name: daemon.restart_hash},
         "missing_paths": frozenset(),
     }
     return daemon_setup.State(**{**values, **changes})  # type: ignore[arg-type]
@@ -200,12 +204,12 @@ def any_owner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(daemon_setup, "_apply_unit_changes", lambda _changes: None)
 
 
-def set_up_new_daemon(one: daemon_description.Daemon) -> daemon_setup.Changes:
-    """Set up the daemon `one` as if it had no data yet, and return the changes."""
-    missing = frozenset({step.creates for step in one.init_commands})
-    changes = daemon_setup.difference(make_host_state(one, missing_paths=missing), [one])
-    daemon_setup.begin(changes, [one])
-    daemon_setup.finish(changes, [one], 0, 0)
+def set_up_new_daemon(daemon: daemon_description.Daemon) -> daemon_setup.Changes:
+    """Set up the daemon as if it had no data yet, and return the changes."""
+    missing = frozenset({step.creates for step in daemon.init_commands})
+    changes = daemon_setup.difference(make_host_state(daemon, missing_paths=missing), [daemon])
+    daemon_setup.begin(changes, [daemon])
+    daemon_setup.finish(changes, [daemon], 0, 0)
     return changes
 
 
@@ -296,7 +300,7 @@ def test_a_unit_with_an_alias_starts_with_its_host_without_enable(
 ) -> None:
     systemctl_calls: list[tuple[object, ...]] = []
     monkeypatch.setattr(
-        daemon_setup.systemctl, "run", lambda *words, **_: systemctl_calls.append(words)
+        daemon_setup.systemctl, "run", lambda *arguments, **_: systemctl_calls.append(arguments)
     )
     gateway = "ceph-radosgw@rgw.objects.a.service"
     units = [gateway, "ceph-mgr@a.service", "ceph.target"]
@@ -326,11 +330,15 @@ def test_an_option_that_a_gateway_no_longer_gets_leaves_ceph_conf(tmp_path, monk
 
 
 @pytest.mark.parametrize("password", ["hunter2", "hunter'2", "'hunter\"2", "hunter=2", "\\hunter"])
-@pytest.mark.parametrize("first", [{}, {"rgw_ldap_binddn": "cn=a"}])
-def test_the_diff_of_a_record_shows_no_password(first: dict[str, str], password: str) -> None:
-    options = str({**first, "rgw_keystone_admin_password": password})
-    given = {"restart_on": options, "environment": {"A_TOKEN": password}}
-    record = daemon_description.parse({**make_description("rgw", "s3.a"), **given}).state_file()
+@pytest.mark.parametrize("other_options", [{}, {"rgw_ldap_binddn": "cn=a"}])
+def test_the_diff_of_a_record_shows_no_password(
+    other_options: dict[str, str], password: str
+) -> None:
+    options = str({**other_options, "rgw_keystone_admin_password": password})
+    secret_fields = {"restart_on": options, "environment": {"A_TOKEN": password}}
+    record = daemon_description.parse(
+        {**make_description("rgw", "s3.a"), **secret_fields}
+    ).state_file()
 
     (shown,) = daemon_setup.managed_file.diff([record])
 

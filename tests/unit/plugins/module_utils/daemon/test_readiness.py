@@ -13,12 +13,13 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import readiness
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_store, monmap
 
-A, B = (monmap.Member(name=name, rank=rank, addrs=()) for rank, name in enumerate("ab"))
+MON_A = monmap.Member(name="a", rank=0, addrs=())
+MON_B = monmap.Member(name="b", rank=1, addrs=())
 
 
 def mon_report(state: str, *quorum: int, fsid: str = "f") -> monmap.MonView:
     """Return what a mon in this state reports. `quorum` has the ranks of the mons in quorum."""
-    return monmap.MonView(fsid=fsid, epoch=1, members=(A, B), state=state, quorum=quorum)
+    return monmap.MonView(fsid=fsid, epoch=1, members=(MON_A, MON_B), state=state, quorum=quorum)
 
 
 @pytest.fixture
@@ -84,20 +85,22 @@ def test_waiting_ends_when_the_time_is_up() -> None:
 def test_a_hanging_election_is_restarted_at_intervals(
     mon_reports, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    asked: list[str] = []
+    sent_commands: list[str] = []
     now = iter([0.0, 0.3, 0.7, 0.9, 5.0, 5.1])
-    monkeypatch.setattr(admin_socket, "send_command", lambda path, *_rest: asked.append(path))
+    monkeypatch.setattr(
+        admin_socket, "send_command", lambda path, *_arguments: sent_commands.append(path)
+    )
     monkeypatch.setattr(readiness.time, "monotonic", lambda: next(now))
     mon_reports["a"] = mon_report("electing")
     restarter = readiness.ElectionRestarter()
     for _ in range(4):
         restarter.restart_if_stuck()
-    assert asked == ["/run/ceph/ceph-mon.a.asok"]
+    assert sent_commands == ["/run/ceph/ceph-mon.a.asok"]
     mon_reports["a"] = mon_report("leader", 0)
     restarter.restart_if_stuck()
     mon_reports["a"] = mon_report("electing")
     restarter.restart_if_stuck()
-    assert len(asked) == 1
+    assert len(sent_commands) == 1
 
 
 @pytest.mark.parametrize(("epoch", "missing"), [(9, ["osd.0"]), (10, ["osd.0"]), (11, [])])
@@ -111,9 +114,11 @@ def test_a_restarted_osd_is_ready_after_its_next_boot(epoch: int, missing: list[
 def test_only_a_stuck_election_of_a_restarted_mon_is_called_again(
     mon_reports, monkeypatch, state, calls
 ):
-    asked = []
-    monkeypatch.setattr(admin_socket, "send_command", lambda _path, words, _s: asked.append(words))
+    sent_commands = []
+    monkeypatch.setattr(
+        admin_socket, "send_command", lambda _path, command, _seconds: sent_commands.append(command)
+    )
     monkeypatch.setattr(readiness, "_ELECTION_SECONDS", 0.2)
     mon_reports["a"] = mon_report(state)
     readiness.restart_stuck_election_once("a")
-    assert asked == [{"prefix": "quorum enter"}] * calls
+    assert sent_commands == [{"prefix": "quorum enter"}] * calls

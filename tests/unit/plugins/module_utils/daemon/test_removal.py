@@ -3,7 +3,7 @@
 The removal can be interrupted at any step.
 
 A daemon's record is its state file. `data` says what happens to its data folder: `keep`, `aside`
-(rename) or `delete`. OUR_FSID and FOREIGN_FSID are fsids.
+(rename) or `delete`.
 """
 
 import contextlib
@@ -26,9 +26,15 @@ Unit = removal.systemctl.Unit
 
 def description_of(kind: str = "mon", **values: Any) -> daemon_description.Daemon:
     """Return the description of the daemon `a` of this type."""
-    plain = {"type": kind, "id": "a", "record": "", "program": "", "data_dir": f"/x/{kind}/ceph-a"}
-    plain |= {"owner": "ceph", "init": [], "before_start": [], "environment": {}, "settings": {}}
-    return daemon_description.parse({**plain, "data": "keep", **values})
+    defaults = {
+        "type": kind,
+        "id": "a",
+        "record": "",
+        "program": "",
+        "data_dir": f"/x/{kind}/ceph-a",
+    }
+    defaults |= {"owner": "ceph", "init": [], "before_start": [], "environment": {}, "settings": {}}
+    return daemon_description.parse({**defaults, "data": "keep", **values})
 
 
 def make_unit(active: str = "active", *, enabled: bool = True) -> Unit:
@@ -37,12 +43,12 @@ def make_unit(active: str = "active", *, enabled: bool = True) -> Unit:
 
 
 def host_state(
-    one: daemon_description.Daemon, found: Unit | None = None, **values: Any
+    daemon: daemon_description.Daemon, unit: Unit | None = None, **values: Any
 ) -> removal.State:
-    """Return a host that has all files of the daemon `one`, and its unit in the state `found`."""
-    everything = frozenset([one.drop_in().path, one.data_dir, one.state_file_path])
-    plain = {"units": {one.unit: found or make_unit()}, "existing_paths": everything}
-    return removal.State(**{**plain, **values})
+    """Return a host that has all files of the daemon, and this unit."""
+    everything = frozenset([daemon.drop_in().path, daemon.data_dir, daemon.state_file_path])
+    defaults = {"units": {daemon.unit: unit or make_unit()}, "existing_paths": everything}
+    return removal.State(**{**defaults, **values})
 
 
 def test_a_running_daemon_is_stopped_first_and_its_record_removed_last() -> None:
@@ -82,7 +88,7 @@ def test_nothing_is_left_to_do_for_a_daemon_that_is_gone() -> None:
 
 
 @pytest.mark.parametrize(
-    ("data", "temporary", "expected"),
+    ("data", "is_tmpfs", "expected"),
     [
         ("keep", False, []),
         ("aside", False, ["put aside /x/osd/ceph-a"]),
@@ -91,10 +97,9 @@ def test_nothing_is_left_to_do_for_a_daemon_that_is_gone() -> None:
         ("delete", True, ["unmount /x/osd/ceph-a"]),
     ],
 )
-def test_data_is_kept_put_aside_or_deleted(data: str, temporary: bool, expected: list[str]) -> None:  # noqa: FBT001
-    """`temporary` means that the data folder is a tmpfs."""
+def test_data_is_kept_put_aside_or_deleted(data: str, is_tmpfs: bool, expected: list[str]) -> None:  # noqa: FBT001
     daemon = description_of("osd", data=data)
-    tmpfs_folders = frozenset([daemon.data_dir] if temporary else [])
+    tmpfs_folders = frozenset([daemon.data_dir] if is_tmpfs else [])
     changes = removal.difference(
         host_state(
             daemon,
@@ -116,7 +121,7 @@ def fake_host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     monkeypatch.setattr(cluster, "CONF", str(tmp_path / "ceph.conf"))
     states = {"ceph-mon@a.service": make_unit("active")}
 
-    def tell(verb: str, units: Any = (), *_options: str, seconds: float = 0) -> None:
+    def run_systemctl(verb: str, units: Any = (), *_options: str, seconds: float = 0) -> None:
         del seconds
         systemctl_calls.append((verb, *units))
         if verb == "stop" and units:
@@ -125,7 +130,7 @@ def fake_host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     monkeypatch.setattr(
         removal.systemctl, "show", lambda names: {name: states[name] for name in names}
     )
-    monkeypatch.setattr(removal.systemctl, "run", tell)
+    monkeypatch.setattr(removal.systemctl, "run", run_systemctl)
     return tmp_path
 
 
@@ -141,14 +146,14 @@ def create_mon_files(fake_host: Path, **values: Any) -> daemon_description.Daemo
     return daemon
 
 
-def take_away(one: daemon_description.Daemon, fsid: str = "") -> None:
-    """Remove the daemon `one` from the fake host."""
-    removal.apply(removal.difference(removal.observe([one]), [one]), 1, fsid)
+def remove_daemon(daemon: daemon_description.Daemon, fsid: str = "") -> None:
+    """Remove the daemon from the fake host."""
+    removal.apply(removal.difference(removal.observe([daemon]), [daemon]), 1, fsid)
 
 
 def test_only_the_store_of_a_removed_mon_is_left(fake_host: Path) -> None:
     daemon = create_mon_files(fake_host)
-    take_away(daemon)
+    remove_daemon(daemon)
     left = sorted(
         str(path.relative_to(fake_host)) for path in fake_host.rglob("*") if path.is_file()
     )
@@ -159,18 +164,18 @@ def test_only_the_store_of_a_removed_mon_is_left(fake_host: Path) -> None:
 
 def test_data_put_aside_is_complete_and_overwrites_nothing(fake_host: Path) -> None:
     for number in (1, 2):
-        take_away(create_mon_files(fake_host, data="aside"), OUR_FSID)
+        remove_daemon(create_mon_files(fake_host, data="aside"), OUR_FSID)
         aside = fake_host / "mon" / f"removed-ceph-a-{OUR_FSID}-{number}"
         assert (aside / "store.db" / "x").read_text() == "x"
     assert not (fake_host / "mon" / "ceph-a").exists()
 
 
 def test_deleted_data_includes_the_target_of_a_link(fake_host: Path) -> None:
-    take_away(create_mon_files(fake_host, data="delete"))
+    remove_daemon(create_mon_files(fake_host, data="delete"))
     assert not (fake_host / "mon" / "ceph-a").exists()
     (fake_host / "big").mkdir()
     (fake_host / "mon" / "ceph-a").symlink_to(fake_host / "big")
-    take_away(create_mon_files(fake_host, data="delete"))
+    remove_daemon(create_mon_files(fake_host, data="delete"))
     assert not (fake_host / "big").exists()
     assert not (fake_host / "mon" / "ceph-a").is_symlink()
 
@@ -181,7 +186,7 @@ def test_data_with_a_mount_inside_is_left_alone(
     daemon = create_mon_files(fake_host, data="delete")
     monkeypatch.setattr(removal.mounts, "mount_points_in", lambda folder: [f"{folder}/store.db"])
     with pytest.raises(removal.HostError, match=r"store.db is mounted there"):
-        take_away(daemon)
+        remove_daemon(daemon)
     assert Path(daemon.data_dir, "store.db", "x").exists()
     assert Path(daemon.state_file_path).exists()
 
@@ -194,7 +199,7 @@ def test_nothing_is_removed_if_the_daemon_does_not_stop(
         removal.systemctl, "show", lambda names: dict.fromkeys(names, make_unit("active"))
     )
     with pytest.raises(removal.HostError, match=r"ceph-mon@a.service: still there"):
-        take_away(daemon)
+        remove_daemon(daemon)
     assert Path(daemon.state_file_path).exists()
     assert Path(daemon.data_dir).exists()
 
@@ -226,7 +231,7 @@ def test_a_mon_with_unreadable_data_is_stopped_only_if_its_data_is_kept(
 
 
 @pytest.mark.parametrize(
-    ("fsid", "known", "ours"),
+    ("conf_fsid", "host_key", "is_ours"),
     [
         (OUR_FSID, "ours", True),
         (OUR_FSID, "", True),
@@ -240,22 +245,22 @@ def test_a_mon_with_unreadable_data_is_stopped_only_if_its_data_is_kept(
 def test_a_damaged_store_is_put_aside_if_other_files_prove_that_it_is_ours(
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
-    fsid: str,
-    known: str,
-    ours: bool,  # noqa: FBT001
+    conf_fsid: str,
+    host_key: str,
+    is_ours: bool,  # noqa: FBT001
 ) -> None:
-    """`fsid` is that in ceph.conf, and `known` is the key in the host's mon keyring."""
-    for name, text in {
-        "ceph.conf": f"[global]\nfsid = {fsid}\n",
-        "ceph.mon.keyring": f"[mon.]\nkey = {known}\n" if known else "",
+    files = {
+        "ceph.conf": f"[global]\nfsid = {conf_fsid}\n",
+        "ceph.mon.keyring": f"[mon.]\nkey = {host_key}\n" if host_key else "",
         "store/keyring": "[mon.]\nkey = ours\n",
-    }.items():
+    }
+    for name, text in files.items():
         (tmp_path / name).parent.mkdir(exist_ok=True)
         (tmp_path / name).write_text(text)
     monkeypatch.setattr(cluster, "CONF", str(tmp_path / "ceph.conf"))
     monkeypatch.setattr(cluster, "MON_KEYRING", str(tmp_path / "ceph.mon.keyring"))
     report_mon_store(monkeypatch, problem="Corruption")
-    with contextlib.nullcontext() if ours else pytest.raises(removal.HostError):
+    with contextlib.nullcontext() if is_ours else pytest.raises(removal.HostError):
         removal.check([description_of(data="aside", data_dir=str(tmp_path / "store"))], OUR_FSID)
     with pytest.raises(removal.HostError):
         removal.check([description_of(data="delete", data_dir=str(tmp_path / "store"))], OUR_FSID)
@@ -281,11 +286,14 @@ def test_a_file_and_a_link_to_nothing_are_deleted_too(tmp_path):
 
 @pytest.mark.parametrize("uuid_in_folder", [OUR_FSID, ""])
 def test_ceph_volume_no_longer_starts_a_removed_osd(tmp_path, monkeypatch, uuid_in_folder):
-    own = f"ceph-volume@lvm-1-{OUR_FSID}.service"
-    for name in (own, f"ceph-volume@lvm-11-{FOREIGN_FSID}.service"):
+    boot_unit = f"ceph-volume@lvm-1-{OUR_FSID}.service"
+    for name in (boot_unit, f"ceph-volume@lvm-11-{FOREIGN_FSID}.service"):
         (tmp_path / name).touch()
     (tmp_path / "fsid").write_text(uuid_in_folder)
     osd = description_of("osd", id="1", data_dir=str(tmp_path))
     monkeypatch.setattr(removal, "BOOT_UNITS", tmp_path)
     monkeypatch.setattr(removal.systemctl, "show", lambda _units: {osd.unit: make_unit()})
-    assert removal.difference(removal.observe([osd]), [osd]).disable == [own, "ceph-osd@1.service"]
+    assert removal.difference(removal.observe([osd]), [osd]).disable == [
+        boot_unit,
+        "ceph-osd@1.service",
+    ]

@@ -32,14 +32,14 @@ from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, OSD_
 GIB = 1 << 30
 
 
-class Machine:
+class FakeDevice:
     """One device, stored as a sparse file, and what the programs report about it."""
 
     def __init__(self, path: Path) -> None:
         self.path = path
         self.node: dict[str, Any] = {"name": str(path), "type": "disk", "size": 2 * GIB}
         self.signatures: list[str | None] = []
-        self.around: list[str | None] = []  # of /dev/sda, the disk when this is a partition
+        self.parent_signatures: list[str | None] = []  # Those of /dev/sda, if this is a partition.
         with path.open("wb") as stream:
             stream.truncate(2 * GIB)
 
@@ -52,7 +52,7 @@ class Machine:
         """Answer as lsblk or wipefs would."""
         if argv[0] == "lsblk":
             return json.dumps({"blockdevices": [self.node]})
-        signatures = self.around if argv[-1] == "/dev/sda" else self.signatures
+        signatures = self.parent_signatures if argv[-1] == "/dev/sda" else self.signatures
         return json.dumps({"signatures": [{"type": signature} for signature in signatures]})
 
     def reason(self, *, allow_loop: bool = False) -> str:
@@ -61,31 +61,31 @@ class Machine:
 
 
 def inspect_in_process(
-    paths: Iterable[str], look: Callable[[str], blank.Inspection], _seconds: float, _at_once: int
+    paths: Iterable[str], inspect: Callable[[str], blank.Inspection], _seconds: float, _at_once: int
 ) -> dict[str, blank.Inspection]:
     """Inspect the devices in this process, not in child processes, so that mocks apply."""
-    return {path: look(path) for path in paths}
+    return {path: inspect(path) for path in paths}
 
 
 @pytest.fixture
-def blank_device(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Machine:
+def blank_device(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> FakeDevice:
     """Return a blank device that nobody uses. Its file counts as a block device."""
-    machine = Machine(tmp_path / "sdb")
-    monkeypatch.setattr(program, "run", machine.run)
+    device = FakeDevice(tmp_path / "sdb")
+    monkeypatch.setattr(program, "run", device.run)
     monkeypatch.setattr(child, "call_for_each", inspect_in_process)
     monkeypatch.setattr(stat, "S_ISBLK", stat.S_ISREG)
     monkeypatch.setattr(blank, "_is_in_use", lambda _device: False)
-    return machine
+    return device
 
 
 @pytest.mark.parametrize("kind", ["disk", "part", "mpath", "crypt", "linear", "lvm"])
-def test_a_blank_device(blank_device: Machine, kind: str) -> None:
+def test_a_blank_device(blank_device: FakeDevice, kind: str) -> None:
     blank_device.node["type"] = kind
     assert blank_device.reason() == ""
 
 
 @pytest.mark.parametrize(
-    ("fields", "words"),
+    ("fields", "reason_pattern"),
     [
         ({"type": "rom"}, "its type is rom"),
         ({"type": None}, "its type is unknown"),
@@ -101,13 +101,13 @@ def test_a_blank_device(blank_device: Machine, kind: str) -> None:
     ],
 )
 def test_reasons_that_lsblk_reports(
-    blank_device: Machine, fields: dict[str, Any], words: str
+    blank_device: FakeDevice, fields: dict[str, Any], reason_pattern: str
 ) -> None:
     blank_device.node.update(fields)
-    assert re.search(words, blank_device.reason())
+    assert re.search(reason_pattern, blank_device.reason())
 
 
-def test_a_partition_may_be_blank_on_a_disk_with_a_table(blank_device: Machine) -> None:
+def test_a_partition_may_be_blank_on_a_disk_with_a_table(blank_device: FakeDevice) -> None:
     blank_device.node.update(type="part", pttype="gpt")
     assert blank_device.reason() == ""
     blank_device.signatures = ["gpt"]
@@ -117,18 +117,18 @@ def test_a_partition_may_be_blank_on_a_disk_with_a_table(blank_device: Machine) 
 @pytest.mark.parametrize(
     "signature", ["linux_raid_member", "zfs_member", "crypto_LUKS", "LVM2_member", "dos", None]
 )
-def test_reasons_in_the_content(blank_device: Machine, signature: str | None) -> None:
+def test_reasons_in_the_content(blank_device: FakeDevice, signature: str | None) -> None:
     blank_device.signatures = [signature]
     assert blank_device.reason() == f"it holds {signature or 'an unknown signature'}"
 
 
-def test_data_without_a_signature_is_not_blank(blank_device: Machine) -> None:
+def test_data_without_a_signature_is_not_blank(blank_device: FakeDevice) -> None:
     blank_device.write(128 << 10, b"a database on a raw disk")
     assert blank_device.reason() == "it holds data of no known kind in its first 4 MiB"
 
 
 def test_an_end_that_cannot_be_read_is_not_blank(
-    blank_device: Machine, monkeypatch: pytest.MonkeyPatch
+    blank_device: FakeDevice, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """A device is not blank if its end cannot be read.
 
@@ -143,37 +143,37 @@ def test_an_end_that_cannot_be_read_is_not_blank(
     assert blank_device.reason() == "it cannot be read: [Errno 5] Input/output error"
 
 
-def test_loop_devices_only_when_allowed(blank_device: Machine) -> None:
+def test_loop_devices_only_when_allowed(blank_device: FakeDevice) -> None:
     blank_device.node["type"] = "loop"
     assert blank_device.reason(allow_loop=True) == ""
 
 
-def test_an_osd(blank_device: Machine) -> None:
+def test_an_osd(blank_device: FakeDevice) -> None:
     blank_device.write(0, encode_label())
     assert blank_device.reason() == f"it holds the OSD {OSD_UUID} of the cluster {FSID}"
     blank_device.write(0, encode_label({}))
     assert "of no cluster" in blank_device.reason()
 
 
-def test_a_damaged_label_is_not_blank(blank_device: Machine) -> None:
+def test_a_damaged_label_is_not_blank(blank_device: FakeDevice) -> None:
     blank_device.write(0, encode_label()[:100])
     assert "cannot be read: the BlueStore label is damaged" in blank_device.reason()
 
 
-def test_an_osd_whose_first_label_is_overwritten(blank_device: Machine) -> None:
+def test_an_osd_whose_first_label_is_overwritten(blank_device: FakeDevice) -> None:
     blank_device.write(GIB, encode_label())
     assert "holds an OSD whose head is damaged" in blank_device.reason()
 
 
 def test_a_device_that_another_program_uses(
-    blank_device: Machine, monkeypatch: pytest.MonkeyPatch
+    blank_device: FakeDevice, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(blank, "_is_in_use", lambda _device: True)
     assert "another program uses it" in blank_device.reason()
 
 
 def test_a_false_partition_inside_an_osd(
-    blank_device: Machine, monkeypatch: pytest.MonkeyPatch
+    blank_device: FakeDevice, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     disk = blank_device.path.parent / "whole"
     disk.write_bytes(encode_label())
@@ -184,7 +184,7 @@ def test_a_false_partition_inside_an_osd(
     assert blank_device.reason() == f"it holds the OSD {OSD_UUID} of the cluster {FSID}"
 
 
-def make_sdb_a_partition(blank_device: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
+def make_sdb_a_partition(blank_device: FakeDevice, monkeypatch: pytest.MonkeyPatch) -> None:
     """Make sdb a partition of sda, as sysfs shows it."""
     sysfs = blank_device.path.parent / "sys"
     (sysfs / "devices" / "sda" / "sdb").mkdir(parents=True)
@@ -206,18 +206,18 @@ def make_sdb_a_partition(blank_device: Machine, monkeypatch: pytest.MonkeyPatch)
     ],
 )
 def test_a_blank_partition_of_a_disk_that_is_in_use_as_a_whole(
-    blank_device: Machine,
+    blank_device: FakeDevice,
     monkeypatch: pytest.MonkeyPatch,
     on_the_disk: list[str | None],
     reason: str,
 ) -> None:
     make_sdb_a_partition(blank_device, monkeypatch)
-    blank_device.around = on_the_disk
+    blank_device.parent_signatures = on_the_disk
     assert blank_device.reason() == reason
 
 
 def test_a_partition_of_a_disk_that_cannot_be_read(
-    blank_device: Machine, monkeypatch: pytest.MonkeyPatch
+    blank_device: FakeDevice, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     make_sdb_a_partition(blank_device, monkeypatch)
 
@@ -231,7 +231,7 @@ def test_a_partition_of_a_disk_that_cannot_be_read(
 
 
 def test_an_unreadable_device_is_not_blank(
-    blank_device: Machine, monkeypatch: pytest.MonkeyPatch
+    blank_device: FakeDevice, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def fail(_argv: list[str], _seconds: float) -> str:
         raise HostError("wipefs: rc 1")
@@ -240,13 +240,13 @@ def test_an_unreadable_device_is_not_blank(
     assert blank_device.reason() == "it cannot be read: wipefs: rc 1"
 
 
-def test_a_missing_device(blank_device: Machine) -> None:
+def test_a_missing_device(blank_device: FakeDevice) -> None:
     blank_device.path.unlink()
     assert blank_device.reason() == "it does not exist"
 
 
-def test_a_device_that_hangs(blank_device: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
-    def hang(paths: Iterable[str], *_how: object) -> dict[str, TimeoutError]:
+def test_a_device_that_hangs(blank_device: FakeDevice, monkeypatch: pytest.MonkeyPatch) -> None:
+    def hang(paths: Iterable[str], *_arguments: object) -> dict[str, TimeoutError]:
         return dict.fromkeys(paths, TimeoutError("no answer within 60 s"))
 
     monkeypatch.setattr(child, "call_for_each", hang)
@@ -256,11 +256,11 @@ def test_a_device_that_hangs(blank_device: Machine, monkeypatch: pytest.MonkeyPa
 def test_devices_are_examined_at_the_same_time(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
-    def look(path: str) -> blank.Inspection:
+    def inspect(path: str) -> blank.Inspection:
         wait_for_all_processes(tmp_path, Path(path).name, 3)
         return blank.Inspection(path)
 
-    monkeypatch.setattr(blank, "_inspect_device", look)
+    monkeypatch.setattr(blank, "_inspect_device", inspect)
     inspections = blank.inspect_devices(["/dev/sda", "/dev/sdb", "/dev/sdc"])
     assert [inspection.problem for inspection in inspections.values()] == ["", "", ""]
 
@@ -274,7 +274,7 @@ def test_each_device_that_hangs_names_the_time_limit(monkeypatch: pytest.MonkeyP
 
 
 def test_the_disk_is_read_and_not_the_cache(
-    blank_device: Machine, monkeypatch: pytest.MonkeyPatch
+    blank_device: FakeDevice, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The check must read the disk itself, not the kernel's cache.
 
@@ -282,11 +282,11 @@ def test_the_disk_is_read_and_not_the_cache(
     """
     calls: list[str] = []
 
-    def forget(descriptor: int) -> None:
+    def drop_cache(descriptor: int) -> None:
         calls.append(os.path.realpath(f"/proc/self/fd/{descriptor}"))
         blank_device.write(0, encode_label())
 
-    monkeypatch.setattr(device_head, "drop_cache", forget)
+    monkeypatch.setattr(device_head, "drop_cache", drop_cache)
     assert blank_device.reason() == f"it holds the OSD {OSD_UUID} of the cluster {FSID}"
     assert calls == [str(blank_device.path)]
 
@@ -297,21 +297,21 @@ def test_a_file_is_no_device(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("number", "locked", "busy"), [(16, False, True), (0, False, False), (0, True, True)]
+    ("error_number", "locked", "busy"), [(16, False, True), (0, False, False), (0, True, True)]
 )
 def test_the_device_is_opened_exclusively_and_an_osds_lock_is_checked(
-    monkeypatch: pytest.MonkeyPatch, number: int, *, locked: bool, busy: bool
+    monkeypatch: pytest.MonkeyPatch, error_number: int, *, locked: bool, busy: bool
 ) -> None:
-    """`number` is the errno with which opening fails (16 is EBUSY), or 0 if it succeeds."""
+    """`error_number` is the errno with which opening fails (16 is EBUSY), or 0 if it succeeds."""
     flags: list[int] = []
 
-    def opened(_path: str, flag: int) -> int:
+    def fake_open(_path: str, flag: int) -> int:
         flags.append(flag)
-        if number:
-            raise OSError(number, "busy")
+        if error_number:
+            raise OSError(error_number, "busy")
         return 77
 
-    monkeypatch.setattr(os, "open", opened)
+    monkeypatch.setattr(os, "open", fake_open)
     monkeypatch.setattr(os, "close", lambda _descriptor: None)
     monkeypatch.setattr(
         device_lock, "is_locked_by_others", lambda descriptor: descriptor == 77 and locked

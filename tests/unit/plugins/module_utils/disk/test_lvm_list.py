@@ -43,8 +43,8 @@ THEIR_VOLUME = listed_volume(
 def test_two_clusters_have_an_osd_of_the_same_number(volumes: list[dict[str, Any]]) -> None:
     osds, messages = lvm_list.parse(json.dumps({"0": volumes, "oops": []}))
     assert messages == ["ceph-volume lvm list: 'oops' is no OSD and is skipped"]
-    (ours,) = lvm_list.filter_by_cluster(osds, OUR_FSID)
-    assert ours == lvm_list.LvmOsd(
+    (our_osd,) = lvm_list.filter_by_cluster(osds, OUR_FSID)
+    assert our_osd == lvm_list.LvmOsd(
         id=0,
         uuid=OUR_OSD,
         fsid=OUR_FSID,
@@ -55,7 +55,7 @@ def test_two_clusters_have_an_osd_of_the_same_number(volumes: list[dict[str, Any
     assert lvm_list.filter_by_cluster(osds, "") == []
 
 
-RECORDED = {
+REAL_VOLUME = {
     "devices": ["/dev/nvme0n1"],
     "lv_name": "lv_1",
     "lv_path": "/dev/vg_nvme/lv_1",
@@ -79,8 +79,8 @@ def test_a_list_from_a_real_host() -> None:
 
     The output comes from https://github.com/ceph/ceph/pull/31512.
     """
-    tags = dict(tag.split("=", 1) for tag in str(RECORDED["lv_tags"]).split(","))
-    ((osd,), messages) = lvm_list.parse(json.dumps({"0": [{**RECORDED, "tags": tags}]}))
+    tags = dict(tag.split("=", 1) for tag in str(REAL_VOLUME["lv_tags"]).split(","))
+    ((osd,), messages) = lvm_list.parse(json.dumps({"0": [{**REAL_VOLUME, "tags": tags}]}))
     assert messages == []
     assert osd == lvm_list.LvmOsd(
         id=0,
@@ -109,7 +109,7 @@ def test_an_encrypted_osd_with_a_db() -> None:
 
 
 @pytest.mark.parametrize(
-    ("document", "words"),
+    ("document", "expected_text"),
     [
         ({"0": "x"}, "is skipped"),
         ({"0": [None, 7, {"type": "block"}]}, "names no OSD"),
@@ -124,10 +124,12 @@ def test_an_encrypted_osd_with_a_db() -> None:
         ),
     ],
 )
-def test_an_incomplete_osd_is_reported_and_skipped(document: dict[str, Any], words: str) -> None:
+def test_an_incomplete_osd_is_reported_and_skipped(
+    document: dict[str, Any], expected_text: str
+) -> None:
     osds, messages = lvm_list.parse(json.dumps(document))
     assert osds == []
-    assert words in messages[0]
+    assert expected_text in messages[0]
 
 
 @pytest.mark.parametrize("text", ["{", "[]"])
@@ -142,7 +144,7 @@ def parsed_device(kind: str, path: str = "/dev/x", **fields: Any) -> lsblk.Devic
 
 
 @pytest.mark.parametrize(
-    ("one", "asked"),
+    ("device", "may_hold_osds"),
     [
         (parsed_device("disk"), False),
         (parsed_device("disk", filesystem="LVM2_member"), True),
@@ -153,11 +155,13 @@ def parsed_device(kind: str, path: str = "/dev/x", **fields: Any) -> lsblk.Devic
         (parsed_device("lvm", "/dev/mapper/ceph--aa-osd--db--1"), True),
     ],
 )
-def test_ceph_volume_is_asked_only_if_it_may_know_more(one: lsblk.Device, asked: bool) -> None:  # noqa: FBT001
-    assert lvm_list.may_hold_osds([one]) is asked
+def test_ceph_volume_is_asked_only_if_it_may_know_more(
+    device: lsblk.Device, *, may_hold_osds: bool
+) -> None:
+    assert lvm_list.may_hold_osds([device]) is may_hold_osds
 
 
-def test_asking(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_output_of_ceph_volume_gives_osds_and_errors(monkeypatch: pytest.MonkeyPatch) -> None:
     text = json.dumps({"0": [OUR_VOLUME], "oops": []})
     errors: list[str] = []
     monkeypatch.setattr(child, "run_with_timeout", lambda _command, _seconds: (0, text, ""))
@@ -174,7 +178,7 @@ def test_other_lines_around_the_list_are_skipped() -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "words"),
+    ("text", "expected_text"),
     [
         ("", "it gave no answer"),
         (" \n", "it gave no answer"),
@@ -182,10 +186,10 @@ def test_other_lines_around_the_list_are_skipped() -> None:
         ('{\n  "0": [\n    {', "its answer is not JSON"),
     ],
 )
-def test_a_missing_answer_does_not_mean_that_there_is_no_osd(text: str, words: str) -> None:
+def test_a_missing_answer_does_not_mean_that_there_is_no_osd(text: str, expected_text: str) -> None:
     osds, (message,) = lvm_list.parse(text)
     assert osds == []
-    assert words in message
+    assert expected_text in message
 
 
 @pytest.mark.parametrize(

@@ -1,6 +1,6 @@
 """Test the facts about the installed Ceph and about ceph.conf.
 
-`ours` says how much of ceph.conf the orchestrator wrote: `all`, some `lines`, or `nothing`.
+The key "ours" says how much of ceph.conf the orchestrator wrote: `all`, some `lines`, or `nothing`.
 """
 
 from pathlib import Path
@@ -19,14 +19,14 @@ def programs_dir(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path
 
 
-def put(folder: Path, name: str, text: str) -> None:
+def create_program(folder: Path, name: str, text: str) -> None:
     """Create an executable file."""
     (folder / name).write_text(text)
     (folder / name).chmod(0o755)
 
 
 def test_the_ceph_script_has_the_release(programs_dir: Path) -> None:
-    put(
+    create_program(
         programs_dir,
         "ceph",
         '#!/usr/bin/python3\nCEPH_GIT_VER = "7f79"\nCEPH_GIT_NICE_VER = "20.2.4"\n',
@@ -38,8 +38,8 @@ def test_the_ceph_script_has_the_release(programs_dir: Path) -> None:
 def test_without_it_a_daemons_program_gives_the_release(
     programs_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    put(programs_dir, "ceph", 'CEPH_GIT_NICE_VER = "Development"\n')
-    put(programs_dir, "ceph-mon", "")
+    create_program(programs_dir, "ceph", 'CEPH_GIT_NICE_VER = "Development"\n')
+    create_program(programs_dir, "ceph-mon", "")
     version_output = "ceph version 16.2.15 (618f) pacific (stable)\n"
     monkeypatch.setattr(
         child, "run_with_timeout", lambda _command, _seconds: (0, version_output, "")
@@ -48,16 +48,15 @@ def test_without_it_a_daemons_program_gives_the_release(
 
 
 def test_nothing_installed(programs_dir: Path) -> None:
-    assert (supervisor.SUPERVISOR.version([]), ceph_install.programs(supervisor.Programs())) == (
-        "",
-        [],
-    )
+    assert supervisor.SUPERVISOR.version([]) == ""
+    assert ceph_install.programs(supervisor.Programs()) == []
 
 
 def test_the_conf_names_the_cluster(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    conf, errors = tmp_path / "ceph.conf", []
+    conf = tmp_path / "ceph.conf"
+    errors: list[str] = []
     monkeypatch.setattr(ceph_install, "CONF", conf)
-    nothing = {
+    without_conf = {
         "fsid": "",
         "mon_host": "",
         "crush_location": "",
@@ -65,18 +64,22 @@ def test_the_conf_names_the_cluster(tmp_path: Path, monkeypatch: pytest.MonkeyPa
         "ours": "nothing",
         "sections": {},
     }
-    assert ceph_install.conf_facts(errors) == nothing
+    assert ceph_install.conf_facts(errors) == without_conf
     conf.write_bytes(b"[global]\nfsid = x\nmon host = 10.0.0.1\nnote = \xff\n")
     named = {"fsid": "x", "mon_host": "10.0.0.1", "present": True}
     listed = {"fsid": "x", "mon_host": "10.0.0.1", "note": "\\xff"}
-    assert ceph_install.conf_facts(errors) == {**nothing, **named, "sections": {"global": listed}}
-    conf.write_text("[osd]\ncrush location = root=default host=a\n")
-    place = {"crush_location": "root=default host=a"}
     assert ceph_install.conf_facts(errors) == {
-        **nothing,
-        **place,
+        **without_conf,
+        **named,
+        "sections": {"global": listed},
+    }
+    conf.write_text("[osd]\ncrush location = root=default host=a\n")
+    location = {"crush_location": "root=default host=a"}
+    assert ceph_install.conf_facts(errors) == {
+        **without_conf,
+        **location,
         "present": True,
-        "sections": {"osd": place},
+        "sections": {"osd": location},
     }
     assert errors == []
 
@@ -86,10 +89,14 @@ def test_the_result_says_how_much_of_the_conf_is_ours(
 ) -> None:
     conf = tmp_path / "ceph.conf"
     monkeypatch.setattr(ceph_install, "CONF", conf)
-    own = "[global]\nfsid = x\nmon_host = v2:192.0.2.1:3300\n"
-    for text, ours in ((own, "all"), (f"{own}note = 1\n", "lines"), (f"# x\n{own}", "nothing")):
+    our_text = "[global]\nfsid = x\nmon_host = v2:192.0.2.1:3300\n"
+    for text, written_by_us in (
+        (our_text, "all"),
+        (f"{our_text}note = 1\n", "lines"),
+        (f"# x\n{our_text}", "nothing"),
+    ):
         conf.write_text(text)
-        assert ceph_install.conf_facts([])["ours"] == ours
+        assert ceph_install.conf_facts([])["ours"] == written_by_us
 
 
 def test_secrets_in_the_conf_are_shown_as_digests(
@@ -119,7 +126,7 @@ def test_a_program_that_hangs_is_named(programs_dir: Path, monkeypatch: pytest.M
         raise TimeoutError("no answer within 5 s")
 
     errors: list[str] = []
-    put(programs_dir, "ceph-osd", "")
+    create_program(programs_dir, "ceph-osd", "")
     monkeypatch.setattr(child, "run_with_timeout", output)
     assert supervisor.SUPERVISOR.version(errors) == ""
     assert errors == ["version of Ceph: no answer within 5 s"]

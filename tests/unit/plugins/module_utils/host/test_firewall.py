@@ -35,18 +35,19 @@ trusted
 class Firewalld:
     """A fake firewalld command that logs its calls."""
 
-    def __init__(self, listed):
-        self.listed, self.told = listed, []
+    def __init__(self, zones):
+        self.zones = zones
+        self.calls = []
 
     def run(self, argv, _seconds):
         if "--list-all-zones" not in argv:
-            self.told.append(argv[1:])
-        return self.listed
+            self.calls.append(argv[1:])
+        return self.zones
 
 
 @pytest.fixture
 def firewalld(monkeypatch):
-    """Return a running fake firewalld. It prints `listed`, and `told` has the other calls."""
+    """Return a running fake firewalld. It prints `zones`, and `calls` has the other commands."""
     fake = Firewalld(FIREWALLD_ZONES)
     monkeypatch.setattr(firewall, "is_running", lambda: True)
     monkeypatch.setattr(firewall.program, "run", fake.run)
@@ -62,24 +63,24 @@ def test_only_active_zones_count():
 
 @pytest.mark.usefixtures("firewalld")
 def test_a_port_is_closed_if_one_zone_closes_it():
-    asked = ["3300/tcp", "6789/tcp", "6800-7568/tcp"]
-    assert firewall.closed_ports([], asked) == ["6789/tcp", "6800-7568/tcp"]
+    needed_ports = ["3300/tcp", "6789/tcp", "6800-7568/tcp"]
+    assert firewall.closed_ports([], needed_ports) == ["6789/tcp", "6800-7568/tcp"]
     assert firewall.closed_ranges([]) == ["1-3299/tcp", "3301-6799/tcp", "6901-65535/tcp"]
 
 
 def test_services_and_adjacent_ranges_count_as_open(firewalld):
-    firewalld.listed = "a (active)\n  services: http\n  ports: 6800-7000/tcp 7001-7568/tcp\n"
+    firewalld.zones = "a (active)\n  services: http\n  ports: 6800-7000/tcp 7001-7568/tcp\n"
     assert firewall.closed_ports([], ["80/tcp", "81/tcp", "6800-7568/tcp"]) == ["81/tcp"]
 
 
 def test_a_zone_that_accepts_everything_has_no_closed_port(firewalld):
-    firewalld.listed = "trusted (active)\n  target: ACCEPT\n  services: \n  ports: \n"
+    firewalld.zones = "trusted (active)\n  target: ACCEPT\n  services: \n  ports: \n"
     assert firewall.closed_ranges([]) == []
 
 
 def test_closed_ports_are_opened_now_and_permanently(firewalld):
     firewall.open_ports(["3300/tcp", "6789/tcp"])
-    assert firewalld.told == [
+    assert firewalld.calls == [
         ["--zone=public", "--add-port=6789/tcp"],
         ["--zone=public", "--permanent", "--add-port=6789/tcp"],
     ]
@@ -92,7 +93,7 @@ def test_without_firewalld_nothing_is_asked(monkeypatch):
 
 
 def test_a_firewall_that_does_not_answer_is_reported(monkeypatch):
-    def refuse(*_words):
+    def refuse(*_arguments):
         raise firewall.managed_file.HostError("not finished after 20 s")
 
     errors = []
@@ -112,7 +113,7 @@ def test_the_default_zone_counts_if_firewalld_calls_none_active(firewalld, monke
         "--list-all-zones": "home\n  services: http\npublic\n  services: ssh\n  ports: 80/tcp\n",
         "--get-default-zone": "public\n",
     }
-    monkeypatch.setattr(firewall.program, "run", lambda words, _seconds: answers[words[1]])
+    monkeypatch.setattr(firewall.program, "run", lambda argv, _seconds: answers[argv[1]])
     assert firewall.closed_ranges([]) == ["1-79/tcp", "81-65535/tcp"]
 
 
@@ -121,7 +122,7 @@ def test_firewalld_lets_in_vrrp_only_from_peers(monkeypatch, peer, family):
     commands = []
     monkeypatch.setattr(firewall, "_zones", lambda: {"public": []})
     monkeypatch.setattr(firewall.ufw, "is_enabled", lambda: False)
-    monkeypatch.setattr(firewall.program, "run", lambda words, _seconds: commands.append(words[1:]))
+    monkeypatch.setattr(firewall.program, "run", lambda argv, _seconds: commands.append(argv[1:]))
     firewall.allow_protocol("vrrp", [peer])
     rule = f'rule family="{family}" source address="{peer}" protocol value="vrrp" accept'
     assert commands == [
@@ -130,7 +131,7 @@ def test_firewalld_lets_in_vrrp_only_from_peers(monkeypatch, peer, family):
     ]
 
 
-UFW = """\
+UFW_STATUS = """\
 Status: active
 Logging: on (low)
 Default: deny (incoming), allow (outgoing), deny (routed)
@@ -161,9 +162,9 @@ Anywhere                   ALLOW IN    55/tcp
 @pytest.mark.parametrize(
     ("status", "allowed"),
     [
-        (UFW, "53-53 80-81 443-443 2222-2222 7000-7004 7006-7010 8080-8080"),
-        (UFW.replace("deny (incoming)", "allow (incoming)"), "1-7004 7006-65535"),
-        (f"{UFW}Anywhere/tcp               ALLOW IN    Anywhere/tcp\n", "1-7004 7006-65535"),
+        (UFW_STATUS, "53-53 80-81 443-443 2222-2222 7000-7004 7006-7010 8080-8080"),
+        (UFW_STATUS.replace("deny (incoming)", "allow (incoming)"), "1-7004 7006-65535"),
+        (f"{UFW_STATUS}Anywhere/tcp               ALLOW IN    Anywhere/tcp\n", "1-7004 7006-65535"),
         ("Status: inactive\n", "1-65535"),
         ("what nobody has seen", ""),
     ],
@@ -178,15 +179,16 @@ def ufw_rules(monkeypatch, tmp_path):
     """Return the rules that an ufw without VRRP is given."""
     rules = []
 
-    def run(words, _seconds):
-        if words[1] == "status":
-            return UFW + "".join(f"{rule} ALLOW IN Anywhere\n" for rule in rules)
-        if "vrrp" in words:
+    def run(argv, _seconds):
+        if argv[1] == "status":
+            return UFW_STATUS + "".join(f"{rule} ALLOW IN Anywhere\n" for rule in rules)
+        if "vrrp" in argv:
             raise firewall.program.ProgramError("rc 1", "ERROR: Unsupported protocol 'vrrp'")
-        rules.append(" ".join(words[2:]))
+        rules.append(" ".join(argv[2:]))
         return ""
 
-    (conf := tmp_path / "ufw.conf").write_text("# ENABLED=no\nENABLED=yes\n")
+    conf = tmp_path / "ufw.conf"
+    conf.write_text("# ENABLED=no\nENABLED=yes\n")
     monkeypatch.setattr(firewall, "is_running", lambda: False)
     monkeypatch.setattr(firewall.ufw, "_PROGRAM", conf)
     monkeypatch.setattr(firewall.ufw, "_CONF", conf)
@@ -195,9 +197,12 @@ def ufw_rules(monkeypatch, tmp_path):
 
 
 def test_ufw_gets_a_rule_for_each_closed_port(ufw_rules):
-    asked = ["80/tcp", "3300/tcp", "6800-6900/tcp"]
-    assert (firewall.running_firewalls(), firewall.closed_ports([], asked)) == (["ufw"], asked[1:])
-    firewall.open_ports(asked)
+    needed_ports = ["80/tcp", "3300/tcp", "6800-6900/tcp"]
+    assert (firewall.running_firewalls(), firewall.closed_ports([], needed_ports)) == (
+        ["ufw"],
+        needed_ports[1:],
+    )
+    firewall.open_ports(needed_ports)
     firewall.allow_protocol("vrrp", ["192.0.2.2"])
     assert ufw_rules == ["3300/tcp", "6800:6900/tcp", "from 192.0.2.2"]
 

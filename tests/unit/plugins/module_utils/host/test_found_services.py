@@ -26,12 +26,12 @@ UnitFileState=
 @pytest.fixture
 def systemctl_answer(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> list[tuple[int, str, str]]:
     """Return a list whose one item is the exit code, stdout and stderr of `systemctl show`."""
-    given = [(0, SYSTEMCTL_OUTPUT, "")]
-    monkeypatch.setattr(child, "run_with_timeout", lambda _command, _seconds: given[0])
+    answer = [(0, SYSTEMCTL_OUTPUT, "")]
+    monkeypatch.setattr(child, "run_with_timeout", lambda _command, _seconds: answer[0])
     monkeypatch.setattr(records, "FOLDER", tmp_path)
     monkeypatch.setattr(found_services, "CRASH_KEYRING", tmp_path / "keyring")
     monkeypatch.setattr(found_services, "_has_program", lambda name: name == "logrotate")
-    return given
+    return answer
 
 
 def test_both_services_are_found(
@@ -65,8 +65,8 @@ def test_what_others_had_before_is_told(tmp_path: Path) -> None:
     keyring = tmp_path / "keyring"
     keyring.write_text("[client.crash]\n")
     (tmp_path / "service.crash.json").write_text('{"record": "r", "files": {}, "was_on": true}')
-    theirs = {"wrote": "", "before": None}
-    (tmp_path / "keyring.crash.json").write_text(json.dumps({str(keyring): theirs}))
+    not_written_by_us = {"wrote": "", "before": None}
+    (tmp_path / "keyring.crash.json").write_text(json.dumps({str(keyring): not_written_by_us}))
 
     crash, _ = found_services.collect([])
 

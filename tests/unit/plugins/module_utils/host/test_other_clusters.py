@@ -26,7 +26,7 @@ class Host:
     def __init__(self, root: Path) -> None:
         self.root = root
         self.active: list[str] = []
-        self.asked: list[list[str]] = []
+        self.requested_patterns: list[list[str]] = []
 
     def put(self, path: str, text: str = "x") -> None:
         """Write a file on the fake host."""
@@ -35,11 +35,11 @@ class Host:
         target.write_text(text)
 
     def running(self, patterns: list[str]) -> list[str]:
-        """Return the active units, and log the requested patterns in `asked`."""
-        self.asked.append(patterns)
+        """Return the active units, and log the requested patterns."""
+        self.requested_patterns.append(patterns)
         return self.active
 
-    def found(self) -> list[dict[str, Any]]:
+    def detected_clusters(self) -> list[dict[str, Any]]:
         """Return the clusters that are detected, with paths relative to the fake host."""
         errors: list[str] = []
         clusters = other_clusters.collect(errors)
@@ -68,8 +68,8 @@ def test_no_process_is_started_on_a_host_without_other_clusters(host: Host) -> N
     host.put("ceph/crash/posted/x")
     host.put("units/ceph-mon.target.wants/ceph-mon@a.service", PACKAGED)
     host.put("units/ceph-mon@.service", PACKAGED)
-    assert host.found() == []
-    assert host.asked == []
+    assert host.detected_clusters() == []
+    assert host.requested_patterns == []
 
 
 def test_cephadm_s_folder_and_units(host: Host) -> None:
@@ -78,7 +78,7 @@ def test_cephadm_s_folder_and_units(host: Host) -> None:
     host.put(f"ceph/{FSID}/cephadm.0a1b2c", "a program")
     host.put(f"ceph/{FSID}/removed/osd.9_2026/keyring")
     host.active = [f"ceph-{FSID}@mon.ceph-1.service"]
-    assert host.found() == [
+    assert host.detected_clusters() == [
         {
             "fsid": FSID,
             "keeper": "cephadm",
@@ -87,12 +87,12 @@ def test_cephadm_s_folder_and_units(host: Host) -> None:
             "running": True,
         }
     ]
-    assert host.asked == [[f"ceph-{FSID}@*.service"]]
+    assert host.requested_patterns == [[f"ceph-{FSID}@*.service"]]
 
 
 def test_units_show_cephadms_cluster_if_its_folder_is_not_mounted(host: Host) -> None:
     host.put(f"units/ceph-{FSID}.target.wants/ceph-{FSID}@mon.ceph-1.service")
-    (cluster,) = host.found()
+    (cluster,) = host.detected_clusters()
     assert (cluster["fsid"], cluster["daemons"], cluster["running"]) == (
         FSID,
         ["mon.ceph-1"],
@@ -102,7 +102,7 @@ def test_units_show_cephadms_cluster_if_its_folder_is_not_mounted(host: Host) ->
 
 def test_an_empty_folder_of_cephadm_is_ignored(host: Host) -> None:
     host.put(f"ceph/{FSID}/config/ceph.conf")
-    assert host.found() == []
+    assert host.detected_clusters() == []
 
 
 def test_units_of_ceph_ansible_that_start_containers(host: Host) -> None:
@@ -110,7 +110,7 @@ def test_units_of_ceph_ansible_that_start_containers(host: Host) -> None:
     host.put("ceph/mon/ceph-store-1/keyring")
     host.put("etc/ceph.conf", f"[global]\nfsid = {FSID}\n")
     host.active = ["ceph-mon@store-1.service"]
-    assert host.found() == [
+    assert host.detected_clusters() == [
         {
             "fsid": FSID,
             "keeper": "ceph-ansible",
@@ -122,7 +122,7 @@ def test_units_of_ceph_ansible_that_start_containers(host: Host) -> None:
 
 
 @pytest.mark.parametrize(
-    ("told", "fsid"),
+    ("file", "fsid"),
     [
         (("rook-ceph/rook-ceph.config", f"[global]\nfsid = {FSID}\n"), FSID),
         ((f"rook-ceph/{FSID}_11111111-0000-4000-8000-000000000003/keyring", "x"), FSID),
@@ -130,11 +130,12 @@ def test_units_of_ceph_ansible_that_start_containers(host: Host) -> None:
     ],
     ids=["its configuration", "an OSD's folder", "nothing"],
 )
-def test_mon_stores_of_rook(host: Host, told: tuple[str, str], fsid: str) -> None:
-    """`told` is the path and the text of a file that may reveal the fsid."""
+def test_mon_stores_of_rook(host: Host, file: tuple[str, str], fsid: str) -> None:
+    """`file` is the path and the text of a file that may reveal the fsid."""
     host.put("rook/mon-a/data/store.db/CURRENT")
-    host.put(f"rook/{told[0]}", told[1])
-    (cluster,) = host.found()
+    path, text = file
+    host.put(f"rook/{path}", text)
+    (cluster,) = host.detected_clusters()
     assert (cluster["fsid"], cluster["keeper"], cluster["daemons"]) == (fsid, "Rook", ["mon.a"])
 
 
@@ -143,11 +144,11 @@ def test_a_cluster_with_another_name(host: Host) -> None:
     host.put(f"ceph/mon/removed-ceph-b-{FSID}-1/store.db/CURRENT")
     host.put("ceph/mon/backup-store-1/store.db/CURRENT")
     host.put("etc/backup.conf", f"[global]\nfsid = {FSID}\n")
-    (cluster,) = host.found()
+    (cluster,) = host.detected_clusters()
     assert (cluster["fsid"], cluster["keeper"]) == (FSID, "another name")
     assert (cluster["path"], cluster["daemons"]) == ("ceph/mon/backup-store-1", ["mon.store-1"])
 
 
 def test_rooks_folder_without_a_mon_is_ignored(host: Host) -> None:
     host.put("rook/rook-ceph/log/ceph-osd.3.log")
-    assert host.found() == []
+    assert host.detected_clusters() == []

@@ -1,8 +1,8 @@
 """Test how the modules use the API server.
 
 `api_server.connect` installs a fake API server with the given objects. Its `questions` are the
-requests that it got, and a request's `given` has the parameters. With `expired`, it refuses to
-continue a paged list. `Api.ensure` creates or updates an object, and returns "" if nothing changed.
+requests that it got, and `request.given` has the parameters. With `expired`, it refuses to continue
+a paged list. `Api.ensure` creates or updates an object, and returns "" if nothing changed.
 """
 
 import socket
@@ -30,14 +30,14 @@ current-context: a
 """
 
 
-@pytest.mark.parametrize(("given", "limit"), [(None, (5.0, 20.0)), (3, 3)])
-def test_every_request_has_a_time_limit(given, limit):
+@pytest.mark.parametrize(("timeout", "limit"), [(None, (5.0, 20.0)), (3, 3)])
+def test_every_request_has_a_time_limit(timeout, limit):
     """The default is 5 seconds to connect and 20 to read. The fake returns its arguments."""
     request = kube_requests.with_default_timeout(
-        lambda *words, **named: (words, named), kubernetes_api._LIMITS
+        lambda *args, **kwargs: (args, kwargs), kubernetes_api._LIMITS
     )
 
-    assert request("GET", "/x", body=1, _request_timeout=given) == (
+    assert request("GET", "/x", body=1, _request_timeout=timeout) == (
         ("GET", "/x"),
         {"body": 1, "_request_timeout": limit},
     )
@@ -115,7 +115,7 @@ def test_managed_fields_name_the_writer(monkeypatch):
 
 def test_a_log_is_text_even_if_it_is_cut_inside_a_character(monkeypatch):
     answer = SimpleNamespace(data=b"one\ntwo \xc3")
-    client = SimpleNamespace(request=lambda *_words, **_named: answer)
+    client = SimpleNamespace(request=lambda *_args, **_kwargs: answer)
     monkeypatch.setattr(kubernetes_api, "_client", lambda: client)
 
     assert kubernetes_api.Api("ns").log("pod", "mon", 2) == "one\ntwo \ufffd"

@@ -1,7 +1,7 @@
 """Test the OSDs' disruption budgets, and Rook's ConfigMap about the drained domain.
 
 `NO_DRAIN` and `NODE_1_DRAINING` are drain settings. `draining` is the failure domain that is being
-drained, `level` its CRUSH type, and `domains` are the others. `most` is maxUnavailable while
+drained, `level` its CRUSH type, and `domains` are the others. "most" is maxUnavailable while
 nothing is drained. In a report, `record` is the hash of the applied settings, and `drifted` lists
 missing or edited budgets.
 """
@@ -28,7 +28,8 @@ NODE_1_DRAINING = {
     "domains": ["node-2", "node-3"],
     "noout": True,
 }
-NOON, LATER = "2030-01-02T12:00:00Z", "2030-01-02T12:01:00Z"
+NOON = "2030-01-02T12:00:00Z"
+LATER = "2030-01-02T12:01:00Z"
 NOON_SECONDS = 1893585600.0
 
 
@@ -72,12 +73,9 @@ def test_a_budget_has_a_valid_name_for_any_domain():
     assert [selector["topology-location-rack"] for selector in selectors] == drain["domains"]
 
 
-def drain_config_map(asked, live=None, now=NOON):
-    """Return the drain's ConfigMap for the settings `asked`.
-
-    `live` is the existing one.
-    """
-    return kubernetes_budgets.drain_config_map(CLUSTER, asked, "r1", live, now)
+def drain_config_map(drain_settings, live=None, now=NOON):
+    """Return the drain's ConfigMap for these settings. `live` is the existing one."""
+    return kubernetes_budgets.drain_config_map(CLUSTER, drain_settings, "r1", live, now)
 
 
 def test_the_start_of_a_drain_stays():
@@ -89,20 +87,21 @@ def test_the_start_of_a_drain_stays():
         "set-no-out": "true",
         "budgets": "rook-ceph-osd-host-node-2,rook-ceph-osd-host-node-3",
     }
-    since = "draining-failure-domain-duration"
+    start_key = "draining-failure-domain-duration"
     assert (
-        drain_config_map({**NODE_1_DRAINING, "noout": False}, first, LATER)["data"][since] == NOON
+        drain_config_map({**NODE_1_DRAINING, "noout": False}, first, LATER)["data"][start_key]
+        == NOON
     )
     assert (
-        drain_config_map({**NODE_1_DRAINING, "draining": "node-2"}, first, LATER)["data"][since]
+        drain_config_map({**NODE_1_DRAINING, "draining": "node-2"}, first, LATER)["data"][start_key]
         == LATER
     )
-    assert drain_config_map(NO_DRAIN, first, LATER)["data"][since] == ""
+    assert drain_config_map(NO_DRAIN, first, LATER)["data"][start_key] == ""
 
 
-def applied_budgets(asked):
+def applied_budgets(drain_settings):
     """Return the budgets for these drain settings as they are after we applied them, by name."""
-    budgets = kubernetes_budgets.budgets(CLUSTER, "policy/v1", asked)
+    budgets = kubernetes_budgets.budgets(CLUSTER, "policy/v1", drain_settings)
     return {
         budget["metadata"]["name"]: kubernetes_drift.with_last_applied(budget) for budget in budgets
     }
@@ -114,12 +113,12 @@ def test_the_state_of_budgets_is_reported():
     )
     assert (report["name"], report["record"], report["drifted"]) == ("budgets", "r1", [])
     assert report["notes"] == {"draining": "node-1", "seconds": "90", "noout": "true"}
-    usual = kubernetes_budgets.report_state(
+    without_drain = kubernetes_budgets.report_state(
         drain_config_map(NO_DRAIN), applied_budgets(NO_DRAIN), NOON_SECONDS
     )
-    assert usual["notes"] == {"draining": "", "seconds": "0", "noout": ""}
-    none = kubernetes_budgets.report_state(None, {}, NOON_SECONDS)
-    assert (none["record"], none["active"], none["drifted"]) == ("", "", [])
+    assert without_drain["notes"] == {"draining": "", "seconds": "0", "noout": ""}
+    missing = kubernetes_budgets.report_state(None, {}, NOON_SECONDS)
+    assert (missing["record"], missing["active"], missing["drifted"]) == ("", "", [])
 
 
 def test_missing_or_edited_budgets_are_reported():
@@ -134,15 +133,14 @@ def test_missing_or_edited_budgets_are_reported():
     ]
 
 
-@pytest.mark.parametrize(("count", "most"), [(3, 0), (5, 1)])
-def test_a_mon_in_maintenance_may_go_and_uses_up_its_part_of_the_budget(count, most):
-    """The budget excludes mon.b, and lets one mon fewer (`most`) of the others be evicted."""
+@pytest.mark.parametrize(("count", "max_unavailable"), [(3, 0), (5, 1)])
+def test_a_mon_in_maintenance_may_go_and_uses_up_its_part_of_the_budget(count, max_unavailable):
+    """The budget excludes mon.b, and lets one mon fewer of the others be evicted."""
     spec = {"mon": {"count": count}, "disruptionManagement": {"managePodBudgets": True}}
     cluster = kubernetes_cluster.parse({**RAW, "spec": spec})
-    (usual,), (in_maintenance,) = (
-        desired.budgets(cluster, {"mon"}, "policy/v1", away) for away in ((), ["b"])
-    )
-    assert in_maintenance["spec"]["maxUnavailable"] == most
+    (without_drain,) = desired.budgets(cluster, {"mon"}, "policy/v1", ())
+    (in_maintenance,) = desired.budgets(cluster, {"mon"}, "policy/v1", ["b"])
+    assert in_maintenance["spec"]["maxUnavailable"] == max_unavailable
     assert in_maintenance["spec"]["selector"]["matchExpressions"] == [
         {"key": "mon", "operator": "NotIn", "values": ["b"]}
     ]
@@ -154,4 +152,5 @@ def test_a_mon_in_maintenance_may_go_and_uses_up_its_part_of_the_budget(count, m
         live = {kubernetes_budgets.OF_MONS: budget}
         return kubernetes_budgets.report_state(state, live, 0, of_mons=True)["drifted"]
 
-    assert (len(drift(usual)), drift(in_maintenance)) == (1, [])
+    assert len(drift(without_drain)) == 1
+    assert drift(in_maintenance) == []

@@ -59,10 +59,10 @@ RAW = {
     "spec": {"cephVersion": {"image": "quay.io/ceph/ceph:v20.2.4"}},
 }
 CLUSTER = kubernetes_cluster.parse(RAW)
-MAP = kubernetes_identity.MonMap(
+MON_MAP = kubernetes_identity.MonMap(
     mons={
-        name: kubernetes_identity.Mon(name=name, address=f"10.96.0.{place}", node=f"node-{place}")
-        for place, name in enumerate("abc", start=1)
+        name: kubernetes_identity.Mon(name=name, address=f"10.96.0.{number}", node=f"node-{number}")
+        for number, name in enumerate("abc", start=1)
     },
     highest=3,
 )
@@ -101,24 +101,24 @@ def applied_service(name):
     return kubernetes_drift.with_last_applied(kubernetes_mon.service(CLUSTER, name, "10.96.0.1"))
 
 
-def make_snapshot(**given):
+def make_snapshot(**snapshot_fields):
     """Return a snapshot with these fields. By default, of mons a to c only a has a Deployment."""
     return kubernetes_daemons.Snapshot(
         **{
             "cluster": CLUSTER,
             "identity": kubernetes_identity.Identity(fsid=FSID),
-            "mons": MAP,
+            "mons": MON_MAP,
             "deployments": [applied_mon("a", "node-1")],
             "services": {f"rook-ceph-mon-{name}": applied_service(name) for name in "abc"},
             "keyrings": KEYRINGS,
-            **given,
+            **snapshot_fields,
         }
     )
 
 
-def only_item(found):
+def only_item(items):
     """Return the item of a list that must have exactly one."""
-    (item,) = found
+    (item,) = items
     return item
 
 
@@ -146,7 +146,7 @@ def test_a_mon_without_its_deployment_is_still_listed():
 
 
 def test_planned_mons_are_not_listed():
-    fresh = kubernetes_identity.MonMap(mons=MAP.mons)
+    fresh = kubernetes_identity.MonMap(mons=MON_MAP.mons)
     snapshot = make_snapshot(mons=fresh, deployments=[])
     assert kubernetes_daemons.list_on_node(snapshot, "node-2", first=False) == []
 
@@ -154,7 +154,7 @@ def test_planned_mons_are_not_listed():
 def test_a_mon_that_never_joined_has_epoch_0():
     snapshot = make_snapshot(
         deployments=[applied_mon("a", "node-1"), applied_mon("b", "node-2")],
-        mons=replace(MAP, highest=0),
+        mons=replace(MON_MAP, highest=0),
         members=(monmap_entry("a"),),
     )
     report = only_item(kubernetes_daemons.list_on_node(snapshot, "node-2", first=False))
@@ -167,7 +167,7 @@ def monmap_entry(name):
 
 
 @pytest.mark.parametrize(
-    ("highest", "members", "found"),
+    ("highest", "members", "listed_ids"),
     [
         (1, "ab", []),  # it is in the map but was not made yet, so its id is still free
         (-1, "ab", []),
@@ -177,40 +177,40 @@ def monmap_entry(name):
         (-1, "", ["c"]),  # nobody can tell
     ],
 )
-def test_a_mon_without_a_deployment_is_listed_if_it_may_have_joined(highest, members, found):
+def test_a_mon_without_a_deployment_is_listed_if_it_may_have_joined(highest, members, listed_ids):
     mgr = kubernetes_mgr.deployment(CLUSTER, {"type": "mgr", "id": "a"}, FSID, "node-1")
     snapshot = make_snapshot(
         deployments=[applied_mon("a", "node-1"), applied_mon("b", "node-2"), mgr],
-        mons=replace(MAP, highest=highest),
+        mons=replace(MON_MAP, highest=highest),
         members=tuple(map(monmap_entry, members)),
     )
     assert [
         report["id"] for report in kubernetes_daemons.list_on_node(snapshot, "node-3", first=False)
-    ] == found
+    ] == listed_ids
 
 
 @pytest.mark.parametrize(
-    ("highest", "members", "told"),
+    ("highest", "members", "drifted"),
     [
         (-1, "a", ["ConfigMap rook-ceph-mon-endpoints: mon.a is above maxMonId"]),
         (0, "a", []),
         (-1, "", []),
     ],
 )
-def test_an_unrecorded_quorum_is_reported(highest, members, told):
+def test_an_unrecorded_quorum_is_reported(highest, members, drifted):
     snapshot = make_snapshot(
-        mons=replace(MAP, highest=highest), members=tuple(map(monmap_entry, members))
+        mons=replace(MON_MAP, highest=highest), members=tuple(map(monmap_entry, members))
     )
     assert (
         only_item(kubernetes_daemons.list_on_node(snapshot, "node-1", first=False))["drifted"]
-        == told
+        == drifted
     )
 
 
 def test_planned_mons_of_a_deleted_cluster_are_listed():
-    fresh = kubernetes_identity.MonMap(mons=MAP.mons)
-    going = {**RAW, "metadata": {**RAW["metadata"], "deletionTimestamp": "2026-01-01T00:00:00Z"}}
-    snapshot = make_snapshot(mons=fresh, deployments=[], cluster=kubernetes_cluster.parse(going))
+    fresh = kubernetes_identity.MonMap(mons=MON_MAP.mons)
+    deleted = {**RAW, "metadata": {**RAW["metadata"], "deletionTimestamp": "2026-01-01T00:00:00Z"}}
+    snapshot = make_snapshot(mons=fresh, deployments=[], cluster=kubernetes_cluster.parse(deleted))
     report = only_item(kubernetes_daemons.list_on_node(snapshot, "node-2", first=False))
     assert (report["id"], report["data"], report["active"]) == ("b", True, "inactive")
     assert (report["fsid"], report["monmap_epoch"]) == (FSID, 0)
@@ -243,7 +243,7 @@ def test_another_image_in_the_manifest_is_a_change_of_the_description():
 
 def test_rooks_own_deployments_are_recognised():
     labels = {"app": "rook-ceph-osd", "ceph-osd-id": "7", "rook_cluster": "rook-ceph"}
-    rooks = {
+    rook_deployment = {
         "metadata": {"name": "rook-ceph-osd-7", "labels": labels, "annotations": {}},
         "spec": {
             "selector": {"matchLabels": labels},
@@ -257,7 +257,7 @@ def test_rooks_own_deployments_are_recognised():
             },
         },
     }
-    snapshot = make_snapshot(deployments=[rooks])
+    snapshot = make_snapshot(deployments=[rook_deployment])
     report = next(
         daemon
         for daemon in kubernetes_daemons.list_on_node(snapshot, "node-3", first=False)
@@ -349,16 +349,15 @@ def applied_budget(kind):
     )
 
 
-def drift_messages(**given):
+def drift_messages(**snapshot_fields):
     """Return the drift messages of mon.a and mon.b together, for a snapshot with these fields."""
     deployments = [applied_mon("a", "node-1"), applied_mon("b", "node-2")]
-    snapshot = make_snapshot(deployments=deployments, **given)
-    return [
-        text
-        for node in ("node-1", "node-2")
-        for report in kubernetes_daemons.list_on_node(snapshot, node, first=False)
-        for text in report["drifted"]
-    ]
+    snapshot = make_snapshot(deployments=deployments, **snapshot_fields)
+    messages = []
+    for node in ("node-1", "node-2"):
+        for report in kubernetes_daemons.list_on_node(snapshot, node, first=False):
+            messages += report["drifted"]
+    return messages
 
 
 def test_a_missing_or_edited_budget_is_reported_once():
@@ -379,13 +378,11 @@ def test_a_missing_configmap_is_reported_once():
 
 
 def test_shared_objects_are_not_reported_with_a_daemon_that_is_left_alone():
-    alone = applied_mon("a", "node-1")
-    alone["metadata"]["labels"][DO_NOT_RECONCILE] = ""
-    snapshot = make_snapshot(deployments=[alone, applied_mon("b", "node-2")], maps=frozenset())
-    first, second = (
-        only_item(kubernetes_daemons.list_on_node(snapshot, node, first=False))
-        for node in ("node-1", "node-2")
-    )
+    left_alone = applied_mon("a", "node-1")
+    left_alone["metadata"]["labels"][DO_NOT_RECONCILE] = ""
+    snapshot = make_snapshot(deployments=[left_alone, applied_mon("b", "node-2")], maps=frozenset())
+    first = only_item(kubernetes_daemons.list_on_node(snapshot, "node-1", first=False))
+    second = only_item(kubernetes_daemons.list_on_node(snapshot, "node-2", first=False))
     assert (first["left_alone"], first["drifted"]) == (True, [])
     assert second["left_alone"] is False
     assert len(second["drifted"]) == 2
@@ -409,36 +406,40 @@ def test_daemons_of_an_earlier_release_need_nothing():
     ]
 
 
-def maintenance_deployments(own):
+def maintenance_deployments(deployment):
     """Return the two Deployments of a daemon under maintenance.
 
     The first is the daemon's own stopped Deployment. The second is the copy that Rook's
     tool creates.
     """
-    twin = copy.deepcopy(own)
-    twin["metadata"] |= {"name": f"{own['metadata']['name']}-maintenance", "annotations": {}}
-    twin["metadata"]["labels"][DO_NOT_RECONCILE] = "true"
-    stopped = copy.deepcopy(own)
+    maintenance_copy = copy.deepcopy(deployment)
+    maintenance_copy["metadata"] |= {
+        "name": f"{deployment['metadata']['name']}-maintenance",
+        "annotations": {},
+    }
+    maintenance_copy["metadata"]["labels"][DO_NOT_RECONCILE] = "true"
+    stopped = copy.deepcopy(deployment)
     stopped["spec"]["replicas"] = 0
-    return [stopped, twin]
+    return [stopped, maintenance_copy]
 
 
-@pytest.mark.parametrize("turned", [False, True])
-@pytest.mark.parametrize("own", [applied_mon("a", "node-1"), osd_deployment(7, "node-4")])
-def test_a_daemon_under_maintenance_is_left_alone(own, turned):
-    """`turned` reverses the order in which the two Deployments are listed."""
-    deployments = maintenance_deployments(own)
-    node = kubernetes_cluster.pinned_node(own["spec"]["template"]["spec"])
-    snapshot = make_snapshot(deployments=deployments[::-1] if turned else deployments)
+@pytest.mark.parametrize("is_reversed", [False, True])
+@pytest.mark.parametrize("deployment", [applied_mon("a", "node-1"), osd_deployment(7, "node-4")])
+def test_a_daemon_under_maintenance_is_left_alone(deployment, is_reversed):
+    deployments = maintenance_deployments(deployment)
+    node = kubernetes_cluster.pinned_node(deployment["spec"]["template"]["spec"])
+    snapshot = make_snapshot(deployments=deployments[::-1] if is_reversed else deployments)
     report = only_item(kubernetes_daemons.list_on_node(snapshot, node, first=False))
     assert (report["left_alone"], report["record"]) == (True, "r1")
     assert report["running_seconds"] == -1.0
 
 
 def test_the_second_deployment_counts_if_the_first_is_missing():
-    twin = maintenance_deployments(applied_mon("a", "node-1"))[1]
+    maintenance_copy = maintenance_deployments(applied_mon("a", "node-1"))[1]
     report = only_item(
-        kubernetes_daemons.list_on_node(make_snapshot(deployments=[twin]), "node-1", first=False)
+        kubernetes_daemons.list_on_node(
+            make_snapshot(deployments=[maintenance_copy]), "node-1", first=False
+        )
     )
     assert (report["id"], report["left_alone"]) == ("a", True)
 
@@ -451,10 +452,10 @@ def test_a_canary_of_rook_is_no_mon():
     assert only_item(kubernetes_daemons.list_on_node(snapshot, "node-1", first=False))["id"] == "a"
 
 
-def mon_pod(began, container="mon", **metadata):
-    """Return a pod of mon.a whose container started at `began`, or still waits if that is ""."""
+def mon_pod(started_at, container="mon", **metadata):
+    """Return a pod of mon.a whose container started at that time, or still waits if it is ""."""
     labels = applied_mon("a", "node-1")["spec"]["template"]["metadata"]["labels"]
-    state = {"running": {"startedAt": began}} if began else {"waiting": {}}
+    state = {"running": {"startedAt": started_at}} if started_at else {"waiting": {}}
     return {
         "metadata": {"labels": labels, **metadata},
         "spec": {"nodeName": "node-1"},
@@ -483,7 +484,7 @@ def test_the_running_time_comes_from_the_container(pods, seconds):
 
 
 @pytest.mark.parametrize(
-    ("quorum", "began", "state"),
+    ("quorum", "started_at", "state"),
     [
         (("a", "b"), "2030-01-02T03:04:05Z", "leader"),
         (("b", "a"), "2030-01-02T03:04:05Z", "peon"),
@@ -492,8 +493,8 @@ def test_the_running_time_comes_from_the_container(pods, seconds):
         ((), "2030-01-02T03:04:05Z", ""),
     ],
 )
-def test_a_running_mon_outside_the_quorum_is_probing(quorum, began, state):
-    snapshot = make_snapshot(pods=[mon_pod(began)], now=LATER, quorum=quorum)
+def test_a_running_mon_outside_the_quorum_is_probing(quorum, started_at, state):
+    snapshot = make_snapshot(pods=[mon_pod(started_at)], now=LATER, quorum=quorum)
     report = only_item(kubernetes_daemons.list_on_node(snapshot, "node-1", first=False))
     assert report["mon_state"] == state
 
@@ -529,14 +530,14 @@ def test_osds_on_unreported_nodes_are_listed_separately():
 
 
 def test_the_mons_folders_are_listed():
-    rooks = applied_mon("b", "node-2")
-    volumes = rooks["spec"]["template"]["spec"]["volumes"]
+    rook_deployment = applied_mon("b", "node-2")
+    volumes = rook_deployment["spec"]["template"]["spec"]["volumes"]
     for volume in volumes:
         path = (volume.get("hostPath") or {}).get("path", "")
         if path.endswith("/mon-b/data"):
             volume["hostPath"]["path"] = "/data/rook/mon-b/data"
     snapshot = make_snapshot(
-        deployments=[applied_mon("a", "node-1"), rooks, osd_deployment(7, "node-4")]
+        deployments=[applied_mon("a", "node-1"), rook_deployment, osd_deployment(7, "node-4")]
     )
     assert kubernetes_daemons.data_dirs(snapshot) == ["/data/rook", "/var/lib/rook"]
     assert (
@@ -585,11 +586,14 @@ def test_an_equal_amount_in_another_form_changes_nothing(memory):
 
 
 @pytest.mark.parametrize(
-    ("memory", "released"),
+    ("memory", "earlier_hash"),
     [("4Gi", "6210e086b39f81fc"), ("4096Mi", "820527b56f591ade"), (4294967296, "46d315647a9e7e5d")],
 )
-def test_the_hash_of_an_earlier_release_stays_valid(memory, released):
-    assert kubernetes_pod.settings_hash(with_memory(memory), "mon", existing=released) == released
+def test_the_hash_of_an_earlier_release_stays_valid(memory, earlier_hash):
+    assert (
+        kubernetes_pod.settings_hash(with_memory(memory), "mon", existing=earlier_hash)
+        == earlier_hash
+    )
 
 
 KEY = f"sha256:{'ab' * 32}"
@@ -627,14 +631,15 @@ def test_an_osd_tells_by_a_digest_which_key_it_started_with(pods, digest):
     assert report["key_digest"] == digest
 
 
-@pytest.mark.parametrize("told", ["", "it has data in the new room already"])
-def test_an_osd_tells_why_it_did_not_grow(told):
-    """`told` is the termination message of the init container expand-bluefs."""
+@pytest.mark.parametrize("termination_message", ["", "it has data in the new room already"])
+def test_an_osd_tells_why_it_did_not_grow(termination_message):
+    """The reason is the termination message of the init container expand-bluefs."""
     snapshot = make_snapshot(
-        deployments=[osd_deployment(3, "node-1")], pods=[osd_pod_after_init(KEY, told)]
+        deployments=[osd_deployment(3, "node-1")],
+        pods=[osd_pod_after_init(KEY, termination_message)],
     )
     *_, report = kubernetes_daemons.list_on_node(snapshot, "node-1", first=False)
-    assert report["growth_error"] == told
+    assert report["growth_error"] == termination_message
 
 
 def test_the_daemons_of_an_object_are_reported_once_with_what_they_share():
@@ -647,19 +652,17 @@ def test_the_daemons_of_an_object_are_reported_once_with_what_they_share():
     mds = kubernetes_drift.with_last_applied(desired.deployment(daemon))
     pod = {"metadata": {"labels": mds["metadata"]["labels"]}, "spec": {"nodeName": "lost"}}
     (budget,) = desired.beside(daemon)
-    given = {
+    snapshot_fields = {
         "cluster": cluster,
         "deployments": [mds],
         "pods": [pod],
         "mons": kubernetes_identity.MonMap(),
     }
-    without_budget, with_budget = (
-        make_snapshot(**given),
-        make_snapshot(**given, budgets={"rook-ceph-mds-files": budget}),
-    )
+    without_budget = make_snapshot(**snapshot_fields)
+    with_budget = make_snapshot(**snapshot_fields, budgets={"rook-ceph-mds-files": budget})
 
     assert kubernetes_daemons.list_on_node(without_budget, "node-2", first=False) == []
-    with_ready_node = make_snapshot(**given, nodes=["lost"])
+    with_ready_node = make_snapshot(**snapshot_fields, nodes=["lost"])
     assert (
         only_item(kubernetes_daemons.list_on_node(with_ready_node, "lost", first=False))["id"]
         == "files-a"
@@ -674,7 +677,7 @@ def test_the_daemons_of_an_object_are_reported_once_with_what_they_share():
 
 
 @pytest.mark.parametrize(
-    ("listed", "wrong"),
+    ("listed", "stale_mons"),
     [
         ({"data": "a=10.96.0.1:6789"}, []),
         ({"data": "a=10.96.0.1:6789,e=10.96.0.5:6789"}, []),  # it is being added
@@ -684,7 +687,7 @@ def test_the_daemons_of_an_object_are_reported_once_with_what_they_share():
         ({"data": ""}, ["mon.a"]),
     ],
 )
-def test_stale_endpoints_are_reported(listed, wrong):
+def test_stale_endpoints_are_reported(listed, stale_mons):
     snapshot = make_snapshot(
         deployments=[applied_mon("a", "node-1")],
         mons=kubernetes_identity.parse_mon_map({"maxMonId": "3", **listed}),
@@ -692,7 +695,7 @@ def test_stale_endpoints_are_reported(listed, wrong):
         quorum=("a",),
     )
     (report,) = kubernetes_daemons.list_on_node(snapshot, "node-1", first=False)
-    assert [text.split()[-1] for text in report["drifted"] if "endpoints" in text] == wrong
+    assert [text.split()[-1] for text in report["drifted"] if "endpoints" in text] == stale_mons
 
 
 @pytest.mark.parametrize(

@@ -27,22 +27,23 @@ class Machine:
     """A /sys/class/block and udev's database in temporary folders."""
 
     def __init__(self, root: Path) -> None:
-        self.block, self.notes = root / "block", root / "data"
+        self.block = root / "block"
+        self.udev_database = root / "data"
         self.block.mkdir()
-        self.notes.mkdir()
+        self.udev_database.mkdir()
 
-    def plug(self, name: str, number: str, size: int = 8, **said: str) -> None:
-        """Add a disk. `number` is MAJOR:MINOR, `size` is in sectors, `said` has udev properties."""
+    def plug(self, name: str, number: str, size: int = 8, **properties: str) -> None:
+        """Add a disk. `number` is MAJOR:MINOR, `size` is in sectors. `properties` are udev's."""
         folder = self.block / name
         folder.mkdir()
         for file, text in (("dev", number), ("size", size), ("ro", 0)):
             (folder / file).write_text(f"{text}\n")
-        self.note(number, **said)
+        self.write_udev_entry(number, **properties)
 
-    def note(self, number: str, **said: str) -> None:
-        """Write a disk's entry in udev's database (the folder `notes`): a link and properties."""
-        lines = [f"S:{LINK}-{number}", *(f"E:{key}={value}" for key, value in said.items())]
-        (self.notes / f"b{number}").write_text("\n".join(lines))
+    def write_udev_entry(self, number: str, **properties: str) -> None:
+        """Write a disk's entry in udev's database: a link and properties."""
+        lines = [f"S:{LINK}-{number}", *(f"E:{key}={value}" for key, value in properties.items())]
+        (self.udev_database / f"b{number}").write_text("\n".join(lines))
 
 
 @pytest.fixture
@@ -50,7 +51,7 @@ def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Machine:
     """Return a fake machine with one disk, sda, which holds ext4."""
     fake_machine = Machine(tmp_path)
     monkeypatch.setattr(sysfs, "BLOCK", fake_machine.block)
-    monkeypatch.setattr(udev, "DATABASE", fake_machine.notes)
+    monkeypatch.setattr(udev, "DATABASE", fake_machine.udev_database)
     fake_machine.plug("sda", "8:0", ID_SERIAL_SHORT="S1", ID_FS_TYPE="ext4", ID_FS_UUID="u-1")
     return fake_machine
 
@@ -82,9 +83,9 @@ def test_a_disk_is_listed_in_rooks_form(machine: Machine) -> None:
 def test_a_partition_names_its_disk_which_is_not_empty(machine: Machine) -> None:
     (machine.block / "sdb" / "sdb1").mkdir(parents=True)
     for name, folder in (("sdb", ""), ("sdb1", "sdb1")):
-        where = machine.block / "sdb" / folder
+        device_folder = machine.block / "sdb" / folder
         for file, text in (("dev", f"8:{name}"), ("size", "8")):
-            (where / file).write_text(text)
+            (device_folder / file).write_text(text)
     (machine.block / "sdb" / "sdb1" / "partition").write_text("1")
     (machine.block / "sdb1").symlink_to(machine.block / "sdb" / "sdb1")
     by_name = {device["name"]: device for device in kubernetes_discovery.devices()}
@@ -114,7 +115,7 @@ def test_disks_are_read_at_first_and_after_a_change(machine: Machine) -> None:
     assert not discovery.is_scan_due()
     machine.plug("sdb", "8:16")
     assert discovery.is_scan_due()
-    os.utime(machine.notes / "b8:0", ns=(1, 1))
+    os.utime(machine.udev_database / "b8:0", ns=(1, 1))
     assert discovery.is_scan_due()
     assert not discovery.is_scan_due()
 
@@ -160,8 +161,8 @@ def test_it_runs_until_it_is_stopped(machine: Machine, written_config_maps: list
 
 
 def test_the_error_is_the_last_line_of_the_writer(monkeypatch: pytest.MonkeyPatch) -> None:
-    def run(words, **_given):
-        return subprocess.CompletedProcess(words, 1, "", "Traceback\ncreate ConfigMap: 403\n")
+    def run(argv, **_options):
+        return subprocess.CompletedProcess(argv, 1, "", "Traceback\ncreate ConfigMap: 403\n")
 
     monkeypatch.setattr(subprocess, "run", run)
     assert (

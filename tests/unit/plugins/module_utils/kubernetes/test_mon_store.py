@@ -99,10 +99,8 @@ def run_init_container(
     step = deployment["spec"]["template"]["spec"]["initContainers"][1]
     argv = [*step["command"], *step["args"]]
     script_name_index = argv.index("init-mon-fs")
-    argv[script_name_index + 1], argv[script_name_index + 4] = (
-        str(data_dir),
-        str(data_dir.parent / "keyring"),
-    )
+    argv[script_name_index + 1] = str(data_dir)
+    argv[script_name_index + 4] = str(data_dir.parent / "keyring")
     environment = {
         "PATH": f"{programs_dir}:{os.environ['PATH']}",
         "ROOK_CEPH_MON_INITIAL_MEMBERS": members,
@@ -121,8 +119,8 @@ def test_a_missing_store_is_made(programs_dir: Path, data_dir: Path) -> None:
 
 def test_a_new_store_knows_all_mons_by_name(programs_dir: Path, data_dir: Path) -> None:
     assert run_init_container(programs_dir, data_dir).returncode == 0
-    words = (data_dir / "store.db" / "map").read_text().split()[:-1]
-    assert words == [
+    monmaptool_arguments = (data_dir / "store.db" / "map").read_text().split()[:-1]
+    assert monmaptool_arguments == [
         *("--create", "--fsid", OUR_FSID),
         *("--addv", "a", "[v2:10.96.0.11:3300,v1:10.96.0.11:6789]"),
         *("--addv", "b", "[v2:[fd00::1]:3300]"),
@@ -158,10 +156,10 @@ def test_a_store_of_this_cluster_is_used(
 
 
 @pytest.mark.parametrize(
-    ("fsid", "whose"), [(FOREIGN_FSID, FOREIGN_FSID), ("", "which never had a quorum")]
+    ("fsid", "cluster_text"), [(FOREIGN_FSID, FOREIGN_FSID), ("", "which never had a quorum")]
 )
 def test_a_store_of_another_cluster_is_refused_and_not_changed(
-    programs_dir: Path, data_dir: Path, fsid: str, whose: str
+    programs_dir: Path, data_dir: Path, fsid: str, cluster_text: str
 ) -> None:
     create_store(data_dir, "their key", fsid)
     before = file_contents(data_dir)
@@ -169,7 +167,7 @@ def test_a_store_of_another_cluster_is_refused_and_not_changed(
     assert result.returncode == kubernetes_mon.REFUSED
     assert result.stdout.startswith(
         "/var/lib/rook/mon-a of this node holds the store of a mon of another Ceph cluster, "
-        f"{whose};"
+        f"{cluster_text};"
     )
     assert "key" not in result.stdout
     assert file_contents(data_dir) == before
@@ -182,20 +180,20 @@ def pod_with_init_status(**state) -> dict:
 
 
 def test_a_refusal_is_reported_even_while_the_step_is_repeated() -> None:
-    ended = {"terminated": {"exitCode": kubernetes_mon.REFUSED, "message": "why\n"}}
+    refused = {"terminated": {"exitCode": kubernetes_mon.REFUSED, "message": "why\n"}}
     failed = {"terminated": {"exitCode": 1, "message": "a passing fault"}}
-    again = {"waiting": {"reason": "CrashLoopBackOff"}}
-    assert kubernetes_desired.permanent_init_errors([pod_with_init_status(state=ended)]) == [
+    restarting = {"waiting": {"reason": "CrashLoopBackOff"}}
+    assert kubernetes_desired.permanent_init_errors([pod_with_init_status(state=refused)]) == [
         "pod: why"
     ]
     assert kubernetes_desired.permanent_init_errors(
-        [pod_with_init_status(state=again, lastState=ended)]
+        [pod_with_init_status(state=restarting, lastState=refused)]
     ) == ["pod: why"]
     assert (
         kubernetes_desired.permanent_init_errors(
             [
                 pod_with_init_status(state=failed),
-                pod_with_init_status(state=again),
+                pod_with_init_status(state=restarting),
                 {"metadata": {}},
             ]
         )
@@ -204,7 +202,7 @@ def test_a_refusal_is_reported_even_while_the_step_is_repeated() -> None:
 
 
 @pytest.mark.parametrize(
-    ("status", "begun"),
+    ("status", "is_finished"),
     [
         ({}, False),
         ({"conditions": [{"type": "Initialized", "status": "False"}]}, False),
@@ -219,8 +217,8 @@ def test_a_refusal_is_reported_even_while_the_step_is_repeated() -> None:
         (pod_with_init_status(state={"terminated": {"exitCode": 1}})["status"], False),
     ],
 )
-def test_the_wait_for_a_new_mon_ends_after_its_steps_or_a_refusal(status, begun) -> None:
-    """`begun` says whether the wait ends: the init containers are done, or one has refused."""
+def test_the_wait_for_a_new_mon_ends_after_its_steps_or_a_refusal(status, is_finished) -> None:
+    """The wait ends when the init containers are done, or one has refused."""
     mon_pod = {"metadata": {"name": "pod"}, "status": status}
-    assert kubernetes_desired.has_finished_init([mon_pod]) is begun
+    assert kubernetes_desired.has_finished_init([mon_pod]) is is_finished
     assert not kubernetes_desired.has_finished_init([])

@@ -70,13 +70,10 @@ def test_they_lead_to_existing_services():
         *kubernetes_mgr.services(parse_cluster()),
         *kubernetes_services.services(parse_cluster(), "exporter"),
     ]
-    ports = {
-        tuple(sorted(service["metadata"]["labels"].items())): {
-            port["name"] for port in spec["ports"]
-        }
-        for service in services
-        for spec in [service["spec"]]
-    }
+    ports = {}
+    for service in services:
+        labels = tuple(sorted(service["metadata"]["labels"].items()))
+        ports[labels] = {port["name"] for port in service["spec"]["ports"]}
     for monitor in desired_monitors():
         selector = tuple(sorted(monitor["spec"]["selector"]["matchLabels"].items()))
         assert monitor["spec"]["endpoints"][0]["port"] in ports[selector]
@@ -114,26 +111,25 @@ def test_matching_monitors_have_no_drift():
     assert (state["active"], state["record"], state["drifted"]) == ("active", "r", [])
 
 
+def delete_monitor(monitors):
+    del monitors["rook-ceph-exporter"]
+
+
+def edit_interval(monitors):
+    monitors["rook-ceph-mgr"]["spec"]["endpoints"][0]["interval"] = "1h"
+
+
+def label_and_edit_interval(monitors):
+    monitors["rook-ceph-mgr"]["metadata"]["labels"]["ceph.rook.io/do-not-reconcile"] = "true"
+    edit_interval(monitors)
+
+
 @pytest.mark.parametrize(
     ("change", "drifted"),
     [
-        (
-            lambda held: held.pop("rook-ceph-exporter"),
-            ["ServiceMonitor rook-ceph-exporter: missing"],
-        ),
-        (
-            lambda held: held["rook-ceph-mgr"]["spec"]["endpoints"][0].update(interval="1h"),
-            ["ServiceMonitor rook-ceph-mgr differs: spec.endpoints[0].interval"],
-        ),
-        (
-            lambda held: (
-                held["rook-ceph-mgr"]["metadata"]["labels"].update(
-                    {"ceph.rook.io/do-not-reconcile": "true"}
-                ),
-                held["rook-ceph-mgr"]["spec"]["endpoints"][0].update(interval="1h"),
-            ),
-            [],
-        ),
+        (delete_monitor, ["ServiceMonitor rook-ceph-exporter: missing"]),
+        (edit_interval, ["ServiceMonitor rook-ceph-mgr differs: spec.endpoints[0].interval"]),
+        (label_and_edit_interval, []),
     ],
 )
 def test_an_edit_by_hand_is_reported_unless_the_object_is_left_alone(change, drifted):
@@ -143,7 +139,7 @@ def test_an_edit_by_hand_is_reported_unless_the_object_is_left_alone(change, dri
 
 
 def test_a_monitor_that_rook_made_has_no_record():
-    rooks = [
+    rook_monitors = [
         {**monitor, "metadata": {"name": name}} for name, monitor in applied_monitors().items()
     ]
-    assert reported_state(rooks)["record"] == ""
+    assert reported_state(rook_monitors)["record"] == ""

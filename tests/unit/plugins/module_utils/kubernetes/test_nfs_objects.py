@@ -18,8 +18,14 @@ SECRET = {"volumeSource": {"secret": {"secretName": "s"}}}
 
 def server(settings=None, **values):
     """Describe an NFS daemon. `settings` are pod settings, and `values` are server settings."""
-    own = {"port": 2049, "log_level": "NIV_INFO", **values}
-    owner = {"kind": "CephNFS", "name": "my-nfs", "uid": "u", "settings": settings, "server": own}
+    server_settings = {"port": 2049, "log_level": "NIV_INFO", **values}
+    owner = {
+        "kind": "CephNFS",
+        "name": "my-nfs",
+        "uid": "u",
+        "settings": settings,
+        "server": server_settings,
+    }
     return {"type": "nfs", "id": "my-nfs.a", "object": owner}
 
 
@@ -35,9 +41,9 @@ def mount_paths(container):
 
 def test_names_and_selector_are_rooks():
     deployment = DAEMONS.deployment(server())
-    beside = DAEMONS.beside(server())
+    other_objects = DAEMONS.beside(server())
 
-    assert {resource["metadata"]["name"] for resource in (deployment, *beside)} == {
+    assert {resource["metadata"]["name"] for resource in (deployment, *other_objects)} == {
         "rook-ceph-nfs-my-nfs-a"
     }
     assert deployment["spec"]["selector"]["matchLabels"] == {
@@ -74,8 +80,13 @@ def test_only_ganesha_and_dbus_get_the_servers_image():
 
 
 def test_sssd_and_ganesha_share_sockets_and_kerberos():
-    more = [{"subPath": "certs", **SECRET}]
-    sidecar = {"image": "sssd", "sssdConfigFile": SECRET, "additionalFiles": more, "debugLevel": 6}
+    additional_files = [{"subPath": "certs", **SECRET}]
+    sidecar = {
+        "image": "sssd",
+        "sssdConfigFile": SECRET,
+        "additionalFiles": additional_files,
+        "debugLevel": 6,
+    }
     pod_spec = server_pod_spec(
         security={"kerberos": {"keytabFile": SECRET}, "sssd": {"sidecar": sidecar}}
     )

@@ -65,7 +65,7 @@ MSGR2 = {"connections": {"requireMsgr2": True}}
 
 
 @pytest.mark.parametrize(
-    ("network", "address", "addrs", "bound"),
+    ("network", "address", "addrs", "bind_address"),
     [
         ({}, "10.96.0.11", "", "$(ROOK_POD_IP)"),
         (MSGR2, "10.96.0.11", "[v2:10.96.0.11:3300]", "$(ROOK_POD_IP):3300"),
@@ -80,7 +80,7 @@ MSGR2 = {"connections": {"requireMsgr2": True}}
     ],
     ids=["both", "new", "ipv6", "known-by-both", "dual"],
 )
-def test_a_mon_uses_the_old_protocol_only_if_others_do(network, address, addrs, bound):
+def test_a_mon_uses_the_old_protocol_only_if_others_do(network, address, addrs, bind_address):
     """A mon binds only the msgr2 port if `addrs`, by which others know it, has no v1 address."""
     daemon = {"type": "mon", "id": "a", "settings": {"public_addrv": addrs}}
     built = kubernetes_mon.deployment(
@@ -89,7 +89,7 @@ def test_a_mon_uses_the_old_protocol_only_if_others_do(network, address, addrs, 
     (bind_argument,) = [
         argument for argument in pod_spec(built)["containers"][0]["args"] if "bind-addr" in argument
     ]
-    assert bind_argument == f"--public-bind-addr={bound}"
+    assert bind_argument == f"--public-bind-addr={bind_address}"
 
 
 def test_every_step_before_a_daemon_has_its_resources():
@@ -106,7 +106,8 @@ def test_every_step_before_a_daemon_has_its_resources():
 def test_selectors_have_no_new_labels():
     """A Deployment's selector cannot change, so descriptive labels must stay out of it."""
     built = mon_deployment()
-    labels, selector = built["metadata"]["labels"], built["spec"]["selector"]["matchLabels"]
+    labels = built["metadata"]["labels"]
+    selector = built["spec"]["selector"]["matchLabels"]
     assert labels["app.kubernetes.io/part-of"] == "my-cluster"
     assert labels["ceph_daemon_type"] == "mon"
     assert labels["mon_daemon"] == "true"
@@ -161,7 +162,7 @@ def test_the_services_of_mgrs_follow_the_active_one():
 
 
 @pytest.mark.parametrize(
-    ("dashboard", "port", "inside"),
+    ("dashboard", "port", "target_port"),
     [
         ({"enabled": True}, 7000, 7000),
         ({"enabled": True, "port": 80}, 80, 7000),
@@ -169,10 +170,10 @@ def test_the_services_of_mgrs_follow_the_active_one():
         ({"enabled": True, "ssl": True, "port": 9000}, 9000, 9000),
     ],
 )
-def test_only_the_service_uses_a_low_port_of_the_dashboard(dashboard, port, inside):
+def test_only_the_service_uses_a_low_port_of_the_dashboard(dashboard, port, target_port):
     service = kubernetes_mgr.services(parsed_cluster(dashboard=dashboard))[1]
     (service_port,) = service["spec"]["ports"]
-    assert (service_port["port"], service_port["targetPort"]) == (port, inside)
+    assert (service_port["port"], service_port["targetPort"]) == (port, target_port)
 
 
 UNREACHABLE_TOLERATION = {
@@ -183,7 +184,7 @@ UNREACHABLE_TOLERATION = {
 
 
 @pytest.mark.parametrize(
-    ("asked", "wanted"),
+    ("tolerations", "wanted"),
     [
         ([], [{**UNREACHABLE_TOLERATION, "tolerationSeconds": 5}]),
         ([{"key": "x"}], [{"key": "x"}, {**UNREACHABLE_TOLERATION, "tolerationSeconds": 5}]),
@@ -193,8 +194,8 @@ UNREACHABLE_TOLERATION = {
         ),
     ],
 )
-def test_a_mgr_soon_leaves_a_lost_node(asked, wanted):
-    placed = parsed_cluster(placement={"mgr": {"tolerations": asked}})
+def test_a_mgr_soon_leaves_a_lost_node(tolerations, wanted):
+    placed = parsed_cluster(placement={"mgr": {"tolerations": tolerations}})
     deployment = kubernetes_mgr.deployment(placed, {"type": "mgr", "id": "a"}, FSID, "node-1")
     assert pod_spec(deployment)["tolerations"] == wanted
 
@@ -248,13 +249,14 @@ def test_settings_that_affect_pods_change_the_hash(kind):
 
 
 @pytest.mark.parametrize(
-    ("count", "managed", "lost"), [(3, True, 1), (5, True, 2), (2, True, None), (3, False, None)]
+    ("count", "managed", "max_unavailable"),
+    [(3, True, 1), (5, True, 2), (2, True, None), (3, False, None)],
 )
-def test_a_budget_protects_the_quorum(count, managed, lost):
-    """`lost` is the budget's maxUnavailable, or None if there is no budget."""
+def test_a_budget_protects_the_quorum(count, managed, max_unavailable):
+    """None means that there is no budget."""
     spec = {"disruptionManagement": {"managePodBudgets": managed}}
     budget = kubernetes_mon.quorum_budget(parsed_cluster(**spec), "policy/v1", count)
-    assert (budget["spec"]["maxUnavailable"] if budget else None) == lost
+    assert (budget["spec"]["maxUnavailable"] if budget else None) == max_unavailable
 
 
 LOGS = {"logCollector": {"enabled": True, "periodicity": "24h", "maxLogSize": "250M"}}
@@ -262,7 +264,9 @@ LOGS = {"logCollector": {"enabled": True, "periodicity": "24h", "maxLogSize": "2
 
 def test_logs_go_to_files_only_if_they_are_rotated():
     for deployment in core_deployments():
-        assert "log-collector" not in [each["name"] for each in pod_spec(deployment)["containers"]]
+        assert "log-collector" not in [
+            container["name"] for container in pod_spec(deployment)["containers"]
+        ]
         assert "--default-log-to-file=false" in pod_spec(deployment)["containers"][0]["args"]
     limits = {"limits": {"memory": "100Mi"}}
     names = []
@@ -270,8 +274,8 @@ def test_logs_go_to_files_only_if_they_are_rotated():
         daemon, collector = pod_spec(deployment)["containers"]
         assert "--default-log-to-file=true" in daemon["args"]
         assert (collector["name"], collector["resources"]) == ("log-collector", limits)
-        name, period, kept, size, _program, socket = collector["command"][4:]
-        assert (period, kept, size) == ("daily", "7", "250M")
+        name, period, files_to_keep, size, _program, socket = collector["command"][4:]
+        assert (period, files_to_keep, size) == ("daily", "7", "250M")
         assert socket == f"/run/ceph/ceph-{name}.asok"
         names.append(name)
     assert names == ["mon.a", "mgr.a", "osd.3"]
@@ -297,7 +301,8 @@ def test_the_operators_settings_affect_the_objects():
     built = kubernetes_mon.deployment(configured, daemon, FSID, "10.96.0.11", "m-1")
     assert pod_spec(built)["nodeSelector"] == {"example.com/machine": "m-1"}
     assert kubernetes_cluster.pinned_node(pod_spec(built)) == "m-1"
-    (anti_affinity,) = pod_spec(built)["affinity"]["podAntiAffinity"].popitem()[1]
+    _, terms = pod_spec(built)["affinity"]["podAntiAffinity"].popitem()
+    (anti_affinity,) = terms
     assert anti_affinity["topologyKey"] == "example.com/machine"
     assert built["spec"]["revisionHistoryLimit"] == 3
     assert mon_deployment()["spec"]["revisionHistoryLimit"] == 0

@@ -2,7 +2,7 @@
 
 Each allowed difference is listed here with its reason. Everything else must be equal.
 
-`ROOKS` has an excerpt of each of Rook's objects. For a Deployment, `flags` are the daemon's
+`ROOK_EXCERPTS` has an excerpt of each of Rook's objects. For a Deployment, `flags` are the daemon's
 arguments, `variables` its environment, `steps` the names of the init containers, `folders` the
 hostPath volumes, `node` the node selector, and `account` the ServiceAccount. `released` is imported
 only to locate the JSON files.
@@ -51,7 +51,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.
 from orchestrator.ansible.kubernetes import jobs
 from tests.fakes import released
 
-ROOKS: dict[str, Any] = json.loads(
+ROOK_EXCERPTS: dict[str, Any] = json.loads(
     Path(released.__file__).with_name("rook_objects.json").read_text(encoding="utf-8")
 )
 IMAGE = "quay.io/ceph/ceph:v20"
@@ -73,15 +73,16 @@ GATEWAYS = {
     },
 }
 MDS = {"type": "mds", "id": "myfs-a", "object": {"kind": "CephFilesystem", "name": "myfs"}}
-MON, OSD = (ROOKS["deployments"][f"rook-ceph-{name}"] for name in ("mon-a", "osd-0"))
+MON = ROOK_EXCERPTS["deployments"]["rook-ceph-mon-a"]
+OSD = ROOK_EXCERPTS["deployments"]["rook-ceph-osd-0"]
 DETECTED = {"data": {"image": IMAGE, "stdout": "ceph version 20.2.4 (7f79) tentacle (stable)"}}
 
 
-def argument_value(kind: dict[str, Any], name: str) -> str:
+def argument_value(excerpt: dict[str, Any], name: str) -> str:
     """Return the value of the argument `--NAME=` in the excerpt of one of Rook's Deployments."""
     return next(
         argument.partition("=")[2]
-        for argument in kind["flags"]
+        for argument in excerpt["flags"]
         if argument.startswith(f"--{name}=")
     )
 
@@ -97,7 +98,7 @@ def our_deployment(name: str) -> dict[str, Any]:
         programs={"activate": "print()", "watch-active": "print()"},
     )
     variables = OSD["variables"]
-    about = {
+    osd_details = {
         "uuid": variables["ROOK_OSD_UUID"],
         "path": variables["ROOK_BLOCK_PATH"],
         "mode": "raw",
@@ -105,28 +106,28 @@ def our_deployment(name: str) -> dict[str, Any]:
     }
     kind, daemon_id = name.removeprefix("rook-ceph-").split("-", 1)
     steps = [{"argv": ["activate"]}]
-    daemon = {"type": kind, "id": daemon_id, "before_start": steps, "about": about}
+    daemon = {"type": kind, "id": daemon_id, "before_start": steps, "about": osd_details}
     built = builder.deployment({"rgw": GATEWAYS, "mds": MDS}.get(kind, daemon))
     labels = kubernetes_versions.labels(IMAGE, DETECTED)
     built["metadata"]["labels"].update(labels)
     return built
 
 
-@pytest.fixture(params=list(ROOKS["deployments"]))
+@pytest.fixture(params=list(ROOK_EXCERPTS["deployments"]))
 def ours_and_rooks(request: pytest.FixtureRequest) -> tuple[dict[str, Any], dict[str, Any]]:
     """Return our Deployment and the excerpt of Rook's, once for each of Rook's Deployments."""
-    return our_deployment(request.param), ROOKS["deployments"][request.param]
+    return our_deployment(request.param), ROOK_EXCERPTS["deployments"][request.param]
 
 
 def test_tools_that_look_for_rooks_labels_find_ours(ours_and_rooks) -> None:
     built, rooks = ours_and_rooks
     pod_labels = built["spec"]["template"]["metadata"]["labels"]
-    assert without_own(built["metadata"]["labels"]) == without_own(rooks["labels"])
-    assert without_own(pod_labels) == without_own(rooks["pod_labels"])
+    assert comparable_labels(built["metadata"]["labels"]) == comparable_labels(rooks["labels"])
+    assert comparable_labels(pod_labels) == comparable_labels(rooks["pod_labels"])
     assert "rook-version" in built["metadata"]["labels"]
 
 
-def without_own(labels: dict[str, str]) -> dict[str, str]:
+def comparable_labels(labels: dict[str, str]) -> dict[str, str]:
     """Return the labels without the operator's version and the role of a mgr.
 
     The container that watches the mgr sets the role later.
@@ -181,15 +182,14 @@ def test_services_lead_to_the_same_places() -> None:
         *kubernetes_services.services(CLUSTER, "exporter"),
         kubernetes_rgw.service(CLUSTER.for_daemon(GATEWAYS), GATEWAYS),
     ]
-    excerpts = {
-        service["metadata"]["name"]: {
+    excerpts = {}
+    for service in built:
+        excerpts[service["metadata"]["name"]] = {
             "labels": service["metadata"]["labels"],
             "selector": service["spec"]["selector"],
             "ports": {port["name"]: port["port"] for port in service["spec"]["ports"]},
         }
-        for service in built
-    }
-    assert excerpts == ROOKS["services"]
+    assert excerpts == ROOK_EXCERPTS["services"]
 
 
 def test_secrets_and_maps_have_the_same_keys() -> None:
@@ -203,7 +203,7 @@ def test_secrets_and_maps_have_the_same_keys() -> None:
     assert {
         secret["metadata"]["name"]: {"type": secret["type"], "keys": sorted(secret["data"])}
         for secret in secrets
-    } == ROOKS["secrets"]
+    } == ROOK_EXCERPTS["secrets"]
     maps = [
         kubernetes_identity.endpoints_config_map(CLUSTER, mons),
         kubernetes_identity.override_config_map(CLUSTER),
@@ -211,10 +211,10 @@ def test_secrets_and_maps_have_the_same_keys() -> None:
     ]
     assert {
         config_map["metadata"]["name"]: sorted(config_map["data"]) for config_map in maps
-    } == ROOKS["config_maps"]
+    } == ROOK_EXCERPTS["config_maps"]
 
 
-@pytest.mark.parametrize("entity", list(ROOKS["keyrings"]))
+@pytest.mark.parametrize("entity", list(ROOK_EXCERPTS["keyrings"]))
 def test_a_daemons_keyring_is_in_the_same_secret(entity: str) -> None:
     name = kubernetes_identity.keyring_name(entity)
     built = kubernetes_identity.keyring_secret(CLUSTER, name, "text")
@@ -223,7 +223,7 @@ def test_a_daemons_keyring_is_in_the_same_secret(entity: str) -> None:
         "type": built["type"],
         "keys": list(built["data"]),
     }
-    assert excerpt == ROOKS["keyrings"][entity]
+    assert excerpt == ROOK_EXCERPTS["keyrings"][entity]
 
 
 def test_the_mgrs_budget_protects_the_same_pods() -> None:
@@ -231,12 +231,12 @@ def test_the_mgrs_budget_protects_the_same_pods() -> None:
     (built,) = kubernetes_desired.budgets(replace(CLUSTER, spec=spec), {"mgr"}, "policy/v1")
     # Our selector has one more label, which Rook's pods have too.
     extra = built["spec"]["selector"]["matchLabels"].pop("rook_cluster")
-    assert extra == ROOKS["deployments"]["rook-ceph-mgr-a"]["pod_labels"]["rook_cluster"]
-    assert {built["metadata"]["name"]: built["spec"]} == ROOKS["budgets"]
+    assert extra == ROOK_EXCERPTS["deployments"]["rook-ceph-mgr-a"]["pod_labels"]["rook_cluster"]
+    assert {built["metadata"]["name"]: built["spec"]} == ROOK_EXCERPTS["budgets"]
 
 
 def test_the_endpoint_slice_lists_the_same_mons() -> None:
-    ((name, rooks),) = ROOKS["slices"].items()
+    ((name, rooks),) = ROOK_EXCERPTS["slices"].items()
     mons = {
         mon: kubernetes_identity.Mon(name=mon, address=address, port=6789)
         for mon, address in zip("abc", rooks["addresses"], strict=True)
@@ -252,7 +252,8 @@ def test_the_endpoint_slice_lists_the_same_mons() -> None:
 def test_tools_find_the_job_that_prepares_osds() -> None:
     metadata = {"name": "rook-ceph", "namespace": "rook-ceph", "uid": "u-1"}
     built = jobs.job({"metadata": metadata}, "node-1")
-    rooks, pod = ROOKS["jobs"][built["metadata"]["name"]], built["spec"]["template"]
+    rooks = ROOK_EXCERPTS["jobs"][built["metadata"]["name"]]
+    pod = built["spec"]["template"]
     # Our Job is deleted after its work, so it has no versions to show during an upgrade.
     labels = {key: value for key, value in rooks["labels"].items() if not key.endswith("-version")}
     assert built["metadata"]["labels"] == pod["metadata"]["labels"] == labels
@@ -266,16 +267,19 @@ def test_tools_find_the_job_that_prepares_osds() -> None:
     assert folders.items() <= rooks["folders"].items()
 
 
-LIVE = json.loads(Path(released.__file__).with_name("rook_deployments.json").read_bytes())
+ROOK_DEPLOYMENTS = json.loads(
+    Path(released.__file__).with_name("rook_deployments.json").read_bytes()
+)
 """Rook's Deployments, without volumes and init containers.
 
 The containers have an image and resources.
 """
 
 
-@pytest.mark.parametrize("name", LIVE)
+@pytest.mark.parametrize("name", ROOK_DEPLOYMENTS)
 def test_rooks_pods_are_adopted_without_a_restart_and_rook_finds_its_deployment_again(name):
-    live, kind = LIVE[name], name.split("-")[2]
+    live = ROOK_DEPLOYMENTS[name]
+    kind = name.split("-")[2]
     assert kubernetes_adoption.differences(live, our_deployment(name), kind) == []
     adopted = kubernetes_adoption.build_adopted_deployment(live, our_deployment(name), kind)
     assert adopted["spec"] == live["spec"]

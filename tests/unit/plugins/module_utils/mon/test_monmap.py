@@ -1,4 +1,7 @@
+"""Test how the monmap is read from a running mon, and from the store of a stopped one."""
+
 from datetime import UTC, datetime
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -97,7 +100,7 @@ def test_old_releases_give_one_address() -> None:
 def test_a_map_out_of_a_store() -> None:
     view = monmap.parse_monmaptool_output(MONMAPTOOL_OUTPUT)
     assert (view.fsid, view.epoch, view.state) == (FSID, 0, "")
-    assert [(m.name, m.address) for m in view.members] == [
+    assert [(member.name, member.address) for member in view.members] == [
         ("a", "10.1.2.3"),
         ("host-b.example", "10.1.2.4"),
         ("c", "fd00::5"),
@@ -136,15 +139,15 @@ def test_an_unreadable_answer_is_an_error(monkeypatch: pytest.MonkeyPatch, answe
 def test_a_busy_mon_has_time_to_answer(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    asked: list[float] = []
+    timeouts: list[float] = []
 
-    def ask(_path: str, _command: object, seconds: float) -> dict[str, Any]:
-        asked.append(seconds)
+    def send_command(_path: str, _command: object, seconds: float) -> dict[str, Any]:
+        timeouts.append(seconds)
         return STATUS
 
-    monkeypatch.setattr(admin_socket, "send_command", ask)
+    monkeypatch.setattr(admin_socket, "send_command", send_command)
     assert monmap.read_from_socket("a").fsid == FSID
-    assert asked == [10.0]
+    assert timeouts == [10.0]
 
 
 def test_an_error_has_the_tools_own_words(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -163,13 +166,18 @@ def test_a_hanging_tool_is_an_error(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def test_the_store_is_opened_as_cephs_own_user(monkeypatch: pytest.MonkeyPatch) -> None:
-    ran: list[list[str]] = []
-    monkeypatch.setattr(monmap, "_run_tool", lambda command: ran.append(command) or (0, "", ""))
-    monkeypatch.setattr(host_image.pwd, "getpwnam", lambda _name: type("P", (), {"pw_uid": 0}))
-    monkeypatch.setattr(host_image.grp, "getgrnam", lambda _name: type("G", (), {"gr_gid": 0}))
+    commands: list[list[str]] = []
+
+    def run_tool(command: list[str]) -> tuple[int, str, str]:
+        commands.append(command)
+        return 0, "", ""
+
+    monkeypatch.setattr(monmap, "_run_tool", run_tool)
+    monkeypatch.setattr(host_image.pwd, "getpwnam", lambda _name: SimpleNamespace(pw_uid=0))
+    monkeypatch.setattr(host_image.grp, "getgrnam", lambda _name: SimpleNamespace(gr_gid=0))
     monkeypatch.setattr(monmap.shutil, "chown", lambda *_args: None)
     assert monmap.read_from_store("a") == monmap.MonView()
-    extract, show = ran
+    extract, show = commands
     assert extract[:7] == ["ceph-mon", "--id", "a", "--setuser", "ceph", "--setgroup", "ceph"]
     assert "--log-flush-on-exit=true" in extract
     assert show[0] == "monmaptool"

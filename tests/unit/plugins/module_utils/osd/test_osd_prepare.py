@@ -48,7 +48,6 @@ PARAMETERS: dict[str, Any] = {
     "bootstrap_key": "AQBOOTSTRAP",
     "cleaner_key": "AQCLEANER",
 }
-Order = ceph_volume_commands.PrepareSettings
 SHARE = osd_volumes.DeviceShare("block", "/dev/sdb", 2)
 PREPARED_LABEL = bluestore_label.parse(
     encode_label({"ceph_fsid": FSID, "whoami": "3", "ready": "ready"})
@@ -60,54 +59,55 @@ class Host:
 
     A test sets:
 
-    - `look`: the result of inspecting the disk
+    - `inspection`: the result of inspecting the disk
     - `label`: the label that is read after ceph-volume, or the error to raise
-    - `failure`, `changed`: the error of ceph-volume, and that of the last check before it
+    - `failure`: the error of ceph-volume
+    - `change_error`: the error of the last check before it
 
     The fake records:
 
-    - `during`: the bootstrap keyring and the number of stored records at each ceph-volume run
-    - `kept`: the devices each time they are held open, and () each time they are released
-    - `settled`: the names of the records that were cleaned up
+    - `state_during_runs`: the bootstrap keyring and the number of records at each ceph-volume run
+    - `open_devices`: the devices each time they are held open, and () each time they are released
+    - `cleaned_up`: the names of the records that were cleaned up
     """
 
     def __init__(self, root: Path) -> None:
         self.keyring = root / "keyring"
-        self.look = blank.Inspection("/dev/sdb", "/dev/sdb", type="disk", size=6 << 30)
+        self.inspection = blank.Inspection("/dev/sdb", "/dev/sdb", type="disk", size=6 << 30)
         self.label: bluestore_label.Label | Exception | None = PREPARED_LABEL
         self.failure = ""
-        self.during: list[tuple[str, int]] = []
-        self.settled: list[str] = []
-        self.kept: list[tuple[str, ...]] = []
-        self.changed = ""
+        self.state_during_runs: list[tuple[str, int]] = []
+        self.cleaned_up: list[str] = []
+        self.open_devices: list[tuple[str, ...]] = []
+        self.change_error = ""
         self.commands: list[list[str]] = []
 
     def prepare(
-        self, command: list[str], _environment: object, output: Path, held: list[int]
+        self, command: list[str], _environment: object, output: Path, descriptors: list[int]
     ) -> None:
         """Replace ceph-volume. It must inherit the lock, and the device must be held open."""
         records = prepare_records.all_records()
-        self.during.append((self.keyring.read_text(), len(records)))
+        self.state_during_runs.append((self.keyring.read_text(), len(records)))
         output.write_text(f"Running command: ceph osd new {OSD_UUID}\n")
-        assert held == [7]
+        assert descriptors == [7]
         self.commands.append(command)
-        assert self.kept[-1:] != [()]
+        assert self.open_devices[-1:] != [()]
         if self.failure:
             raise ceph_volume_run.CephVolumeError(self.failure)
 
     @contextlib.contextmanager
-    def unchanged(self, seen: tuple[blank.Inspection, ...]) -> Iterator[None]:
+    def verify_and_keep_open(self, inspections: tuple[blank.Inspection, ...]) -> Iterator[None]:
         """Replace the check that the devices have not changed, which then holds them open."""
-        if self.changed:
-            raise HostError(self.changed)
-        self.kept.append(tuple(inspection.device for inspection in seen))
+        if self.change_error:
+            raise HostError(self.change_error)
+        self.open_devices.append(tuple(inspection.device for inspection in inspections))
         yield
-        self.kept.append(())
+        self.open_devices.append(())
 
-    def settle(self, record: prepare_records.PrepareRecord, _osds: object) -> str:
+    def recover_attempt(self, record: prepare_records.PrepareRecord, _osds: object) -> str:
         """Replace the cleanup after a failed attempt."""
-        assert self.kept[-1:] == [()]  # what it clears away must not be held
-        self.settled.append(record.name)
+        assert self.open_devices[-1:] == [()]  # what it clears away must not be held
+        self.cleaned_up.append(record.name)
         prepare_records.delete(record)
         return "its device is blank"
 
@@ -127,37 +127,39 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
     monkeypatch.setattr(osd_prepare, "_KEYRING", str(host.keyring))
     monkeypatch.setattr(prepare_records, "FOLDER", tmp_path / "prepare")
     monkeypatch.setattr(managed_file, "uid_and_gid", lambda *_: (-1, -1))
-    monkeypatch.setattr(blank, "inspect_device", lambda _path: host.look)
+    monkeypatch.setattr(blank, "inspect_device", lambda _path: host.inspection)
     monkeypatch.setattr(bluestore_label, "read", host.read)
-    monkeypatch.setattr(device_hold, "verify_and_keep_open", host.unchanged)
+    monkeypatch.setattr(device_hold, "verify_and_keep_open", host.verify_and_keep_open)
     monkeypatch.setattr(ceph_volume_run, "prepare", host.prepare)
-    monkeypatch.setattr(prepare_recovery, "recover_attempt", host.settle)
+    monkeypatch.setattr(prepare_recovery, "recover_attempt", host.recover_attempt)
     return host
 
 
 def test_a_device_is_prepared(host: Host) -> None:
     assert host.run() == [osd_prepare.Attempt("/dev/sdb")]
-    ((keyring, records),) = host.during
+    ((keyring, records),) = host.state_during_runs
     assert "AQBOOTSTRAP" in keyring
     assert "AQCLEANER" not in keyring
     assert records == 1
     assert host.commands == [["raw", "prepare", "--bluestore", "--data", "/dev/sdb"]]
-    assert host.kept == [("/dev/sdb",), ()]
+    assert host.open_devices == [("/dev/sdb",), ()]
     assert prepare_records.all_records() == []
     assert not host.keyring.exists()
 
 
 def test_a_device_that_is_no_longer_blank_is_left_alone(host: Host) -> None:
-    host.look = blank.Inspection("/dev/sdb", "/dev/sdb", type="disk", size=1, signatures=("ext4",))
+    host.inspection = blank.Inspection(
+        "/dev/sdb", "/dev/sdb", type="disk", size=1, signatures=("ext4",)
+    )
     assert host.run() == [osd_prepare.Attempt("/dev/sdb", "it holds ext4")]
-    assert host.during == []
+    assert host.state_during_runs == []
     assert prepare_records.all_records() == []
 
 
 def test_a_device_that_changed_before_the_write_is_left_alone(host: Host) -> None:
-    host.changed = "/dev/sdb has changed since it was looked at: it holds ext4"
-    assert host.run() == [osd_prepare.Attempt("/dev/sdb", host.changed)]
-    assert (host.during, host.settled, prepare_records.all_records()) == ([], [], [])
+    host.change_error = "/dev/sdb has changed since it was looked at: it holds ext4"
+    assert host.run() == [osd_prepare.Attempt("/dev/sdb", host.change_error)]
+    assert (host.state_during_runs, host.cleaned_up, prepare_records.all_records()) == ([], [], [])
 
 
 def test_a_failure_is_cleaned_up_at_once(host: Host) -> None:
@@ -165,11 +167,11 @@ def test_a_failure_is_cleaned_up_at_once(host: Host) -> None:
     assert host.run() == [
         osd_prepare.Attempt("/dev/sdb", "the disk is on fire (its device is blank)")
     ]
-    assert len(host.settled) == 1
+    assert len(host.cleaned_up) == 1
 
 
 @pytest.mark.parametrize(
-    "left",
+    "label_afterwards",
     [
         None,
         bluestore_label.parse(encode_label({"ceph_fsid": FSID, "whoami": "3"})),
@@ -179,28 +181,37 @@ def test_a_failure_is_cleaned_up_at_once(host: Host) -> None:
     ],
 )
 def test_a_missing_osd_is_a_failure_as_in_rook(
-    host: Host, left: bluestore_label.Label | Exception | None
+    host: Host, label_afterwards: bluestore_label.Label | Exception | None
 ) -> None:
-    host.label = left
+    host.label = label_afterwards
     (attempt,) = host.run()
     assert "ceph-volume left no finished OSD of this cluster on it" in attempt.reason
-    assert len(host.settled) == 1
+    assert len(host.cleaned_up) == 1
 
 
-@pytest.mark.parametrize(("count", "words"), [(2, ""), (1, "left 1 OSD on it where 2 were wanted")])
+@pytest.mark.parametrize(
+    ("count", "expected_text"), [(2, ""), (1, "left 1 OSD on it where 2 were wanted")]
+)
 def test_with_lvm_all_wanted_osds_must_be_found(
-    host: Host, monkeypatch: pytest.MonkeyPatch, count: int, words: str
+    host: Host, monkeypatch: pytest.MonkeyPatch, count: int, expected_text: str
 ) -> None:
     osd = prepare_planner.lvm_list.LvmOsd(
         id=3, uuid=OSD_UUID, fsid=FSID, path="/dev/vg/lv", devices=("/dev/sdb",)
     )
-    plan = prepare_planner.Plan("volume", 2, Order("/dev/sdb"), {}, (host.look,), (SHARE,))
+    plan = prepare_planner.Plan(
+        "volume",
+        2,
+        ceph_volume_commands.PrepareSettings("/dev/sdb"),
+        {},
+        (host.inspection,),
+        (SHARE,),
+    )
     monkeypatch.setattr(osd_volumes, "ensure_volume", lambda _share, uuid, _output: f"vg/{uuid}")
     monkeypatch.setattr(prepare_planner.PreparePlanner, "plan", lambda *_arguments: plan)
     monkeypatch.setattr(prepare_planner, "list_lvm_osds", lambda: [osd] * count)
     (attempt,) = host.run()
-    assert words in attempt.reason
-    assert bool(words) == bool(attempt.reason)
+    assert expected_text in attempt.reason
+    assert bool(expected_text) == bool(attempt.reason)
     assert len({command[-1] for command in host.commands}) == 2
 
 
@@ -219,13 +230,13 @@ def test_the_bootstrap_key_of_an_interrupted_run_is_not_restored(host: Host) -> 
 def test_left_secrets_are_removed(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
     swept: list[bool] = []
     monkeypatch.setattr(ceph_volume_run, "move_temporary_logs", lambda: swept.append(True))
-    for text, stays in (
+    for text, survives in (
         ("[client.bootstrap-osd]\n", True),
         (osd_prepare._TEMPORARY_KEYRING_HEADER, False),
     ):
         host.keyring.write_text(text)
         osd_prepare.remove_leftover_secrets()
-        assert host.keyring.exists() is stays
+        assert host.keyring.exists() is survives
     assert swept == [True, True]
 
 
@@ -269,12 +280,12 @@ def test_only_one_preparation_runs_at_a_time(
 class Client:
     """A fake librados client that remembers the keyring it was given."""
 
-    seen: tuple[str, int] = ("", 0)
+    keyring_text_and_mode: tuple[str, int] = ("", 0)
     broken = False
 
     def __init__(self, name: str, keyring: str, timeout: float) -> None:
         mode = stat.S_IMODE(Path(keyring).stat().st_mode)
-        type(self).seen = (Path(keyring).read_text(), mode)
+        type(self).keyring_text_and_mode = (Path(keyring).read_text(), mode)
         assert (name, timeout) == ("client.ceph-orchestrator-osd", 10.0)
 
     def __enter__(self) -> Self:
@@ -291,8 +302,8 @@ class Client:
         states = [(["exists", "new"], 0, 0), (["exists", "new"], 0, 5), (["exists", "up"], 1, 5)]
         return {
             "osds": [
-                {"osd": number, "uuid": str(number), "state": state, "up": up, "up_from": since}
-                for number, (state, up, since) in enumerate(states)
+                {"osd": number, "uuid": str(number), "state": state, "up": up, "up_from": up_from}
+                for number, (state, up, up_from) in enumerate(states)
             ]
         }
 
@@ -315,7 +326,7 @@ def test_an_osd_is_new_until_it_has_been_up(client: type[Client]) -> None:
         }
         with pytest.raises(HostError, match=r"osd\.2 is not new"):
             osds.purge_new(2)
-    text, mode = client.seen
+    text, mode = client.keyring_text_and_mode
     assert "AQCLEANER" in text
     assert mode == 0o600
 
@@ -344,10 +355,10 @@ def test_all_pods_of_a_machine_share_the_lock() -> None:
 
 
 def test_the_admins_own_bootstrap_key_survives_a_crash(host: Host) -> None:
-    theirs = "[client.bootstrap-osd]\n\tkey = AQOWN\n"
-    host.keyring.write_text(theirs)
+    admin_keyring = "[client.bootstrap-osd]\n\tkey = AQOWN\n"
+    host.keyring.write_text(admin_keyring)
     with osd_prepare._bootstrap_keyring("AQTEMPORARY"):
         at_the_crash = host.keyring.read_text()
     host.keyring.write_text(at_the_crash)
     host.run()
-    assert host.keyring.read_text() == theirs
+    assert host.keyring.read_text() == admin_keyring

@@ -2,7 +2,7 @@
 
 The device is refused if it or its metadata device holds other data.
 
-`FAST` is the metadata device, and `LINK` is a link to it. A plan's `count` is the number of OSDs to
+`NVME` is the metadata device, and `LINK` is a link to it. A plan's `count` is the number of OSDs to
 create, and `inspections` has the state of each device that it uses. Its `shares` are the parts of
 devices that each OSD gets: `Share(kind, device, number of equal parts, size in bytes)`.
 """
@@ -22,25 +22,25 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import 
 
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
 LINK = "/dev/disk/by-id/nvme-EXAMPLE_0001"
-FAST = "/dev/nvme0n1"
+NVME = "/dev/nvme0n1"
 Share = osd_volumes.DeviceShare
 
 
 class Host:
-    """A fake host. `looks` has each device's inspection, and `groups` its LVM volume group."""
+    """A fake host with an inspection and an LVM volume group for each device."""
 
     def __init__(self) -> None:
-        self.looks: dict[str, blank.Inspection] = {}
+        self.inspections: dict[str, blank.Inspection] = {}
         self.osds: list[lvm_list.LvmOsd] = []
         self.groups: dict[str, osd_volumes.VolumeGroup] = {}
 
     def add(self, device: str, **fields: Any) -> blank.Inspection:
         """Add or replace a device. By default it is a blank disk of 100 GiB."""
-        plain = {"type": "disk", "size": 100 << 30}
-        self.looks[device] = blank.Inspection(device, device, **{**plain, **fields})
-        return self.looks[device]
+        defaults = {"type": "disk", "size": 100 << 30}
+        self.inspections[device] = blank.Inspection(device, device, **{**defaults, **fields})
+        return self.inspections[device]
 
-    def osd(self, number: int, device: str, database: str = "", fsid: str = FSID) -> None:
+    def add_osd(self, number: int, device: str, database: str = "", fsid: str = FSID) -> None:
         """Add an existing OSD on LVM, with its data on `device` and its DB on `database`."""
         self.osds.append(
             lvm_list.LvmOsd(
@@ -53,27 +53,29 @@ class Host:
             )
         )
 
-    def look(self, path: str) -> blank.Inspection:
+    def inspect_device(self, path: str) -> blank.Inspection:
         """Replace `blank.inspect_device`."""
-        return self.looks.get(path) or blank.Inspection(path, path, problem="it does not exist")
+        return self.inspections.get(path) or blank.Inspection(
+            path, path, problem="it does not exist"
+        )
 
     def plan(self, *entries: dict[str, Any]) -> prepare_planner.Plan:
         """Return the plan for the last of the given devices."""
         full = [{"device_class": "", **entry} for entry in entries]
         parameters = {"fsid": FSID, "allow_loop_devices": False, "devices": full}
         planner = prepare_planner.PreparePlanner(parameters)
-        return planner.plan(full[-1], self.look(blank.resolve(full[-1]["path"])))
+        return planner.plan(full[-1], self.inspect_device(blank.resolve(full[-1]["path"])))
 
 
 @pytest.fixture
 def host(monkeypatch: pytest.MonkeyPatch) -> Host:
-    """Return a host with three blank disks: `FAST`, sdb and sdc."""
+    """Return a host with three blank disks: `NVME`, sdb and sdc."""
     host = Host()
-    monkeypatch.setattr(blank, "resolve", lambda path: FAST if path == LINK else path)
-    monkeypatch.setattr(blank, "inspect_device", host.look)
+    monkeypatch.setattr(blank, "resolve", lambda path: NVME if path == LINK else path)
+    monkeypatch.setattr(blank, "inspect_device", host.inspect_device)
     monkeypatch.setattr(prepare_planner, "list_lvm_osds", lambda: host.osds)
     monkeypatch.setattr(osd_volumes, "find_group", host.groups.get)
-    host.add(FAST)
+    host.add(NVME)
     host.add("/dev/sdb")
     host.add("/dev/sdc")
     return host
@@ -97,39 +99,41 @@ def test_another_device_with_the_same_name_is_refused(host: Host) -> None:
 
 
 def test_two_disks_with_two_osds_each_share_a_metadata_device(host: Host) -> None:
-    both = [
+    two_disks = [
         {"path": path, "osds_per_device": 2, "metadata_device": LINK}
         for path in ("/dev/sdb", "/dev/sdc")
     ]
-    plan = host.plan(*both)
+    plan = host.plan(*two_disks)
     assert (plan.mode, plan.count) == ("volume", 2)
-    assert [inspection.device for inspection in plan.inspections] == ["/dev/sdc", FAST]
-    assert plan.shares == (Share("block", "/dev/sdc", 2), Share("db", FAST, 4))
+    assert [inspection.device for inspection in plan.inspections] == ["/dev/sdc", NVME]
+    assert plan.shares == (Share("block", "/dev/sdc", 2), Share("db", NVME, 4))
 
 
 def test_the_second_disk_gets_the_same_share_after_an_interruption(host: Host) -> None:
-    both = [
+    two_disks = [
         {"path": path, "osds_per_device": 2, "metadata_device": LINK}
         for path in ("/dev/sdb", "/dev/sdc")
     ]
-    host.add(FAST, children=("dm-2", "dm-3"), signatures=("LVM2_member",))
-    host.osd(1, "/dev/sdb", FAST)
-    host.osd(2, "/dev/sdb", FAST)
-    assert host.plan(*both).shares[1] == host.plan(both[1]).shares[1] == Share("db", FAST, 4)
+    host.add(NVME, children=("dm-2", "dm-3"), signatures=("LVM2_member",))
+    host.add_osd(1, "/dev/sdb", NVME)
+    host.add_osd(2, "/dev/sdb", NVME)
+    assert (
+        host.plan(*two_disks).shares[1] == host.plan(two_disks[1]).shares[1] == Share("db", NVME, 4)
+    )
 
 
 def test_only_missing_osds_are_made(host: Host) -> None:
     host.add("/dev/sdb", children=("dm-2",), signatures=("LVM2_member",))
-    host.osd(1, "/dev/sdb")
+    host.add_osd(1, "/dev/sdb")
     plan = host.plan({"path": "/dev/sdb", "osds_per_device": 2})
     assert plan.count == 1
     assert plan.shares == (Share("block", "/dev/sdb", 2),)
 
 
 def test_a_full_metadata_device_is_refused_with_a_remedy(host: Host) -> None:
-    host.add(FAST, children=("dm-2",), signatures=("LVM2_member",))
-    host.osd(1, "/dev/sdc", FAST)
-    host.groups[FAST] = osd_volumes.VolumeGroup("ceph-a", 4 << 20, total=1000, free=100)
+    host.add(NVME, children=("dm-2",), signatures=("LVM2_member",))
+    host.add_osd(1, "/dev/sdc", NVME)
+    host.groups[NVME] = osd_volumes.VolumeGroup("ceph-a", 4 << 20, total=1000, free=100)
     with pytest.raises(HostError, match=r"400 MiB free.* 1 x 2000 MiB; set a smaller databaseSize"):
         host.plan({"path": "/dev/sdb", "metadata_device": LINK})
     plan = host.plan({"path": "/dev/sdb", "metadata_device": LINK, "database_size_mb": 400})
@@ -139,21 +143,21 @@ def test_a_full_metadata_device_is_refused_with_a_remedy(host: Host) -> None:
 def test_a_wal_device_gives_each_osd_a_volume_of_one_size(host: Host) -> None:
     plan = host.plan({"path": "/dev/sdb", "metadata_device": LINK, "wal_device": "sdc"})
     assert plan.shares[2] == Share("wal", "/dev/sdc", 1, 2 << 30)
-    assert [inspection.device for inspection in plan.inspections] == ["/dev/sdb", FAST, "/dev/sdc"]
+    assert [inspection.device for inspection in plan.inspections] == ["/dev/sdb", NVME, "/dev/sdc"]
 
 
 def test_a_wal_device_serves_no_other_purpose(host: Host) -> None:
     with pytest.raises(HostError, match="both as metadata device and as WAL device"):
-        host.plan({"path": "/dev/sdb", "metadata_device": LINK, "wal_device": FAST})
+        host.plan({"path": "/dev/sdb", "metadata_device": LINK, "wal_device": NVME})
     with pytest.raises(HostError, match="its WAL device sdc: it is wanted for data too"):
         host.plan({"path": "/dev/sdc"}, {"path": "/dev/sdb", "wal_device": "sdc"})
-    host.add(FAST, signatures=("ext4",))
+    host.add(NVME, signatures=("ext4",))
     with pytest.raises(HostError, match=r"its WAL device .* holds ext4"):
         host.plan({"path": "/dev/sdb", "wal_device": LINK})
 
 
 @pytest.mark.parametrize(
-    ("fields", "words"),
+    ("fields", "message_pattern"),
     [
         ({"problem": "it does not exist"}, "its metadata device .*: it does not exist"),
         ({"signatures": ("ext4",)}, "its metadata device .* holds ext4"),
@@ -164,19 +168,19 @@ def test_a_wal_device_serves_no_other_purpose(host: Host) -> None:
     ],
 )
 def test_a_metadata_device_with_other_data_is_refused(
-    host: Host, fields: dict[str, Any], words: str
+    host: Host, fields: dict[str, Any], message_pattern: str
 ) -> None:
-    host.add(FAST, **fields)
-    with pytest.raises(HostError, match=words):
+    host.add(NVME, **fields)
+    with pytest.raises(HostError, match=message_pattern):
         host.plan({"path": "/dev/sdb", "metadata_device": LINK})
 
 
 @pytest.mark.parametrize("fsid", [FSID, "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"])
 def test_a_metadata_device_with_other_volumes_is_refused(host: Host, fsid: str) -> None:
-    host.add(FAST, children=("dm-2", "dm-3"), signatures=("LVM2_member",))
-    host.osd(1, "/dev/sdd", FAST, fsid)
+    host.add(NVME, children=("dm-2", "dm-3"), signatures=("LVM2_member",))
+    host.add_osd(1, "/dev/sdd", NVME, fsid)
     with pytest.raises(HostError, match="its metadata device"):
-        host.plan({"path": "/dev/sdb", "metadata_device": FAST})
+        host.plan({"path": "/dev/sdb", "metadata_device": NVME})
 
 
 def test_a_data_disk_with_other_volumes_is_refused(host: Host) -> None:
@@ -184,7 +188,7 @@ def test_a_data_disk_with_other_volumes_is_refused(host: Host) -> None:
     with pytest.raises(HostError, match="partitions or holders"):
         host.plan({"path": "/dev/sdb", "osds_per_device": 2})
     host.add("/dev/sdb", children=("dm-2", "dm-3"), signatures=("LVM2_member",))
-    host.osd(1, "/dev/sdb")
+    host.add_osd(1, "/dev/sdb")
     with pytest.raises(HostError, match="holds more than this cluster's 1 OSD"):
         host.plan({"path": "/dev/sdb", "osds_per_device": 2})
 
@@ -238,16 +242,16 @@ def test_ceph_volume_is_told_to_accept_a_loop_device(host: Host) -> None:
     host.add("/dev/loop7", type="loop")
     entry = {"path": "/dev/loop7", "device_class": ""}
     parameters = {"fsid": FSID, "allow_loop_devices": True, "devices": [entry]}
-    plan = prepare_planner.PreparePlanner(parameters).plan(entry, host.look("/dev/loop7"))
+    plan = prepare_planner.PreparePlanner(parameters).plan(entry, host.inspect_device("/dev/loop7"))
     assert plan.environment == {"CEPH_VOLUME_ALLOW_LOOP_DEVICES": "1"}
 
 
 def test_volumes_that_cannot_be_listed_are_an_error(monkeypatch: pytest.MonkeyPatch) -> None:
-    def ask(_seconds: float, errors: list[str]) -> list[lvm_list.LvmOsd]:
+    def failing_list_osds(_seconds: float, errors: list[str]) -> list[lvm_list.LvmOsd]:
         errors.append("it broke")
         return []
 
-    monkeypatch.setattr(lvm_list, "list_osds", ask)
+    monkeypatch.setattr(lvm_list, "list_osds", failing_list_osds)
     with pytest.raises(HostError, match="it broke"):
         prepare_planner.list_lvm_osds()
 

@@ -3,8 +3,8 @@
 Files replace the devices.
 
 The imported `encode_label` builds the bytes of a BlueStore label, by default with `OSD_UUID`, the
-uuid of the interrupted OSD. `OTHER_UUID` is any other uuid. `NEW` is osd.4 in the OSD map, which
-has never been up.
+uuid of the interrupted OSD. `OTHER_UUID` is any other uuid. `NEW_OSD` is osd.4 in the OSD map,
+which has never been up.
 """
 
 import os
@@ -40,8 +40,8 @@ FINISHED_LABEL = encode_label({**META, "ready": "ready"})
 class Osds:
     """A fake OSD map. Purging an OSD removes it from the map."""
 
-    def __init__(self, **known: prepare_cleanup.OsdInMap) -> None:
-        self.osds = {OSD_UUID: known["ours"]} if "ours" in known else {}
+    def __init__(self, ours: prepare_cleanup.OsdInMap) -> None:
+        self.osds = {OSD_UUID: ours}
         self.purged: list[int] = []
 
     def osds_by_uuid(self) -> dict[str, prepare_cleanup.OsdInMap]:
@@ -56,7 +56,8 @@ class Host:
     """A host with a file as its disk, and the record of an interrupted preparation of it."""
 
     def __init__(self, root: Path) -> None:
-        self.disk, self.osds = root / "disk", root / "osd"
+        self.disk = root / "disk"
+        self.osds = root / "osd"
         self.osds.mkdir()
         self.disk.touch()
         os.truncate(self.disk, SIZE)
@@ -107,13 +108,13 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
     return Host(tmp_path)
 
 
-NEW = prepare_cleanup.OsdInMap(4, new=True)
+NEW_OSD = prepare_cleanup.OsdInMap(4, new=True)
 
 
 def test_an_interrupted_mkfs_is_cleaned_up(host: Host) -> None:
     host.write(UNFINISHED_LABEL, UNFINISHED_LABEL)
     folder = host.folder(4)
-    osds = Osds(ours=NEW)
+    osds = Osds(ours=NEW_OSD)
     assert "was cut off" in prepare_recovery.recover_attempt(host.record, osds)
     assert osds.purged == [4]
     assert host.labels() == (False, False)
@@ -124,7 +125,7 @@ def test_an_interrupted_mkfs_is_cleaned_up(host: Host) -> None:
 def test_a_complete_osd_is_kept(host: Host) -> None:
     host.write(FINISHED_LABEL, FINISHED_LABEL)
     folder = host.folder(4, OSD_UUID)
-    osds = Osds(ours=NEW)
+    osds = Osds(ours=NEW_OSD)
     assert prepare_recovery.recover_attempt(host.record, osds) == "osd.4 is complete"
     assert osds.purged == []
     assert host.labels() == (True, True)
@@ -133,7 +134,7 @@ def test_a_complete_osd_is_kept(host: Host) -> None:
 
 
 @pytest.mark.parametrize(
-    ("head", "copy", "left"),
+    ("head", "copy", "remaining_labels"),
     [
         (UNFINISHED_LABEL[:200].ljust(4096, b"\0"), b"", (False, False)),  # damaged
         (bytes(4096), UNFINISHED_LABEL, (False, False)),  # only a copy is left
@@ -141,11 +142,11 @@ def test_a_complete_osd_is_kept(host: Host) -> None:
     ],
 )
 def test_only_labels_with_our_uuid_are_removed(
-    host: Host, head: bytes, copy: bytes, left: tuple[bool, bool]
+    host: Host, head: bytes, copy: bytes, remaining_labels: tuple[bool, bool]
 ) -> None:
     host.write(head, copy)
-    prepare_recovery.recover_attempt(host.record, Osds(ours=NEW))
-    assert host.labels() == left
+    prepare_recovery.recover_attempt(host.record, Osds(ours=NEW_OSD))
+    assert host.labels() == remaining_labels
 
 
 @pytest.mark.parametrize(
@@ -154,7 +155,7 @@ def test_only_labels_with_our_uuid_are_removed(
 def test_other_data_is_left_alone(host: Host, head: bytes) -> None:
     host.write(head)
     before = host.disk.stat().st_mtime_ns
-    osds = Osds(ours=NEW)
+    osds = Osds(ours=NEW_OSD)
     prepare_recovery.recover_attempt(host.record, osds)
     assert osds.purged == [4]
     assert host.disk.stat().st_mtime_ns == before
@@ -163,14 +164,17 @@ def test_other_data_is_left_alone(host: Host, head: bytes) -> None:
 def test_another_size_is_another_disk(host: Host) -> None:
     host.write(UNFINISHED_LABEL)
     os.truncate(host.disk, SIZE * 2)
-    osds = Osds(ours=NEW)
+    osds = Osds(ours=NEW_OSD)
     assert prepare_recovery.recover_attempt(host.record, osds) == "its device is not here"
     assert (osds.purged, host.labels(), host.is_forgotten) == ([], (True, False), False)
 
 
 def test_the_record_of_a_missing_disk_is_kept(host: Host) -> None:
     host.disk.unlink()
-    assert prepare_recovery.recover_attempt(host.record, Osds(ours=NEW)) == "its device is not here"
+    assert (
+        prepare_recovery.recover_attempt(host.record, Osds(ours=NEW_OSD))
+        == "its device is not here"
+    )
     assert not host.is_forgotten
 
 
@@ -178,16 +182,17 @@ def test_an_interruption_at_any_step_is_repaired(
     host: Host, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     host.write(UNFINISHED_LABEL, UNFINISHED_LABEL)
-    osds = Osds(ours=NEW)
-    real, writes = os.pwrite, []
+    osds = Osds(ours=NEW_OSD)
+    real = os.pwrite
+    writes: list[int] = []
 
-    def cut(descriptor: int, data: bytes, position: int) -> int:
+    def interrupted_pwrite(descriptor: int, data: bytes, position: int) -> int:
         writes.append(position)
         if len(writes) == 2:
             raise KeyboardInterrupt
         return real(descriptor, data, position)
 
-    monkeypatch.setattr(os, "pwrite", cut)
+    monkeypatch.setattr(os, "pwrite", interrupted_pwrite)
     with pytest.raises(KeyboardInterrupt):
         prepare_recovery.recover_attempt(host.record, osds)
     assert writes == [GIB, 0]  # the first label is the proof for the copies, so it is removed last
@@ -214,7 +219,7 @@ def test_an_unreadable_device_is_reported_and_left_alone(
         raise OSError(5, "Input/output error")
 
     monkeypatch.setattr(prepare_recovery, "_read_label_state", fail)
-    (message,) = prepare_recovery.recover(FSID, Osds(ours=NEW), [host.record])
+    (message,) = prepare_recovery.recover(FSID, Osds(ours=NEW_OSD), [host.record])
     assert message == f"{host.disk}: [Errno 5] Input/output error"
     assert not host.is_forgotten
 
@@ -226,14 +231,16 @@ def _recover_with(host: Host, monkeypatch: pytest.MonkeyPatch, refuse: object) -
         patch.setattr(
             os,
             "open",
-            lambda path, flags, *rest: (refuse if flags & os.O_EXCL else real)(path, flags, *rest),
+            lambda path, flags, *arguments: (refuse if flags & os.O_EXCL else real)(
+                path, flags, *arguments
+            ),
         )
-        return prepare_recovery.recover(FSID, Osds(ours=NEW), [host.record])
+        return prepare_recovery.recover(FSID, Osds(ours=NEW_OSD), [host.record])
 
 
 def test_attempts_for_other_clusters_are_left_alone(host: Host) -> None:
     host.write(UNFINISHED_LABEL)
-    assert prepare_recovery.recover(OTHER_UUID, Osds(ours=NEW), [host.record]) == []
+    assert prepare_recovery.recover(OTHER_UUID, Osds(ours=NEW_OSD), [host.record]) == []
     assert not host.is_forgotten
 
 
@@ -249,14 +256,20 @@ def test_programs_that_still_run_are_waited_for(
     monkeypatch.setattr(prepare_recovery, "_BUSY_SECONDS", 0.0)
     monkeypatch.setattr(prepare_recovery, "_PAUSE", 0.01)
     with pytest.raises(HostError, match=r"still runs: ceph-osd \(77\)"):
-        prepare_recovery.recover_attempt(host.record, Osds(ours=NEW))
+        prepare_recovery.recover_attempt(host.record, Osds(ours=NEW_OSD))
 
 
 def test_other_folders_are_left_alone(host: Host) -> None:
-    mine, other, plain = host.folder(4, OSD_UUID), host.folder(5, OTHER_UUID), host.osds / "ceph-6"
-    plain.mkdir()
+    our_folder = host.folder(4, OSD_UUID)
+    other_folder = host.folder(5, OTHER_UUID)
+    empty_folder = host.osds / "ceph-6"
+    empty_folder.mkdir()
     prepare_recovery.clear_folders([OSD_UUID], [OSD_UUID], str(host.disk))
-    assert (mine.exists(), other.exists(), plain.exists()) == (False, True, True)
+    assert (our_folder.exists(), other_folder.exists(), empty_folder.exists()) == (
+        False,
+        True,
+        True,
+    )
 
 
 def test_a_tmpfs_is_unmounted_before_the_folder_is_removed(

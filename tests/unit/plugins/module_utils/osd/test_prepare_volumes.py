@@ -1,6 +1,6 @@
 """Test what is removed after an interrupted OSD preparation on LVM, and what must stay.
 
-A verdict's `purge` has the OSD ids to remove from Ceph, and `dead` the uuids whose folders may be
+A verdict's `ids_to_purge` are removed from Ceph, and the folders of its `discarded_uuids` may be
 deleted.
 """
 
@@ -33,7 +33,7 @@ PVS = """{"report": [{"pv": [{"pv_name":"/dev/sdb", "vg_name":"ceph-a"},
   {"pv_name":"/dev/sdc", "vg_name":""}]}]}"""
 
 
-def test_lists() -> None:
+def test_the_reports_of_lvs_and_pvs_are_parsed() -> None:
     assert prepare_volumes.parse(LVS) == {
         "ceph-a/osd-block-1": ["ceph.osd_fsid=x", "ceph.osd_id=0"],
         "debian/root": [],
@@ -50,7 +50,7 @@ REMOVE_GROUP = [["vgremove", "--yes", "ceph-a"], ["pvremove", "--yes", "/dev/sdb
 
 
 @pytest.mark.parametrize(
-    ("made", "groups", "kept", "existing", "expected"),
+    ("created_volumes", "created_groups", "kept_osds", "existing", "expected"),
     [
         # interrupted after vgcreate
         ([], ["ceph-a"], [], ROOT, REMOVE_GROUP),
@@ -80,15 +80,19 @@ REMOVE_GROUP = [["vgremove", "--yes", "ceph-a"], ["pvremove", "--yes", "/dev/sdb
         ([BLOCK], ["ceph-b"], [], ROOT, []),
     ],
 )
-def test_leftovers(
-    made: list[str],
-    groups: list[str],
-    kept: list[str],
+def test_only_the_leftovers_of_the_attempt_are_removed(
+    created_volumes: list[str],
+    created_groups: list[str],
+    kept_osds: list[str],
     existing: dict[str, list[str]],
     expected: list[list[str]],
 ) -> None:
-    """The attempt created the volumes `made` and the `groups`. `kept` has the OSDs that stay."""
-    assert prepare_volumes.cleanup_commands(made, groups, kept, existing, DISKS) == expected
+    assert (
+        prepare_volumes.cleanup_commands(
+            created_volumes, created_groups, kept_osds, existing, DISKS
+        )
+        == expected
+    )
 
 
 @pytest.mark.parametrize(("mode", "options"), [("batch", ["--destroy"]), ("volume", [])])
@@ -97,23 +101,23 @@ def test_unfinished_osds_are_zapped_by_their_uuid(
 ) -> None:
     osd = lvm_list.LvmOsd(id=4, uuid=UUID, fsid="f", path="/does/not/exist")
     other = lvm_list.LvmOsd(id=4, uuid=OTHER_UUID, fsid="g", path="/does/not/exist")
-    ran: list[list[str]] = []
+    commands: list[list[str]] = []
 
     def run(argv: list[str], _seconds: float) -> str:
-        ran.append(argv)
+        commands.append(argv)
         return {"lvs": LVS, "pvs": PVS}.get(argv[0], "")
 
     monkeypatch.setattr(program, "run", run)
     monkeypatch.setattr(prepare_planner, "list_lvm_osds", lambda: [osd, other])
     monkeypatch.setattr(prepare_records.PrepareRecord, "uuids", lambda _record: (UUID,))
     record = prepare_records.PrepareRecord("x", "/dev/sdb", "/dev/sdb", 1, "f", mode)
-    known = {
+    osds_in_map = {
         UUID: prepare_cleanup.OsdInMap(4, new=True),
         OTHER_UUID: prepare_cleanup.OsdInMap(9, new=True),
     }
-    verdict = prepare_volumes.destroy_unfinished(record, known)
+    verdict = prepare_volumes.destroy_unfinished(record, osds_in_map)
     assert (verdict.ids_to_purge, verdict.discarded_uuids) == ((4,), (UUID,))
-    changes = [argv for argv in ran if argv[0] not in {"lvs", "pvs"}]
+    changes = [argv for argv in commands if argv[0] not in {"lvs", "pvs"}]
     assert changes == [["ceph-volume", "lvm", "zap", "--osd-fsid", UUID, *options]]
 
 
@@ -148,10 +152,10 @@ def test_a_complete_osd_that_ceph_does_not_know_is_kept(
     path = tmp_path / "volume"
     path.write_bytes(encode_label({"ready": "ready"}))
     osd = lvm_list.LvmOsd(id=4, uuid=UUID, fsid="f", path=str(path))
-    ran: list[list[str]] = []
+    commands: list[list[str]] = []
 
     def run(argv: list[str], _seconds: float) -> str:
-        ran.append(argv)
+        commands.append(argv)
         return {"lvs": LVS.replace("=x,", f"={UUID},"), "pvs": PVS}.get(argv[0], "")
 
     monkeypatch.setattr(program, "run", run)
@@ -165,7 +169,7 @@ def test_a_complete_osd_that_ceph_does_not_know_is_kept(
         prepare_records.PrepareRecord("x", "/dev/sdb", "/dev/sdb", 1, "f", "batch"), {}
     )
     assert (verdict.ids_to_purge, verdict.discarded_uuids) == ((), ())
-    assert {argv[0] for argv in ran} == {"lvs", "pvs"}
+    assert {argv[0] for argv in commands} == {"lvs", "pvs"}
 
 
 def test_only_the_disks_of_a_named_group_that_is_gone_are_made_blank(

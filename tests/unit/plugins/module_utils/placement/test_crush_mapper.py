@@ -28,7 +28,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement.c
 )
 
 CHECKSUMS = Path(__file__).with_name("crushtool_checksums.json")
-SEEDS, PGS = range(60), range(48)
+SEEDS = range(60)
+PGS = range(48)
 TYPES = {"osd": 0, "host": 1, "rack": 3, "root": 11}
 ALGORITHMS = ("straw2", "straw2", "straw", "list", "tree", "uniform")
 RULES = (
@@ -44,17 +45,19 @@ RULES = (
 
 def random_tree(rng, algorithms):
     """Return the buckets of a root with racks and hosts, and the number of OSDs."""
-    buckets, osds = [], []
+    buckets = []
+    osds = []
 
     def add_bucket(level, algorithm, items):
         number = -1 - len(buckets)
         name = "default" if level == "root" else f"{level}{-number}"
-        about = {"id": number, "name": name, "type_name": level, "type_id": TYPES[level]}
-        buckets.append(about | {"alg": algorithm, "items": items})
+        bucket = {"id": number, "name": name, "type_name": level, "type_id": TYPES[level]}
+        buckets.append(bucket | {"alg": algorithm, "items": items})
         return {"id": number, "weight": sum(item["weight"] for item in items)}
 
     def add_host():
-        algorithm, is_mixed = rng.choice(algorithms), rng.random() < 0.5
+        algorithm = rng.choice(algorithms)
+        is_mixed = rng.random() < 0.5
         weights = [0, ONE, ONE, 238_419, 5] if is_mixed and algorithm != "uniform" else [3 * ONE]
         count = rng.randint(1, 6)
         items = [{"id": len(osds) + n, "weight": rng.choice(weights)} for n in range(count)]
@@ -62,9 +65,13 @@ def random_tree(rng, algorithms):
         return add_bucket("host", algorithm, items)
 
     def add_above(level, items):
-        return add_bucket(level, rng.choice([a for a in algorithms if a != "uniform"]), items)
+        allowed = [algorithm for algorithm in algorithms if algorithm != "uniform"]
+        return add_bucket(level, rng.choice(allowed), items)
 
-    racks = [add_above("rack", [add_host() for _ in range(rng.randint(1, 4))]) for _ in range(3)]
+    racks = []
+    for _ in range(3):
+        hosts = [add_host() for _ in range(rng.randint(1, 4))]
+        racks.append(add_above("rack", hosts))
     add_above("root", racks)
     return buckets, len(osds)
 
@@ -73,8 +80,8 @@ def random_tunables(rng):
     """Return CRUSH tunables. A quarter of them have the local retries of the oldest profile."""
     is_oldest = rng.random() < 0.25
     return {
-        "choose_local_tries": 2 * is_oldest,
-        "choose_local_fallback_tries": 5 * is_oldest,
+        "choose_local_tries": 2 if is_oldest else 0,
+        "choose_local_fallback_tries": 5 if is_oldest else 0,
         "choose_total_tries": rng.choice([2, 19, 50]),
         "chooseleaf_descend_once": rng.randint(0, 1),
         "chooseleaf_vary_r": rng.randint(0, 3),
@@ -87,19 +94,22 @@ def random_tunables(rng):
 def random_weight_set(rng, buckets):
     """Return a random `choose_args` entry: alternative weights for the items of each bucket."""
     positions = range(rng.randint(1, 3))
-    return [
-        {
-            "bucket_id": bucket["id"],
-            "weight_set": [[rng.randint(0, 16) / 4 for _ in bucket["items"]] for _ in positions],
-        }
-        for bucket in buckets
-        if bucket["items"]
-    ]
+
+    def random_weights(bucket):
+        return [rng.randint(0, 16) / 4 for _ in bucket["items"]]
+
+    entries = []
+    for bucket in buckets:
+        if bucket["items"]:
+            weight_set = [random_weights(bucket) for _ in positions]
+            entries.append({"bucket_id": bucket["id"], "weight_set": weight_set})
+    return entries
 
 
 def random_case(seed):
     """Return a CRUSH dump, a pool and reweights. Even seeds have only straw2, and classes."""
-    rng, is_modern = random.Random(seed), seed % 2 == 0  # noqa: S311 - no secret
+    rng = random.Random(seed)  # noqa: S311 - no secret
+    is_modern = seed % 2 == 0
     buckets, osds = random_tree(rng, ["straw2"] if is_modern else ALGORITHMS)
     dump = {
         "devices": [{"id": osd, "name": f"osd.{osd}"} for osd in range(osds)],
@@ -146,8 +156,8 @@ CASES = [
 ]
 
 
-def checksum(places):
-    return zlib.crc32(json.dumps(places).encode())
+def checksum(osds_by_pg):
+    return zlib.crc32(json.dumps(osds_by_pg).encode())
 
 
 @pytest.fixture(scope="module")
@@ -173,8 +183,8 @@ def test_python_places_pgs_as_crushtool_does(stored_checksums, seed, edit):
     dump, pool, reweights = random_case(seed)
     # Half of the reweights are today's, so that the others remap only the PGs of their OSDs.
     crush = dumped_crush.DumpedCrush(dump, dict([*reweights.items()][::2]))
-    places = apply_edit(crush, edit).map_pgs(pool, PGS, reweights)
-    assert checksum(places) == stored_checksums[f"{seed} {edit}"]
+    osds_by_pg = apply_edit(crush, edit).map_pgs(pool, PGS, reweights)
+    assert checksum(osds_by_pg) == stored_checksums[f"{seed} {edit}"]
 
 
 def test_the_logarithms_are_those_of_cephs_tables():
@@ -184,12 +194,13 @@ def test_the_logarithms_are_those_of_cephs_tables():
 
 def test_a_pool_uses_its_own_weight_set():
     dump, pool, _ = random_case(4)
-    own = dump | {"choose_args": {"-1": [], str(pool["pool"]): dump["choose_args"]["-1"]}}
-    shared, by_own, without = (
-        dumped_crush.DumpedCrush(crush).map_pgs(pool, PGS, {})
-        for crush in (dump, own, dump | {"choose_args": {}})
-    )
-    assert shared == by_own != without
+    with_pool_set = dump | {"choose_args": {"-1": [], str(pool["pool"]): dump["choose_args"]["-1"]}}
+
+    def placement(crush_dump):
+        return dumped_crush.DumpedCrush(crush_dump).map_pgs(pool, PGS, {})
+
+    assert placement(dump) == placement(with_pool_set)
+    assert placement(with_pool_set) != placement(dump | {"choose_args": {}})
 
 
 def test_an_msr_rule_needs_crushtool(monkeypatch):

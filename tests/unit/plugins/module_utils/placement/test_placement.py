@@ -1,4 +1,4 @@
-"""The sums around CRUSH, whose answers are given here.
+"""Test the forecasts, simulated losses and throttled moves that build on CRUSH.
 
 A fake replaces CRUSH, so that the tests cover only what is computed from its placements.
 
@@ -43,30 +43,43 @@ class FirstThatAreIn(CrushMap):
 
 
 def make_cluster(used=(40, 40, 40, 0), down=(), state="active+clean"):
-    """Ten PGs of 4 bytes are on the first three of four OSDs. osd.3 has a rack of its own."""
+    """Return maps with ten PGs of 4 bytes on osd.0 to osd.2. osd.3 has a rack of its own."""
     crush = FirstThatAreIn(b"")
-    racks = ((-1, (0, 1, 2)), (-2, (3,)))
+    buckets = []
+    for rack_id, osd_ids in ((-1, (0, 1, 2)), (-2, (3,))):
+        items = [{"id": osd, "weight": ONE} for osd in osd_ids]
+        name = f"r{-rack_id}"
+        buckets.append(
+            {"id": rack_id, "name": name, "type_name": "rack", "type_id": 3, "items": items}
+        )
     crush.dump = {
         "devices": [{"id": osd, "name": f"osd.{osd}"} for osd in range(4)],
         "types": [{"type_id": 3, "name": "rack"}],
-        "buckets": [
-            {"id": rack, "name": f"r{-rack}", "type_name": "rack", "type_id": 3}
-            | {"items": [{"id": osd, "weight": ONE} for osd in osds]}
-            for rack, osds in racks
-        ],
+        "buckets": buckets,
     }
     osds = [
         {"osd": osd, "up": osd not in down, "in": 1, "weight": 1, "state": []} for osd in range(4)
     ]
     dump = {"osds": osds, "full_ratio": 0.95, "backfillfull_ratio": 0.9}
-    empty = ("pg_upmap", "pg_upmap_items", "flags_set", "crush_node_flags", "device_class_flags")
+    empty_fields = (
+        "pg_upmap",
+        "pg_upmap_items",
+        "flags_set",
+        "crush_node_flags",
+        "device_class_flags",
+    )
     entry = {"pool": 1, "pool_name": "data", "size": 3, "min_size": 2}
     up = [osd for osd in range(3) if osd not in down]
     pgs = [maps.Pg(100, 4, state, up, up)] * 10
     pool = maps.Pool(entry | {"pg_num": 10, "pg_placement_num": 10}, 0, pgs)
     sizes = dict.fromkeys(range(4), 100)
     return maps.Maps(
-        dump | {field: {} for field in empty}, crush, [], {1: pool}, sizes, dict(enumerate(used))
+        dump | {field: {} for field in empty_fields},
+        crush,
+        [],
+        {1: pool},
+        sizes,
+        dict(enumerate(used)),
     )
 
 
@@ -95,7 +108,7 @@ def test_a_dead_osd_has_lost_its_places_already():
 
 
 @pytest.mark.parametrize(
-    ("lost", "down", "inactive", "gone", "held_by"),
+    ("lost", "down", "inactive_pgs", "lost_bytes", "held_by"),
     [
         (["osd.0"], (), 0, 0, ""),
         (["osd.0"], [1], 10, 0, ""),
@@ -104,10 +117,10 @@ def test_a_dead_osd_has_lost_its_places_already():
         (["r1"], (), 10, 40, "mon_osd_down_out_subtree_limit)"),
     ],
 )
-def test_a_loss_counts_the_copies_of_today(lost, down, inactive, gone, held_by):
-    """`lost` fails while `down` is already down. `inactive` counts PGs, `gone` lost bytes."""
+def test_a_loss_counts_the_copies_of_today(lost, down, inactive_pgs, lost_bytes, held_by):
+    """`lost` fails while `down` is already down."""
     (loss,) = losses.Losses(make_cluster(down=down), losses.OPTIONS).together(lost)["losses"]
-    assert (sum(loss["inactive_pgs"].values()), loss["lost_bytes"]) == (inactive, gone)
+    assert (sum(loss["inactive_pgs"].values()), loss["lost_bytes"]) == (inactive_pgs, lost_bytes)
     assert loss["healing"]["held_by"].partition("(")[2] == held_by
 
 
@@ -120,7 +133,7 @@ def test_a_pg_that_has_not_reported_is_neither_safe_nor_stopped():
 
 
 @pytest.mark.parametrize(
-    ("found", "share", "sent"),
+    ("cluster_maps", "share", "started_pgs"),
     [
         (make_cluster(), 0.11, 3),
         (make_cluster(), 0.001, 1),
@@ -130,12 +143,9 @@ def test_a_pg_that_has_not_reported_is_neither_safe_nor_stopped():
         (make_cluster(down=[0]), 0, 10),
     ],
 )
-def test_the_share_limits_all_pgs_but_those_that_gain_a_copy(found, share, sent):
-    """`found` has the cluster's maps, and `sent` is the number of PGs that start to move."""
-    assert (
-        len(Pacing(SimulatedMaps(found), SimulatedMaps(found, [DRAIN]), {}, {}).next_remaps(share))
-        == sent
-    )
+def test_the_share_limits_all_pgs_but_those_that_gain_a_copy(cluster_maps, share, started_pgs):
+    pacing = Pacing(SimulatedMaps(cluster_maps), SimulatedMaps(cluster_maps, [DRAIN]), {}, {})
+    assert len(pacing.next_remaps(share)) == started_pgs
 
 
 @pytest.mark.parametrize(
@@ -166,10 +176,8 @@ def test_a_weight_set_of_one_pool_leaves_only_the_healing_unknown():
     cluster_maps.crush.dump["choose_args"] = {"1": []}
     cluster_maps.crush.map_pgs = super(FirstThatAreIn, cluster_maps.crush).map_pgs
     (loss,) = losses.Losses(cluster_maps, losses.OPTIONS).together(["osd.0"])["losses"]
-    assert (loss["inactive_pgs"], "weight set" in loss["healing"]["unknown"]) == (
-        {"data": 10},
-        True,
-    )
+    assert loss["inactive_pgs"] == {"data": 10}
+    assert "weight set" in loss["healing"]["unknown"]
 
 
 def test_a_pg_that_peers_and_waits_counts_once():
@@ -193,10 +201,10 @@ def test_a_hybrid_rule_keeps_an_upmap_to_the_host_of_its_ssd():
         for bucket, items in tree.items()
     }
     choose = {"op": "chooseleaf_firstn", "num": 1, "type": "host"}
-    takes = ({"op": "take", "item": root} for root in (-1, -3))
-    crush.rules = {
-        0: {"steps": [step for take in takes for step in (take, choose, {"op": "emit"})]}
-    }
+    steps = []
+    for root in (-1, -3):
+        steps += [{"op": "take", "item": root}, choose, {"op": "emit"}]
+    crush.rules = {0: {"steps": steps}}
     validator = upmaps.Validator(crush, {"crush_rule": 0, "size": 3}, ())
     assert validator.apply_upmaps([0, 2], None, [(2, 1)]) == [0, 1]
     assert validator.apply_upmaps([0, 1, 2], None, [(1, 3)]) == [0, 1, 2]

@@ -1,3 +1,5 @@
+"""Test that S3 requests get the same signature (AWS Signature Version 4) as with botocore."""
+
 from datetime import UTC, datetime
 
 import pytest
@@ -15,13 +17,17 @@ KEYS = signing.Keys("ACCESS", "very/secret")
 )
 def test_the_signature_is_that_of_amazons_library(path, query, body):
     request = signing.Request("PUT", path, query, {"host": "gateway:80"}, body)
-    theirs = AWSRequest("PUT", f"http://gateway:80{request.target}", dict(request.headers), body)
-    S3SigV4Auth(Credentials(KEYS.access, KEYS.secret), "s3", "us-east-1").add_auth(theirs)
-    now = datetime.strptime(theirs.headers["X-Amz-Date"], "%Y%m%dT%H%M%SZ").replace(tzinfo=UTC)
+    boto_request = AWSRequest(
+        "PUT", f"http://gateway:80{request.target}", dict(request.headers), body
+    )
+    S3SigV4Auth(Credentials(KEYS.access, KEYS.secret), "s3", "us-east-1").add_auth(boto_request)
+    now = datetime.strptime(boto_request.headers["X-Amz-Date"], "%Y%m%dT%H%M%SZ").replace(
+        tzinfo=UTC
+    )
 
-    ours = signing.signed_headers(request, KEYS, now)
+    our_headers = signing.signed_headers(request, KEYS, now)
 
-    assert ours["authorization"] == theirs.headers["Authorization"]
+    assert our_headers["authorization"] == boto_request.headers["Authorization"]
 
 
 def test_keys_are_not_printed():

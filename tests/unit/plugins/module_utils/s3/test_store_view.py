@@ -1,4 +1,4 @@
-"""Test the look at RADOS objects that Ceph 20.2.4 has written. Their keys are replaced.
+"""Test how an object store is read from RADOS objects of Ceph 20.2.4, whose keys are replaced.
 
 The object store is named "laws". `RECORDS` has config-key entries for the resources that we
 created, by KIND/STORE/NAME. The view looks these up in RADOS, and reports a missing one as None. A
@@ -19,17 +19,22 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import m
 
 ACCOUNT = "RGW00000000000000042"
 RECORDS = {"CephObjectStoreAccount/laws/sales": f"5e/{ACCOUNT}/root-sales-3"}
-MONS = {"osd dump": {"pools": [{"pool_name": ".rgw.root"}]}, "status": {"health": {"checks": {}}}}
+MON_ANSWERS = {
+    "osd dump": {"pools": [{"pool_name": ".rgw.root"}]},
+    "status": {"health": {"checks": {}}},
+}
 
 
 class Pool:
     """A fake librados I/O context that reads from the recorded objects."""
 
-    def __init__(self, places, name):
-        self._places, self._name, self._objects = places, name, {}
+    def __init__(self, objects_by_namespace, name):
+        self._by_namespace = objects_by_namespace
+        self._name = name
+        self._objects = {}
 
     def set_namespace(self, namespace):
-        self._objects = self._places.get(f"{self._name}:{namespace}", {})
+        self._objects = self._by_namespace.get(f"{self._name}:{namespace}", {})
 
     def list_objects(self):
         return [SimpleNamespace(key=name) for name in self._objects]
@@ -39,8 +44,8 @@ class Pool:
             raise OSError(errno.ENOENT, name)
         return {key: base64.b64decode(text) for key, text in self._objects[name].items()}
 
-    def read(self, name, most):
-        return self.get_xattrs(name)["data"][:most]
+    def read(self, name, length):
+        return self.get_xattrs(name)["data"][:length]
 
 
 @pytest.fixture
@@ -58,7 +63,9 @@ def read_store_view(recorded_objects, records=(), claimed=(), *, thorough=False,
     config_keys = {
         f"ceph-orchestrator/made/{key}": text for key, text in (RECORDS | dict(records)).items()
     }
-    return store_view.query(client, MONS, config_keys, claimed, thorough=thorough)[section]["laws"]
+    return store_view.query(client, MON_ANSWERS, config_keys, claimed, thorough=thorough)[section][
+        "laws"
+    ]
 
 
 def test_an_account_and_its_user_are_read_without_keys(recorded_objects):
@@ -76,12 +83,12 @@ def test_an_account_and_its_user_are_read_without_keys(recorded_objects):
 
 
 def test_a_listing_that_timed_out_is_not_empty(recorded_objects, monkeypatch):
-    def cut(_pool):
+    def timed_out_listing(_pool):
         later = time.monotonic() + 5
         monkeypatch.setattr(time, "monotonic", lambda: later)
         return []
 
-    monkeypatch.setattr(Pool, "list_objects", cut)
+    monkeypatch.setattr(Pool, "list_objects", timed_out_listing)
     with pytest.raises(TimeoutError, match=r"the pool \.rgw\.root could not be listed"):
         read_store_view(recorded_objects)
 
@@ -113,7 +120,8 @@ def test_an_unknown_encoding_is_not_a_missing_thing(recorded_objects, data):
         data
     )
     store = read_store_view(recorded_objects)
-    assert (store["accounts"], store["error"].startswith(ACCOUNT)) == ({}, True)
+    assert store["accounts"] == {}
+    assert store["error"].startswith(ACCOUNT)
     assert any(store["users"].values())
 
 
@@ -122,10 +130,8 @@ def test_buckets_and_topics_are_read(recorded_objects):
     store = read_store_view(
         recorded_objects, {"CephBucketTopic/laws/default/first": "5e-3"}, claimed
     )
-    bucket, (notification,) = (
-        store["buckets"]["claimed"],
-        store["buckets"]["watched"]["notifications"],
-    )
+    bucket = store["buckets"]["claimed"]
+    (notification,) = store["buckets"]["watched"]["notifications"]
     assert (bucket["max_size"], bool(bucket["lifecycle"])) == (1_000_000_512, True)
     assert json.loads(bucket["policy"])["Statement"][0]["Resource"] == "arn:aws:s3:::claimed/locked"
     assert (notification["topic"], notification["events"]) == ("first", ["s3:ObjectCreated:*"])
@@ -133,19 +139,19 @@ def test_buckets_and_topics_are_read(recorded_objects):
     assert "http:" not in json.dumps(store)
 
 
-def with_encoding_header(body, version=1, needed=1):
+def with_encoding_header(body, version=1, oldest_compatible=1):
     """Put Ceph's encoding header before `body`: version, oldest compatible version, length."""
-    return struct.pack("<BBI", version, needed, len(body)) + body
+    return struct.pack("<BBI", version, oldest_compatible, len(body)) + body
 
 
 @pytest.mark.parametrize(("days", "years", "expected"), [(30, 0, "30d"), (0, 2, "2y")])
 def test_object_lock_is_read(recorded_objects, days, years, expected):
     """The recorded bucket gets the flags, and RGWObjectLock at the place of its sync policy."""
-    (stored,) = (
+    (stored,) = [
         base64.b64decode(parts["data"])
         for name, parts in recorded_objects["laws.rgw.meta:root"].items()
         if name.startswith(".bucket.meta.claimed:")
-    )
+    ]
     plain = metadata.bucket(stored)
     assert (plain["placement"], plain["storage_class"]) == ("default-placement", "STANDARD")
     assert not {"versioning", "object_lock"} & set(plain)
@@ -172,6 +178,6 @@ def test_the_places_of_a_zone_are_read(recorded_objects):
 
 def test_only_the_records_of_other_claims_are_left_out():
     names = ("ObjectBucketClaim/a/one", "ObjectBucketClaim/a/two", "CephObjectStoreUser/s/alice")
-    made = {f"ceph-orchestrator/made/{name}": name for name in names}
-    assert store_view.filter_bucket_claims(made, None) == made
-    assert list(store_view.filter_bucket_claims(made, ["a/two"]).values()) == list(names[1:])
+    records = {f"ceph-orchestrator/made/{name}": name for name in names}
+    assert store_view.filter_bucket_claims(records, None) == records
+    assert list(store_view.filter_bucket_claims(records, ["a/two"]).values()) == list(names[1:])

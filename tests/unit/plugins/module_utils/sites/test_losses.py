@@ -25,7 +25,7 @@ def bucket_list_entry(name, instance="", flags=0):
 
 
 @pytest.mark.parametrize(
-    ("theirs", "missing"),
+    ("peer_versions", "missing"),
     [
         ([TOWER], []),
         ([Version("gate", "null", "aa", "12:00"), Version("wall", "null", "aa", "12:00")], [TOWER]),
@@ -34,20 +34,20 @@ def bucket_list_entry(name, instance="", flags=0):
         ([Version("tower", "v2", "aa", "13:00")], [TOWER]),
     ],
 )
-def test_a_copy_has_the_same_version_with_the_same_or_newer_content(theirs, missing):
-    assert list(copies.unreplicated_versions([TOWER], [[], theirs])) == missing
+def test_a_copy_has_the_same_version_with_the_same_or_newer_content(peer_versions, missing):
+    assert list(copies.unreplicated_versions([TOWER], [[], peer_versions])) == missing
 
 
 def test_pages_lose_no_version(monkeypatch):
-    def query(_admin, *words):
-        options = dict(word.split("=") for word in words[2:])
+    def query(_admin, *arguments):
+        options = dict(argument.split("=") for argument in arguments[2:])
         later = [item for item in index if item["name"] > options.get("--marker", "")]
         return later[: int(options["--max-entries"])]
 
     index = [
         bucket_list_entry("__a"),
         bucket_list_entry("_multipart_x.1"),
-        *(bucket_list_entry("b", id_) for id_ in "12345"),
+        *(bucket_list_entry("b", version_id) for version_id in "12345"),
     ]
     index += [bucket_list_entry("c", "1", flags=7), bucket_list_entry("d")]
     monkeypatch.setattr(copies, "_PAGE", 2)
@@ -59,7 +59,7 @@ def test_pages_lose_no_version(monkeypatch):
 
 
 @pytest.mark.parametrize(
-    ("served", "status", "words"),
+    ("answering_zone", "status", "message_pattern"),
     [
         ("paris", 404, r"\[photos \(only here: 'gate' and 1 more\)\]"),
         ("paris", 500, r"\[photos \(not compared: failed\)\]"),
@@ -67,12 +67,14 @@ def test_pages_lose_no_version(monkeypatch):
         ("", 0, r"\[photos\] .* zone paris does not answer at http://p:80"),
     ],
 )
-def test_what_is_missing_or_unknown_keeps_the_pools(monkeypatch, served, status, words):
-    """`served` is the zone that answers at the peer's URL, `status` its reply for the bucket."""
+def test_what_is_missing_or_unknown_keeps_the_pools(
+    monkeypatch, answering_zone, status, message_pattern
+):
+    """`status` is the reply for the bucket from the zone that answers at the peer's URL."""
 
     def answer(_client, _method, path, _query):
-        if served and path == "admin/config":
-            return json.dumps({"id": served, "name": served})
+        if answering_zone and path == "admin/config":
+            return json.dumps({"id": answering_zone, "name": answering_zone})
         raise S3Error("failed", status)
 
     paris = {"id": "paris", "name": "paris", "endpoints": ["http://p"]}
@@ -81,7 +83,7 @@ def test_what_is_missing_or_unknown_keeps_the_pools(monkeypatch, served, status,
         "period": {"period_map": {"zonegroups": [{"name": "europe", "zones": [paris]}]}},
         "bucket": [bucket_list_entry("gate"), bucket_list_entry("wall")],
     }
-    monkeypatch.setattr(Admin, "query", lambda _admin, noun, *_words: local[noun])
+    monkeypatch.setattr(Admin, "query", lambda _admin, noun, *_arguments: local[noun])
     monkeypatch.setattr(Client, "bucket", answer)
-    with pytest.raises(losses.HostError, match=words):
+    with pytest.raises(losses.HostError, match=message_pattern):
         losses.refuse_if_only_copy(BERLIN, ["photos"])

@@ -162,15 +162,15 @@ class Client:
 
     def __init__(self, answers: dict[str, Any]) -> None:
         self.answers = answers
-        self.asked: list[str] = []
+        self.sent: list[str] = []
 
-    def command(self, prefix: str, key: str = "", **asked: Any) -> Any:
+    def command(self, prefix: str, key: str = "", **arguments: Any) -> Any:
         if prefix == "osd df":
             return {"nodes": [{"id": 0, "kb": 1024**3, "crush_weight": 0.5}]}
-        if "ids" in asked:
-            return {"safe_to_destroy": [int(osd_id) for osd_id in asked["ids"]]}
+        if "ids" in arguments:
+            return {"safe_to_destroy": [int(osd_id) for osd_id in arguments["ids"]]}
         prefix = f"{prefix} {key}".strip() if prefix == "config-key get" else prefix
-        self.asked.append(prefix)
+        self.sent.append(prefix)
         if isinstance(self.answers[prefix], Exception):
             raise self.answers[prefix]
         return self.answers[prefix]
@@ -263,7 +263,8 @@ def test_osds_have_their_host_and_device_class() -> None:
 
 def test_osds_that_are_not_needed_are_listed() -> None:
     assert sections_and_errors()[0]["safe_to_destroy"] == [1]
-    client, errors = Client(ANSWERS), []
+    client = Client(ANSWERS)
+    errors: list[str] = []
     results = cluster_view.run_queries(client, errors, 5.0)  # type: ignore[arg-type]
     assert (results[cluster_view.SAFE_TO_DESTROY], errors) == ([1], [])
 
@@ -271,13 +272,15 @@ def test_osds_that_are_not_needed_are_listed() -> None:
 def test_osds_that_have_grown_are_listed() -> None:
     grown = [{"id": 0, "weight": 0.5, "size": 1.0}]
     assert sections_and_errors()[0]["grown_osds"] == grown
-    client, errors = Client(ANSWERS), []
+    client = Client(ANSWERS)
+    errors: list[str] = []
     results = cluster_view.run_queries(client, errors, 5.0, grown=True)  # type: ignore[arg-type]
     assert (results[cluster_view.GROWN_OSDS], errors) == (grown, [])
 
 
 def test_the_mgr_is_asked_only_if_needed() -> None:
-    client, errors = Client(ANSWERS), []
+    client = Client(ANSWERS)
+    errors: list[str] = []
     assert cluster_view.GROWN_OSDS not in cluster_view.run_queries(client, errors, 5.0)  # type: ignore[arg-type]
 
 
@@ -337,9 +340,10 @@ def test_pools_have_what_a_manifest_can_ask_for() -> None:
 
 
 def test_a_rule_has_its_root_disks_and_failure_domain() -> None:
-    rules = {
-        rule.pop("name"): tuple(rule.values()) for rule in sections_and_errors()[0]["crush_rules"]
-    }
+    rules = {}
+    for rule in sections_and_errors()[0]["crush_rules"]:
+        name = rule.pop("name")
+        rules[name] = tuple(rule.values())
     assert rules["replicated_rule"] == ("default", "", "host")
     steps = ["choose indep 0 type rack", "chooseleaf indep 0 type host", "emit"]
     assert rules["archive"] == ("default", "hdd", "rack", ["take default class hdd", *steps])
@@ -386,7 +390,7 @@ def test_standbys_are_objects_or_names(standbys: Any, expected: list[str]) -> No
 
 
 @pytest.mark.parametrize(
-    ("command", "answer", "lost"),
+    ("command", "answer", "lost_sections"),
     [
         ("status", "not JSON", {"status", "mutes"}),
         ("df", {}, {"df"}),
@@ -408,16 +412,17 @@ def test_standbys_are_objects_or_names(standbys: Any, expected: list[str]) -> No
     ],
 )
 def test_an_unreadable_answer_costs_only_its_own_section(
-    command: str, answer: Any, lost: set[str]
+    command: str, answer: Any, lost_sections: set[str]
 ) -> None:
     sections, errors = sections_and_errors(**{command.replace(" ", "_"): answer})
-    assert set(cluster_view._SECTIONS) - set(sections) == lost
-    assert len(errors) == len(lost)
+    assert set(cluster_view._SECTIONS) - set(sections) == lost_sections
+    assert len(errors) == len(lost_sections)
 
 
 def test_a_refused_command_does_not_stop_the_others() -> None:
     answers = {**ANSWERS, "df": ceph_client.CephError(errno.EINVAL, "df: no")}
-    client, errors = Client(answers), []
+    client = Client(answers)
+    errors: list[str] = []
     results = cluster_view.run_queries(client, errors, 5.0, grown=True)
     assert set(results) == {*ANSWERS, cluster_view.DOWN_SINCE} - {"df", "version"}
     assert errors == ["df: no"]
@@ -426,10 +431,11 @@ def test_a_refused_command_does_not_stop_the_others() -> None:
 def test_a_timeout_ends_the_questions() -> None:
     """Each query after the timeout is skipped, and adds an error of its own."""
     answers = {**ANSWERS, "df": ceph_client.CephError(errno.ETIMEDOUT, "df: no answer")}
-    client, errors = Client(answers), []
+    client = Client(answers)
+    errors: list[str] = []
     results = cluster_view.run_queries(client, errors, 5.0)
     assert set(results) == {"status", "versions"}
-    assert client.asked == ["status", "versions", "df"]
+    assert client.sent == ["status", "versions", "df"]
     assert errors[0] == "df: no answer"
     assert errors[1] == "osd dump: not asked, the cluster is too slow"
     assert len(errors) == 23

@@ -1,6 +1,6 @@
 """Test the facts of a Kubernetes cluster if Ceph does not answer or librados is missing.
 
-`NOBODY` means that no OSD waits for a restart. `server.questions` logs the requests to the fake API
+`server.questions` logs the requests to the fake API
 server.
 """
 
@@ -27,15 +27,15 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views impor
 
 from tests.fakes import api_server
 
-NOBODY = cluster_view.ExtraQueries((), 1)
+NO_EXTRA_QUERIES = cluster_view.ExtraQueries(osds=(), max_osds=1)
 
 
-def failing_client(number, message):
+def failing_client(error_number, message):
     """Return a Ceph client class that raises this errno and message when it is created."""
 
     class Client:
         def __init__(self, **_settings):
-            raise ceph_client.CephError(number, message)
+            raise ceph_client.CephError(error_number, message)
 
     return Client
 
@@ -43,7 +43,10 @@ def failing_client(number, message):
 def test_without_an_answer_the_view_is_empty(monkeypatch):
     monkeypatch.setattr(ceph_client, "CephClient", failing_client(errno.ETIMEDOUT, "timed out"))
 
-    assert kubernetes_view.query_ceph("client.admin", 1.0, NOBODY) == kubernetes_view.CephAnswer()
+    assert (
+        kubernetes_view.query_ceph("client.admin", 1.0, NO_EXTRA_QUERIES)
+        == kubernetes_view.CephAnswer()
+    )
 
 
 def test_the_error_without_librados_names_the_package(monkeypatch):
@@ -51,25 +54,25 @@ def test_the_error_without_librados_names_the_package(monkeypatch):
     monkeypatch.setattr(ceph_client, "CephClient", failing_client(errno.ENOPKG, text))
 
     with pytest.raises(kubernetes_api.KubernetesError, match="install the package python3-rados"):
-        kubernetes_view.query_ceph("client.admin", 1.0, NOBODY)
+        kubernetes_view.query_ceph("client.admin", 1.0, NO_EXTRA_QUERIES)
 
 
-def make_snapshot(**given):
+def make_snapshot(**fields):
     """Return a snapshot of a cluster with one mon on node-1, with the given fields."""
-    raw = {"metadata": {"name": "c", "namespace": "rook-ceph", **given.pop("metadata", {})}}
+    raw = {"metadata": {"name": "c", "namespace": "rook-ceph", **fields.pop("metadata", {})}}
     mon = kubernetes_identity.Mon(name="a", address="10.0.0.1", node="node-1")
     return kubernetes_daemons.Snapshot(
         cluster=kubernetes_cluster.parse(raw),
         identity=kubernetes_identity.Identity(),
         mons=kubernetes_identity.MonMap(mons={"a": mon}),
-        **given,
+        **fields,
     )
 
 
 def test_services_of_the_namespace_are_reported_with_the_first_node():
     first = kubernetes_view.service_facts(make_snapshot(), "node-1", first=True)
-    once = ["csi", "budgets", "monitors", "pruner"]
-    assert [service["name"] for service in first] == ["crash", "exporter", *once]
+    namespace_services = ["csi", "budgets", "monitors", "pruner"]
+    assert [service["name"] for service in first] == ["crash", "exporter", *namespace_services]
     other = kubernetes_view.service_facts(make_snapshot(), "node-2", first=False)
     assert [service["name"] for service in other] == ["crash", "exporter"]
 
@@ -111,10 +114,10 @@ def test_secrets_of_other_programs_are_not_read(monkeypatch):
         "rook-ceph-admin-keyring",
         "rook-csi-rbd-node",
     }
-    (listed,) = (
+    (listed,) = [
         request
         for request in server.questions
         if (request.verb, request.kind) == ("list", "Secret")
-    )
+    ]
     assert listed.given["field_selector"] == "type=kubernetes.io/rook"
     assert "sh.helm.release.v1.x" not in {request.name for request in server.questions}

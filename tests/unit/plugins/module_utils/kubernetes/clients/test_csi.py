@@ -47,7 +47,7 @@ def test_drivers_get_the_mons_of_the_namespace():
 
 
 @pytest.mark.parametrize(
-    ("connections", "given", "wanted"),
+    ("connections", "mount_options", "expected"),
     [
         ({}, "", {}),
         ({"requireMsgr2": True}, "", {"kernelMountOptions": "ms_mode=prefer-crc"}),
@@ -56,9 +56,9 @@ def test_drivers_get_the_mons_of_the_namespace():
         ({"encryption": {"enabled": True}}, "noatime", {"kernelMountOptions": "noatime"}),
     ],
 )
-def test_a_kernel_gets_the_protocol_that_the_mons_have(connections, given, wanted):
-    csi = {"cephfs": {"kernelMountOptions": given}}
-    assert csi_config_entry(network={"connections": connections}, csi=csi)["cephFS"] == wanted
+def test_a_kernel_gets_the_protocol_that_the_mons_have(connections, mount_options, expected):
+    csi = {"cephfs": {"kernelMountOptions": mount_options}}
+    assert csi_config_entry(network={"connections": connections}, csi=csi)["cephFS"] == expected
 
 
 def test_mount_options_and_read_affinity_come_from_the_manifest():
@@ -69,10 +69,10 @@ def test_mount_options_and_read_affinity_come_from_the_manifest():
     cluster_entry = csi_config_entry(csi=csi)
     assert cluster_entry["cephFS"] == {"fuseMountOptions": "debug"}
     assert cluster_entry["readAffinity"] == {"enabled": True, "crushLocationLabels": ["rack"]}
-    usual = csi_config_entry(csi={"readAffinity": {"enabled": True}})["readAffinity"][
+    default_labels = csi_config_entry(csi={"readAffinity": {"enabled": True}})["readAffinity"][
         "crushLocationLabels"
     ]
-    assert usual[0] == "kubernetes.io/hostname"
+    assert default_labels[0] == "kubernetes.io/hostname"
     assert "readAffinity" not in csi_config_entry(
         csi={"readAffinity": {"crushLocationLabels": ["rack"]}}
     )
@@ -90,7 +90,7 @@ def test_users_have_rooks_names_and_secrets():
 
 
 @pytest.mark.parametrize(
-    ("held", "kept"),
+    ("secret_data", "has_user"),
     [
         ({"userID": "csi-rbd-node", "userKey": "K"}, True),
         ({"userID": "csi-rbd-node.2", "userKey": "L"}, True),
@@ -99,59 +99,67 @@ def test_users_have_rooks_names_and_secrets():
         ({}, False),
     ],
 )
-def test_a_newer_user_of_rook_stays_in_its_secret(held, kept):
-    """`held` is the Secret's data. Rook rotates a key by making a numbered user, such as `.2`."""
-    assert kubernetes_csi.secret_has_user(held, "client.csi-rbd-node", "K") is kept
+def test_a_newer_user_of_rook_stays_in_its_secret(secret_data, has_user):
+    """Rook rotates a key by making a numbered user, such as `.2`."""
+    assert kubernetes_csi.secret_has_user(secret_data, "client.csi-rbd-node", "K") is has_user
 
 
-def reported_state(live, secrets=kubernetes_csi.SECRETS, **spec):
-    """Return the facts for the existing ConfigMap `live` and the names of the existing Secrets.
+def reported_state(existing_map, secrets=kubernetes_csi.SECRETS, **spec):
+    """Return the facts for the existing ConfigMap and the names of the existing Secrets.
 
     `record` is the configuration hash, `drifted` lists the differences, and `keyring` says whether
     all Secrets exist.
     """
-    return kubernetes_csi.report_state(parse_cluster(**spec), MONS, live, secrets)
+    return kubernetes_csi.report_state(parse_cluster(**spec), MONS, existing_map, secrets)
 
 
 def test_the_state_of_the_objects_is_reported():
-    live = kubernetes_drift.with_last_applied(
+    existing_map = kubernetes_drift.with_last_applied(
         kubernetes_csi.config_map(parse_cluster(), MONS, "r1")
     )
-    state = reported_state(live)
+    state = reported_state(existing_map)
     assert (state["record"], state["drifted"], state["keyring"]) == ("r1", [], True)
     assert (state["active"], state["enabled"]) == ("active", True)
-    assert reported_state(live, kubernetes_csi.SECRETS[1:])["keyring"] is False
+    assert reported_state(existing_map, kubernetes_csi.SECRETS[1:])["keyring"] is False
     gone = reported_state(None)
     assert (gone["record"], gone["active"], gone["enabled"]) == ("", "", False)
 
 
 def test_other_mons_are_a_difference():
-    live = kubernetes_drift.with_last_applied(
+    existing_map = kubernetes_drift.with_last_applied(
         kubernetes_csi.config_map(parse_cluster(), MONS[:1], "r1")
     )
-    assert reported_state(live)["drifted"] == [
+    assert reported_state(existing_map)["drifted"] == [
         "ConfigMap rook-ceph-csi-config differs: .data.csi-cluster-config-json"
     ]
-    rooks = kubernetes_csi.config_map(parse_cluster(), MONS[:1])
-    assert reported_state(rooks)["drifted"] == []
+    rook_map = kubernetes_csi.config_map(parse_cluster(), MONS[:1])
+    assert reported_state(rook_map)["drifted"] == []
 
 
 def test_entries_that_rook_made_for_parts_of_pools_stay_and_get_the_new_mons():
-    part = {"clusterID": "80fc4f4b", "namespace": "rook-ceph", "rbd": {"radosNamespace": "a"}}
+    namespace_entry = {
+        "clusterID": "80fc4f4b",
+        "namespace": "rook-ceph",
+        "rbd": {"radosNamespace": "a"},
+    }
     other = {"clusterID": "west", "namespace": "west", "monitors": ["192.0.2.9:6789"]}
-    entries = [{"clusterID": "rook-ceph", "monitors": []}, {**part, "monitors": ["old"]}, other]
-    live = {"metadata": {}, "data": {kubernetes_csi.KEY: json.dumps(entries)}}
+    entries = [
+        {"clusterID": "rook-ceph", "monitors": []},
+        {**namespace_entry, "monitors": ["old"]},
+        other,
+    ]
+    existing_map = {"metadata": {}, "data": {kubernetes_csi.KEY: json.dumps(entries)}}
 
-    built = kubernetes_csi.config_map(parse_cluster(), MONS, "r1", live)
-    own, *others = json.loads(built["data"][kubernetes_csi.KEY])
-    assert (own["clusterID"], own["monitors"]) == ("rook-ceph", MONS)
-    assert others == [{**part, "monitors": MONS}, other]
+    built = kubernetes_csi.config_map(parse_cluster(), MONS, "r1", existing_map)
+    our_entry, *others = json.loads(built["data"][kubernetes_csi.KEY])
+    assert (our_entry["clusterID"], our_entry["monitors"]) == ("rook-ceph", MONS)
+    assert others == [{**namespace_entry, "monitors": MONS}, other]
     assert reported_state(kubernetes_drift.with_last_applied(built))["drifted"] == []
 
 
 @pytest.mark.parametrize("text", ["", "no JSON", "{}", "[1]"])
 def test_a_broken_list_is_written_anew(text):
-    live = {"metadata": {}, "data": {kubernetes_csi.KEY: text}}
-    assert kubernetes_csi.config_map(parse_cluster(), MONS, "", live) == kubernetes_csi.config_map(
-        parse_cluster(), MONS
-    )
+    existing_map = {"metadata": {}, "data": {kubernetes_csi.KEY: text}}
+    assert kubernetes_csi.config_map(
+        parse_cluster(), MONS, "", existing_map
+    ) == kubernetes_csi.config_map(parse_cluster(), MONS)

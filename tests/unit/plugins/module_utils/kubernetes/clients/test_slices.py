@@ -31,9 +31,9 @@ def mons_at(*addresses, out=()):
     return kubernetes_identity.MonMap(mons=by_name, out=out)
 
 
-def endpoint_slices(found, **spec):
-    """Return the EndpointSlices for the mon map `found`."""
-    return kubernetes_slices.slices(parse_cluster(**spec), found, VERSION)
+def endpoint_slices(mon_map, **spec):
+    """Return the EndpointSlices for this mon map."""
+    return kubernetes_slices.slices(parse_cluster(**spec), mon_map, VERSION)
 
 
 def test_ipv4_and_ipv6_have_their_own_slices():
@@ -65,10 +65,13 @@ def test_mons_without_the_old_protocol_have_one_port():
 
 def test_other_mons_and_a_missing_slice_are_reported():
     (old,) = endpoint_slices(mons_at("10.0.0.1"))
-    live = {old["metadata"]["name"]: kubernetes_drift.with_last_applied(old)}
-    assert kubernetes_slices.drift_messages(parse_cluster(), mons_at("10.0.0.1"), live) == []
+    existing_slices = {old["metadata"]["name"]: kubernetes_drift.with_last_applied(old)}
+    assert (
+        kubernetes_slices.drift_messages(parse_cluster(), mons_at("10.0.0.1"), existing_slices)
+        == []
+    )
     assert kubernetes_slices.drift_messages(
-        parse_cluster(), mons_at("10.0.0.1", "fd00::2", "10.0.0.9"), live
+        parse_cluster(), mons_at("10.0.0.1", "fd00::2", "10.0.0.9"), existing_slices
     ) == [
         "EndpointSlice rook-ceph-active-mons-ipv4 differs: endpoints",
         "EndpointSlice rook-ceph-active-mons-ipv6: missing",

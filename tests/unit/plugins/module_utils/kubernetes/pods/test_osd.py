@@ -33,12 +33,12 @@ from tests.waiting import eventually
 
 def test_our_program_guards_the_growth_and_restarts_no_osd_of_an_earlier_release():
     """Our script takes the place of ceph-bluestore-tool in expand-bluefs, without a new pod."""
-    earlier, built = osd(), osd({"/x/ceph-osd-grow": "import os\n"})
+    earlier_deployment, built = osd(), osd({"/x/ceph-osd-grow": "import os\n"})
 
-    assert pod(earlier)["initContainers"][1]["command"] == ["ceph-bluestore-tool"]
+    assert pod(earlier_deployment)["initContainers"][1]["command"] == ["ceph-bluestore-tool"]
     assert pod(built)["initContainers"][1]["command"] == ["python3", "-c", ANY]
-    assert not renewal.needs_new_pod(drift.with_last_applied(earlier), built)
-    assert renewal.pod_hash(earlier) == renewal.pod_hash(built)
+    assert not renewal.needs_new_pod(drift.with_last_applied(earlier_deployment), built)
+    assert renewal.pod_hash(earlier_deployment) == renewal.pod_hash(built)
 
 
 def test_an_osds_deployment_is_like_rooks():
@@ -49,25 +49,24 @@ def test_an_osds_deployment_is_like_rooks():
         "ceph-osd-id": "3",
         "rook_cluster": "rook-ceph",
     }
-    steps = pod(built)["initContainers"]
-    assert [container["name"] for container in steps] == [
+    init_containers = pod(built)["initContainers"]
+    assert [container["name"] for container in init_containers] == [
         "activate",
         "expand-bluefs",
         "chown-container-data-dir",
     ]
-    assert steps[0]["command"] == ["python3", "-c", "print()"]
-    assert steps[0]["args"] == ["--id=3"]
+    assert init_containers[0]["command"] == ["python3", "-c", "print()"]
+    assert init_containers[0]["args"] == ["--id=3"]
     labels = built["metadata"]["labels"]
     assert labels["topology-location-rack"] == "r1"
     assert labels["device-class"] == "ssd"
     assert labels["osd"] == "3"
     data = next(volume for volume in pod(built)["volumes"] if volume["name"] == "activate-osd")
-    with_admin_keyring = [
-        step["name"]
-        for step in (*pod(built)["initContainers"], *pod(built)["containers"])
-        if "/etc/ceph/admin-keyring-store/"
-        in [mount["mountPath"] for mount in step["volumeMounts"]]
-    ]
+    with_admin_keyring = []
+    for container in (*init_containers, *pod(built)["containers"]):
+        mount_paths = [mount["mountPath"] for mount in container["volumeMounts"]]
+        if "/etc/ceph/admin-keyring-store/" in mount_paths:
+            with_admin_keyring.append(container["name"])
     assert with_admin_keyring == ["activate"]
     assert data["hostPath"]["path"] == f"/var/lib/rook/rook-ceph/{FSID}_u-3"
     environment = {
@@ -105,9 +104,8 @@ def test_rook_can_activate_an_osd_on_volumes():
         "archive",
         "hdd",
     )
-    (status,) = json.loads(
-        kubernetes_osd.status_map(cluster(), "node-1", [description])["data"]["status"]
-    )["osds"]
+    status_map = kubernetes_osd.status_map(cluster(), "node-1", [description])
+    (status,) = json.loads(status_map["data"]["status"])["osds"]
     assert (status["lv-mode"], status["encrypted"], status["wal-path"]) == (
         "lvm",
         True,
@@ -177,8 +175,8 @@ def test_resources_of_a_node_replace_those_of_a_device_class():
 )
 def test_a_node_may_be_named_in_short_or_in_full(storage, expected):
     nodes = [
-        {**node, "resources": {"limits": {"memory": f"{8 + place}Gi"}}}
-        for place, node in enumerate(storage["nodes"])
+        {**node, "resources": {"limits": {"memory": f"{8 + index}Gi"}}}
+        for index, node in enumerate(storage["nodes"])
     ]
     resources = pod(osd(storage={**storage, "nodes": nodes}))["containers"][0]["resources"]
     assert (resources.get("limits") or {}).get("memory") == expected
@@ -202,20 +200,21 @@ def test_an_osd_that_flaps_may_pause():
 @pytest.mark.parametrize(("program", "code", "seconds"), [("exit 0", 0, 1.0), ("exit 3", 3, 0.0)])
 def test_the_pause_follows_only_an_end_without_an_error(tmp_path, program, code, seconds):
     script = pod(osd(**FLAPPING))["containers"][0]["command"][2]
-    process, took = flapped(tmp_path, script, program)
-    assert (process.wait(timeout=20), took() >= seconds) == (code, True)
+    process, elapsed_seconds = start_osd_script(tmp_path, script, program)
+    assert process.wait(timeout=20) == code
+    assert elapsed_seconds() >= seconds
 
 
 def test_a_pod_can_be_stopped_during_the_pause(tmp_path):
     script = pod(osd(**FLAPPING))["containers"][0]["command"][2]
-    process, took = flapped(tmp_path, script, "echo up >up; exec sleep 30")
+    process, elapsed_seconds = start_osd_script(tmp_path, script, "echo up >up; exec sleep 30")
     eventually((tmp_path / "up").exists)
     process.terminate()
     process.wait(timeout=20)
-    assert took() < 20
+    assert elapsed_seconds() < 20
 
 
-def flapped(folder, script, program):
+def start_osd_script(folder, script, program):
     """Run the pod's script with `program` as a fake ceph-osd, and with a pause of one second.
 
     Return the process, and a function that gives the seconds since its start.
@@ -230,8 +229,10 @@ def flapped(folder, script, program):
 
 def test_only_osds_get_the_variables_of_rooks_configmap():
     wanted = [{"configMapRef": {"name": "rook-ceph-osd-env-override", "optional": True}}]
-    steps = [*pod(osd())["initContainers"], *pod(osd())["containers"]]
-    assert [container["name"] for container in steps if container.get("envFrom") == wanted] == [
+    containers = [*pod(osd())["initContainers"], *pod(osd())["containers"]]
+    assert [
+        container["name"] for container in containers if container.get("envFrom") == wanted
+    ] == [
         "activate",
         "osd",
     ]
@@ -239,12 +240,18 @@ def test_only_osds_get_the_variables_of_rooks_configmap():
 
 
 def test_osds_of_a_node_may_have_their_own_conf():
-    own = kubernetes_pod.conf_map_name("node-1", {"rook-config-override-node-1"})
-    daemon = {"type": "osd", "id": "3", "osd_uuid": "u-3", "before_start": [], "conf_map": own}
+    node_conf_map = kubernetes_pod.conf_map_name("node-1", {"rook-config-override-node-1"})
+    daemon = {
+        "type": "osd",
+        "id": "3",
+        "osd_uuid": "u-3",
+        "before_start": [],
+        "conf_map": node_conf_map,
+    }
     built = kubernetes_osd.deployment(cluster(), daemon, FSID, "node-1", {})
     assert kubernetes_pod.mounted_conf_map_name(pod(built)) == "rook-config-override-node-1"
     assert kubernetes_pod.mounted_conf_map_name(pod(osd())) == "rook-config-override"
-    assert kubernetes_pod.conf_map_name("node-2", {own}) == "rook-config-override"
+    assert kubernetes_pod.conf_map_name("node-2", {node_conf_map}) == "rook-config-override"
     plain = {"volumes": [{"name": "rook-config-override", "configMap": {"name": "other"}}]}
     assert kubernetes_pod.mounted_conf_map_name(plain) == "other"
     assert kubernetes_pod.mounted_conf_map_name({}) == ""

@@ -31,9 +31,9 @@ def desired_cron_job(version="batch/v1", **spec):
     return kubernetes_pruner.cron_job(parse_cluster(**spec), version, "r")
 
 
-def cron_pod_spec(made):
+def cron_pod_spec(cron_job):
     """Return the pod spec of a CronJob."""
-    return made["spec"]["jobTemplate"]["spec"]["template"]["spec"]
+    return cron_job["spec"]["jobTemplate"]["spec"]["template"]["spec"]
 
 
 def test_it_is_like_rooks():
@@ -51,10 +51,8 @@ def test_it_is_like_rooks():
     assert container["image"] == "ceph:20"
     assert container["command"] == ["ceph", "-n", "client.crash", "crash", "prune"]
     assert container["args"] == ["30"]
-    assert {"name": "CEPH_ARGS", "value": WAY} in container["env"]
-
-
-WAY = "-m $(ROOK_CEPH_MON_HOST) -k /etc/ceph/keyring-store/keyring"
+    ceph_args = "-m $(ROOK_CEPH_MON_HOST) -k /etc/ceph/keyring-store/keyring"
+    assert {"name": "CEPH_ARGS", "value": ceph_args} in container["env"]
 
 
 def test_it_has_its_own_key_and_mounts_nothing_of_the_node():
@@ -80,20 +78,16 @@ def test_it_has_the_daemons_tolerations_and_network():
     assert "hostNetwork" not in cron_pod_spec(desired_cron_job())
 
 
-def reported_state(live, **spec):
-    """Return the state that is reported for the CronJob `live`, which is None if missing."""
-    return kubernetes_pruner.report_state(parse_cluster(**spec), live)
+def reported_state(live_cron_job, **spec):
+    """Return the state that is reported for the live CronJob, which is None if missing."""
+    return kubernetes_pruner.report_state(parse_cluster(**spec), live_cron_job)
 
 
 def test_a_matching_cronjob_has_no_drift():
     state = reported_state(kubernetes_drift.with_last_applied(desired_cron_job()))
     assert (state["record"], state["active"], state["drifted"]) == ("r", "active", [])
-    assert (
-        reported_state(kubernetes_drift.with_last_applied(desired_cron_job("batch/v1beta1")))[
-            "drifted"
-        ]
-        == []
-    )
+    beta_cron_job = kubernetes_drift.with_last_applied(desired_cron_job("batch/v1beta1"))
+    assert reported_state(beta_cron_job)["drifted"] == []
     assert reported_state(None)["record"] == ""
 
 
@@ -109,6 +103,6 @@ def test_a_changed_manifest_is_reported(spec):
 
 def test_a_cronjob_that_is_left_alone_has_no_drift():
     """The label do-not-reconcile turns off the comparison with the manifest."""
-    live = kubernetes_drift.with_last_applied(desired_cron_job())
-    live["metadata"]["labels"]["ceph.rook.io/do-not-reconcile"] = "true"
-    assert reported_state(live, crashCollector={"daysToRetain": 7})["drifted"] == []
+    live_cron_job = kubernetes_drift.with_last_applied(desired_cron_job())
+    live_cron_job["metadata"]["labels"]["ceph.rook.io/do-not-reconcile"] = "true"
+    assert reported_state(live_cron_job, crashCollector={"daysToRetain": 7})["drifted"] == []

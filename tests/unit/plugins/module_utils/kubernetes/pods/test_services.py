@@ -108,17 +108,22 @@ def test_the_exporters_deployment_is_like_rooks():
 
 
 def test_the_manifest_sets_the_exporters_options():
-    asked = {"port": 9999, "perfCountersPrioLimit": 0, "statsPeriodSeconds": 9, "hostNetwork": True}
+    exporter = {
+        "port": 9999,
+        "perfCountersPrioLimit": 0,
+        "statsPeriodSeconds": 9,
+        "hostNetwork": True,
+    }
     deployment = desired_deployment(
-        "exporter", monitoring={"exporter": asked}, network={"ipFamily": "IPv6"}
+        "exporter", monitoring={"exporter": exporter}, network={"ipFamily": "IPv6"}
     )
     assert pod(deployment)["hostNetwork"] is True
     assert pod(deployment)["containers"][0]["args"][2:] == [
         *("--port", "9999", "--prio-limit", "0", "--stats-period", "9", "--addrs", "::")
     ]
-    assert "hostNetwork" not in pod(desired_deployment("crash", monitoring={"exporter": asked}))
-    own = desired_deployment("exporter", annotations={"exporter": {"a": "b"}})
-    assert own["spec"]["template"]["metadata"]["annotations"] == {"a": "b"}
+    assert "hostNetwork" not in pod(desired_deployment("crash", monitoring={"exporter": exporter}))
+    annotated = desired_deployment("exporter", annotations={"exporter": {"a": "b"}})
+    assert annotated["spec"]["template"]["metadata"]["annotations"] == {"a": "b"}
 
 
 @pytest.mark.parametrize(("name", "key"), [("crash", "crashcollector"), ("exporter", "exporter")])
@@ -224,9 +229,9 @@ def test_a_changed_manifest_and_an_edit_are_reported():
     )
     assert changed["exporter"]["drifted"] == []
     label_removed = service_reports(applied_objects(labels={"all": {"a": "1"}}))
-    note = "metadata.annotations.orchestrator.ceph.io/last-applied"
+    last_applied_path = "metadata.annotations.orchestrator.ceph.io/last-applied"
     assert label_removed["crash"]["drifted"] == [
-        f"Deployment rook-ceph-crashcollector-node-1 differs: {note}"
+        f"Deployment rook-ceph-crashcollector-node-1 differs: {last_applied_path}"
     ]
     objects = applied_objects()
     del objects["Service", "rook-ceph-exporter"]

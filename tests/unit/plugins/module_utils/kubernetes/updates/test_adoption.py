@@ -1,8 +1,8 @@
 """Adoption marks Rook's Deployments as managed by us, and their pods keep running.
 
 In a daemon's report, `record` is the hash of the applied settings (here "r1"). It ends in ".stale"
-if the daemon needs a new pod. `drifted` lists edits by hand. `NODE` is a toleration that only
-Rook's pod has, and `APPLIED` is our last-applied annotation.
+if the daemon needs a new pod. `drifted` lists edits by hand. `APPLIED` is our last-applied
+annotation.
 """
 
 import copy
@@ -29,7 +29,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.
 )
 
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
-NODE = {"key": "storage", "operator": "Exists"}
+ROOK_TOLERATION = {"key": "storage", "operator": "Exists"}
 
 
 def cluster_manifest(**spec):
@@ -57,7 +57,7 @@ def rook_deployment(**spec):
     live["metadata"]["labels"]["rook-version"] = "v1.20.1"
     live["metadata"] |= {"uid": "u-9", "resourceVersion": "7", "managedFields": [{}]}
     pod = live["spec"]["template"]["spec"]
-    pod["tolerations"] = [*pod.get("tolerations", []), NODE]
+    pod["tolerations"] = [*pod.get("tolerations", []), ROOK_TOLERATION]
     pod["initContainers"][1]["command"] = ["ceph-mon"]
     pod["initContainers"][1]["args"].append("--mkfs")
     live["status"] = {"replicas": 1}
@@ -79,8 +79,8 @@ def test_pods_that_match_the_manifest_are_not_changed():
     assert adopted["metadata"]["resourceVersion"] == "7"
     assert "status" not in adopted
     annotations = adopted["metadata"]["annotations"]
-    ours = our_deployment()["metadata"]["annotations"]
-    assert {name: annotations[name] for name in ours} == ours
+    our_annotations = our_deployment()["metadata"]["annotations"]
+    assert {name: annotations[name] for name in our_annotations} == our_annotations
     assert annotations["banzaicloud.com/last-applied"] == "UEsDBA=="
     assert not kubernetes_adoption.is_unmanaged(adopted)
 
@@ -109,7 +109,7 @@ def hash_and_drift(live, **spec):
 
 
 @pytest.mark.parametrize(
-    ("spec", "named"),
+    ("spec", "differences"),
     [
         ({"cephVersion": {"image": "quay.io/ceph/ceph:v20.2.5"}}, ["image"]),
         ({"network": {"provider": "host"}}, ["hostNetwork"]),
@@ -122,9 +122,9 @@ def hash_and_drift(live, **spec):
         ),
     ],
 )
-def test_a_difference_to_the_manifest_makes_new_pods_in_the_next_run(spec, named):
+def test_a_difference_to_the_manifest_makes_new_pods_in_the_next_run(spec, differences):
     desired = our_deployment(**spec)
-    assert kubernetes_adoption.differences(rook_deployment(), desired, "mon") == named
+    assert kubernetes_adoption.differences(rook_deployment(), desired, "mon") == differences
     adopted = kubernetes_adoption.build_adopted_deployment(rook_deployment(), desired, "mon")
     assert adopted["spec"] == rook_deployment()["spec"]
     assert hash_and_drift(adopted, **spec)["record"] == f"r1.{kubernetes_daemons.STALE}"

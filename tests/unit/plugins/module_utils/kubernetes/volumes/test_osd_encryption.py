@@ -60,21 +60,22 @@ def cron_job():
     return key_rotation.cron_job(deployments.parsed_cluster(), order, CLAIM, "batch/v1", "text")
 
 
-def with_token(pod):
+def containers_with_token(pod):
     """Return the names of the containers that mount the ServiceAccount's token."""
-    return [
-        container["name"]
-        for container in (*pod.get("initContainers", ()), *pod["containers"])
-        if any(mount["mountPath"] == str(stores.ACCOUNT) for mount in container["volumeMounts"])
-    ]
+    names = []
+    for container in (*pod.get("initContainers", ()), *pod["containers"]):
+        mount_paths = [mount["mountPath"] for mount in container["volumeMounts"]]
+        if str(stores.ACCOUNT) in mount_paths:
+            names.append(container["name"])
+    return names
 
 
 def test_only_the_containers_that_fetch_the_key_get_a_token():
     rotation = cron_job()["spec"]["jobTemplate"]["spec"]["template"]["spec"]
 
-    assert with_token(osd_pod()) == ["encryption-open"]
-    assert with_token(job_pod()) == ["provision"]
-    assert with_token(rotation) == ["encryption-rotate"]
+    assert containers_with_token(osd_pod()) == ["encryption-open"]
+    assert containers_with_token(job_pod()) == ["provision"]
+    assert containers_with_token(rotation) == ["encryption-rotate"]
 
 
 def test_the_volumes_are_open_before_bluestore_looks_at_their_size():
@@ -83,7 +84,8 @@ def test_the_volumes_are_open_before_bluestore_looks_at_their_size():
 
 
 def test_the_containers_and_the_program_use_the_same_names():
-    pod, folder = osd_pod(), Path("/var/lib/ceph/osd/ceph-3")
+    pod = osd_pod()
+    folder = Path("/var/lib/ceph/osd/ceph-3")
     volumes = [program.Volume(role, claim, folder) for role, claim in VOLUMES.items()]
 
     assert pod["initContainers"][0]["args"][1::2] == [volume.encrypted for volume in volumes]
@@ -93,30 +95,30 @@ def test_the_containers_and_the_program_use_the_same_names():
 
 def test_kubernetes_puts_no_variable_into_the_program_or_a_users_text():
     """The kubelet expands `$(NAME)`. So a user's text is escaped, and the program has none."""
-    (store,) = (
+    (store,) = [
         argument
         for argument in job_pod()["containers"][0]["args"]
         if argument.startswith("--key-store=")
-    )
+    ]
 
     assert json.loads(store.partition("=")[2])["details"] == {"VAULT_BACKEND_PATH": "$$(POD_NAME)"}
     assert not any(mark in encryption_program.program() for mark in ("$(", "$$"))
 
 
 @pytest.mark.parametrize(
-    ("ends", "failed"),
+    ("job_conditions", "failed"),
     [([], ""), (["Failed", "Complete"], ""), (["Complete", "Failed", "Suspended"], "job-1")],
 )
-def test_the_last_job_that_has_ended_says_whether_the_rotation_fails(ends, failed):
+def test_the_last_job_that_has_ended_says_whether_the_rotation_fails(job_conditions, failed):
     live = cron_job()
     live["metadata"]["uid"] = "cron"
     owned = {**live["metadata"], "ownerReferences": [{"uid": "cron"}]}
     jobs = [
         {
             "metadata": {**owned, "name": f"job-{day}", "creationTimestamp": f"0{day}"},
-            "status": {"conditions": [{"type": end, "status": "True"}]},
+            "status": {"conditions": [{"type": condition, "status": "True"}]},
         }
-        for day, end in enumerate(ends)
+        for day, condition in enumerate(job_conditions)
     ]
     assert key_rotation.report(live, jobs)["failed_job"] == failed
     live["metadata"]["uid"] = "created again"
