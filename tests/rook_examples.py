@@ -42,9 +42,9 @@ def completed_for_lab(cluster: dict[str, Any], own_example: Path) -> dict[str, A
     These fields are the options that a cluster on one small machine needs. The image is always the
     example's, because the lab's nodes have no other.
     """
-    own = yaml.safe_load(own_example.read_text())["spec"]
-    theirs = {name: value for name, value in cluster["spec"].items() if name != "cephVersion"}
-    return {**cluster, "spec": own | theirs}
+    our_spec = yaml.safe_load(own_example.read_text())["spec"]
+    cluster_spec = {name: value for name, value in cluster["spec"].items() if name != "cephVersion"}
+    return {**cluster, "spec": our_spec | cluster_spec}
 
 
 def on_claims(*, portable: bool) -> dict[str, Any]:
@@ -77,7 +77,8 @@ def _stretched_cluster() -> dict[str, Any]:
 
 def stretch_manifests(own_example: Path) -> list[dict[str, Any]]:
     """Return a stretch cluster for a lab, the mgr's pool, and the pool `images`."""
-    cluster, images = _stretched_cluster(), guides.manifests_in_page("stretch.md")[1]
+    cluster = _stretched_cluster()
+    images = guides.manifests_in_page("stretch.md")[1]
     cluster["spec"]["storage"]["devices"] = [DISK]  # `useAllDevices` takes no loop device
     copies = {"size": 4, "replicasPerFailureDomain": 2, "subFailureDomain": "host"}
     mgr_pool = {

@@ -16,7 +16,8 @@ from tests.waiting import eventually
 POOL, FILESYSTEM, SENDING_POOL, SENDING_FILESYSTEM, NAMESPACE = guides.manifests_in_page(
     "mirroring.md"
 )[2:]
-IMAGE, DIRECTORY = "vms/disk", "/work"
+IMAGE = "vms/disk"
+DIRECTORY = "/work"
 # Options that make the mirror daemons notice changes sooner.
 SHORT_INTERVALS = {
     "rbd_mirror_pool_replayers_refresh_interval": "2",
@@ -39,8 +40,8 @@ fs = cephfs.LibCephFS(conffile="", conf={"client_permissions": "false"})  # a po
 fs.mount(filesystem_name=filesystem)
 def names(path):
     folder = fs.opendir(path)
-    found = [one.d_name.decode() for one in iter(lambda: fs.readdir(folder), None)]
-    return [one for one in found if not one.startswith(".")]
+    listed = [entry.d_name.decode() for entry in iter(lambda: fs.readdir(folder), None)]
+    return [name for name in listed if not name.startswith(".")]
 """
 
 
@@ -55,7 +56,12 @@ def guide_blocks(heading: str) -> list[list[tuple[str, str]]]:
     page = (ROOT / "docs/mirroring.md").read_text(encoding="utf-8")
     section = page.split(f"# {heading}\n")[1].split("\n#")[0]
     blocks = (part.split("```")[0] for part in section.split("```sh\n")[1:])
-    return [[line.partition(" # ")[::2] for line in block.splitlines()] for block in blocks]
+    return [list(map(_command_and_comment, block.splitlines())) for block in blocks]
+
+
+def _command_and_comment(line: str) -> tuple[str, str]:
+    command, _, comment = line.partition(" # ")
+    return command, comment
 
 
 def peer_token(cluster: SmallCluster, name: str, documents: Documents) -> str:
@@ -68,21 +74,24 @@ def peer_token(cluster: SmallCluster, name: str, documents: Documents) -> str:
 def retry_until(condition: Callable[[], object]) -> None:
     """Wait for a condition. A command that fails counts as "not yet"."""
 
-    def look() -> object:
+    def result_or_error() -> object:
         try:
             return condition()
         except (AssertionError, LabError) as error:
             return error
 
     eventually(
-        look, 240, until=lambda answer: answer and not isinstance(answer, Exception), pause=1
+        result_or_error,
+        240,
+        until=lambda answer: answer and not isinstance(answer, Exception),
+        pause=1,
     )
 
 
 class Shell(Protocol):
     """A shell on a machine that has Ceph's commands and the admin key."""
 
-    def ssh(self, *words: str) -> str: ...
+    def ssh(self, *command: str) -> str: ...
 
 
 def set_client_options(cluster: Shell, options: Mapping[str, str]) -> None:
@@ -102,13 +111,17 @@ class MirroredData:
 
     def write_disk(self, block: int, text: str) -> None:
         """Write the text into the image, at an offset of `block` MiB."""
-        self._disk(f"disk.write({text.encode()!r}, {block << 20}); disk.flush()", writes=True)
+        self._run_with_disk(
+            f"disk.write({text.encode()!r}, {block << 20}); disk.flush()", writes=True
+        )
 
     def read_disk(self, block: int) -> str:
-        return str(self._disk(f"answer = disk.read({block << 20}, 64).rstrip(bytes(1)).decode()"))
+        return str(
+            self._run_with_disk(f"answer = disk.read({block << 20}, 64).rstrip(bytes(1)).decode()")
+        )
 
     def write_file(self, name: str, text: str) -> None:
-        self._files(
+        self._run_with_files(
             f"{DIRECTORY[1:]!r} in names('/') or fs.mkdir({DIRECTORY!r}, 0o755)\n"
             f"file = fs.open('{DIRECTORY}/{name}', 'w', 0o644)\n"
             f"fs.write(file, {text.encode()!r}, 0); fs.fsync(file, False); fs.close(file)"
@@ -116,31 +129,35 @@ class MirroredData:
 
     def files(self) -> dict[str, str]:
         """Return the text of each file in the directory, by name."""
-        read = f"fs.read(fs.open('{DIRECTORY}/' + one, 'r'), 0, 64).decode()"
-        return dict(self._files(f"answer = {{one: {read} for one in names({DIRECTORY!r})}}"))
+        read = f"fs.read(fs.open('{DIRECTORY}/' + name, 'r'), 0, 64).decode()"
+        return dict(
+            self._run_with_files(f"answer = {{name: {read} for name in names({DIRECTORY!r})}}")
+        )
 
     def snapshot(self, name: str) -> None:
-        self._files(f"fs.mkdir('{DIRECTORY}/.snap/{name}', 0o755)")
+        self._run_with_files(f"fs.mkdir('{DIRECTORY}/.snap/{name}', 0o755)")
 
     def snapshots(self) -> list[str]:
-        return list(self._files(f"answer = names('{DIRECTORY}/.snap')"))
+        return list(self._run_with_files(f"answer = names('{DIRECTORY}/.snap')"))
 
     def remove_snapshot(self, name: str) -> None:
-        self._files(f"fs.rmdir('{DIRECTORY}/.snap/{name}')")
+        self._run_with_files(f"fs.rmdir('{DIRECTORY}/.snap/{name}')")
 
     def remove_snapshots(self) -> None:
-        self._files(f"for one in names('{DIRECTORY}/.snap'): fs.rmdir('{DIRECTORY}/.snap/' + one)")
+        self._run_with_files(
+            f"for name in names('{DIRECTORY}/.snap'): fs.rmdir('{DIRECTORY}/.snap/' + name)"
+        )
 
-    def _disk(self, code: str, *, writes: bool = False) -> Any:
-        return self._python(f"writes = {writes}{_WITH_DISK}{code}\ndisk.close()")
+    def _run_with_disk(self, code: str, *, writes: bool = False) -> Any:
+        return self._run_python(f"writes = {writes}{_WITH_DISK}{code}\ndisk.close()")
 
-    def _files(self, code: str) -> Any:
+    def _run_with_files(self, code: str) -> Any:
         # A client that ends without `shutdown` blocks others for a minute.
         body = "".join(f"    {line}\n" for line in code.splitlines())
         start = f"filesystem = {self.filesystem!r}{_WITH_FILES}"
-        return self._python(f"{start}try:\n{body}finally:\n    fs.shutdown()")
+        return self._run_python(f"{start}try:\n{body}finally:\n    fs.shutdown()")
 
-    def _python(self, code: str) -> Any:
+    def _run_python(self, code: str) -> Any:
         """Run the code in the cluster, and return the value that it assigns to `answer`."""
         program = f"import json\nanswer = None\n{code}\nprint(json.dumps(answer))"
         return json.loads(self.cluster.ssh(_PYTHON, "-c", shlex.quote(program)))

@@ -32,8 +32,8 @@ def write_and_read_an_image(shell: Shell, rbd: str) -> None:
     )
     written, read = sums.splitlines()
     assert read == written
-    for elsewhere in ("images", "files-data"):
-        assert "not permitted" in shell(f"{rbd} ls {elsewhere} 2>&1; true")
+    for forbidden_pool in ("images", "files-data"):
+        assert "not permitted" in shell(f"{rbd} ls {forbidden_pool} 2>&1; true")
 
 
 def active_mds(shell: Shell) -> dict[str, Any]:
@@ -42,9 +42,11 @@ def active_mds(shell: Shell) -> dict[str, Any]:
     return next((mds for mds in daemons if mds["state"] == "up:active"), {})
 
 
-def run_files_client(shell: Shell, *words: str) -> str:
+def run_files_client(shell: Shell, *arguments: str) -> str:
     """Run `files_client.py` with these arguments, and return its output."""
-    return shell(f"{PYTHON} -c {quote((HERE / 'files_client.py').read_text())} {' '.join(words)}")
+    return shell(
+        f"{PYTHON} -c {quote((HERE / 'files_client.py').read_text())} {' '.join(arguments)}"
+    )
 
 
 def write_files_while_the_mds_dies(shell: Shell, kill: Callable[[str], object]) -> str:
@@ -96,9 +98,9 @@ class S3Client:
 
 def leftovers_in_ceph(shell: Shell) -> list[str]:
     """Return the leftovers of the resources: pools, CRUSH rules, filesystems, users, options."""
-    listed = shell(
+    listing = shell(
         """set -e; ceph osd pool ls; ceph osd crush rule ls; ceph fs ls --format json
         ceph auth ls | grep '^[a-z]'; ceph config get mgr mgr/prometheus/rbd_stats_pools"""
     )
     names = ("images", "files", "objects", ".rgw.root", "client.app")
-    return [line for line in listed.splitlines() if any(name in line for name in names)]
+    return [line for line in listing.splitlines() if any(name in line for name in names)]

@@ -20,10 +20,12 @@ Objects = dict[tuple[str, str], dict[str, Any]]
 
 def parse_objects(texts: Iterable[str]) -> Objects:
     """Parse YAML texts, and return their objects by kind and name."""
-    bodies = (
-        body for text in texts for body in yaml.load_all(text, Loader=yaml.CSafeLoader) if body
-    )
-    return {(body["kind"], body["metadata"]["name"]): body for body in bodies}
+    objects: Objects = {}
+    for text in texts:
+        for body in yaml.load_all(text, Loader=yaml.CSafeLoader):
+            if body:
+                objects[body["kind"], body["metadata"]["name"]] = body
+    return objects
 
 
 def plain_deploy_objects() -> Objects:
@@ -60,7 +62,9 @@ def test_an_uninstall_leaves_the_accounts_of_the_daemons_and_the_policies():
 
 def test_it_renders_the_same_objects():
     expected = plain_deploy_objects()
-    crds = {name: expected.pop(name) for name in tuple(expected) if name[0] == CRD}
+    crds = {
+        (kind, name): expected.pop((kind, name)) for kind, name in list(expected) if kind == CRD
+    }
     from_chart = render_chart({"serveCOSI": True, "admissionPolicy": True})
     for body in filter(is_kept, from_chart.values()):
         del body["metadata"]["annotations"]
@@ -141,28 +145,25 @@ def test_the_discovery_of_disks_is_not_privileged():
     (container,) = pod["containers"]
     assert pod["securityContext"]["runAsNonRoot"] is True
     assert container["securityContext"]["allowPrivilegeEscalation"] is False
-    (host,) = (volume for volume in pod["volumes"] if "hostPath" in volume)
-    (mount,) = (mount for mount in container["volumeMounts"] if mount["name"] == host["name"])
+    host_volumes = [volume for volume in pod["volumes"] if "hostPath" in volume]
+    (host_volume,) = host_volumes
+    mounts = [mount for mount in container["volumeMounts"] if mount["name"] == host_volume["name"]]
+    (mount,) = mounts
     assert mount["readOnly"] is True
 
 
 def test_without_tenants_and_cosi_no_account_has_the_secrets_of_other_namespaces():
     from_chart = render_chart({"serveTenants": False})
-    rules = [
-        rule
-        for key, role in from_chart.items()
-        if key[0] == "ClusterRole"
-        for rule in role["rules"]
-    ]
+    cluster_roles = [body for body in from_chart.values() if body["kind"] == "ClusterRole"]
+    rules = [rule for role in cluster_roles for rule in role["rules"]]
     assert rules
     assert not any("secrets" in rule["resources"] for rule in rules)
 
 
 def test_the_admission_policy_is_for_the_release_s_namespace():
-    from_chart = render_chart({"admissionPolicy": True}, "storage")
-    matched = from_chart["ValidatingAdmissionPolicy", "rook-ceph-daemons"]["spec"][
-        "matchConstraints"
-    ]
+    from_chart = render_chart({"admissionPolicy": True}, namespace="storage")
+    policy = from_chart["ValidatingAdmissionPolicy", "rook-ceph-daemons"]
+    matched = policy["spec"]["matchConstraints"]
     assert list(matched["namespaceSelector"]["matchLabels"].values()) == ["storage"]
     binding = from_chart["ValidatingAdmissionPolicyBinding", "rook-ceph-installation"]
     assert binding["spec"]["paramRef"]["namespace"] == "storage"
@@ -193,10 +194,8 @@ def test_a_volume_for_backups_is_mounted():
 
 def test_a_second_release_shares_no_cluster_wide_name_with_the_first():
     values = {"serveCOSI": True, "admissionPolicy": True}
-    first, second = (
-        render_chart(values),
-        render_chart(values | {"besideAnotherOperator": True}, "second"),
-    )
+    first = render_chart(values)
+    second = render_chart(values | {"besideAnotherOperator": True}, namespace="second")
     cluster_wide = {
         key: body for key, body in second.items() if "namespace" not in body["metadata"]
     }

@@ -25,20 +25,22 @@ from tests import rook_fields
 from tests.contract.paths import ROOT
 
 each_kind = pytest.mark.parametrize("kind", KINDS, ids=lambda kind: kind.name)
-GOLDEN = sorted((ROOT / "tests" / "golden").glob("*/status.yaml"))
-OPEN = "x-kubernetes-preserve-unknown-fields"
-TYPE = ("type", "x-kubernetes-int-or-string")
+GOLDEN_STATUS_FILES = sorted((ROOT / "tests" / "golden").glob("*/status.yaml"))
+PRESERVE_UNKNOWN = "x-kubernetes-preserve-unknown-fields"
+TYPE_KEYS = ("type", "x-kubernetes-int-or-string")
 KNOWN_DIFFERENCES = yaml.safe_load(rook_fields.TABLE.with_stem("rook_differences").read_text())
 
 
-def openapi_schema(raw: Mapping[str, Any]) -> Mapping[str, Any]:
+def openapi_schema(definition: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return the OpenAPI schema of a CRD."""
-    return raw["spec"]["versions"][0]["schema"]["openAPIV3Schema"]
+    return definition["spec"]["versions"][0]["schema"]["openAPIV3Schema"]
 
 
-def field_schemas(raw: Mapping[str, Any], name: str) -> dict[str, Mapping[str, Any]]:
+def field_schemas(definition: Mapping[str, Any], name: str) -> dict[str, Mapping[str, Any]]:
     """Return the schema of each field of a CRD's `spec` or `status`, by path."""
-    return dict(structural.walk(openapi_schema(raw)["properties"].get(name, {"type": "object"})))
+    return dict(
+        structural.walk(openapi_schema(definition)["properties"].get(name, {"type": "object"}))
+    )
 
 
 @pytest.fixture
@@ -70,18 +72,18 @@ def test_names_columns_and_subresources_are_rooks(kind, rook_crd_summary):
     assert ours["spec"]["versions"][0]["subresources"]["status"] == {}
 
 
-def narrowing_constraints(ours: Mapping[str, Any], theirs: Mapping[str, Any]) -> Iterator[str]:
+def narrowing_constraints(ours: Mapping[str, Any], rooks: Mapping[str, Any]) -> Iterator[str]:
     """Name the constraints of a field that refuse or drop something that Rook takes."""
-    holds = {
-        "required": set(ours.get("required", ())) <= set(theirs.get("required", ())),
-        "enum": "enum" not in ours or set(theirs.get("enum", ())) <= set(ours["enum"]),
-        "nullable": ours.get("nullable") or not theirs.get("nullable"),
-        "pattern": "pattern" not in ours or "takes" in theirs,
-        "format": ours.get("format") in {None, theirs.get("format", "int64")},
-        "unknown fields": OPEN in ours or OPEN not in theirs,
-        **{key: ours.get(key) in {None, theirs.get(key)} for key in rook_fields.BOUNDS},
+    is_no_narrower = {
+        "required": set(ours.get("required", ())) <= set(rooks.get("required", ())),
+        "enum": "enum" not in ours or set(rooks.get("enum", ())) <= set(ours["enum"]),
+        "nullable": ours.get("nullable") or not rooks.get("nullable"),
+        "pattern": "pattern" not in ours or "takes" in rooks,
+        "format": ours.get("format") in {None, rooks.get("format", "int64")},
+        "unknown fields": PRESERVE_UNKNOWN in ours or PRESERVE_UNKNOWN not in rooks,
+        **{key: ours.get(key) in {None, rooks.get(key)} for key in rook_fields.BOUNDS},
     }
-    return (name for name, is_met in holds.items() if not is_met)
+    return (name for name, is_met in is_no_narrower.items() if not is_met)
 
 
 def differences_from_rook(
@@ -89,28 +91,32 @@ def differences_from_rook(
 ) -> Iterator[str]:
     """Yield `PATH: WHAT` for each field of Rook that ours lacks, types otherwise or narrows."""
     ours = field_schemas(crd(kind), section)
-    free_form = tuple(
-        f"{path}." for path, field in ours.items() if OPEN in field and "properties" not in field
+    free_form_prefixes = tuple(
+        f"{path}."
+        for path, field in ours.items()
+        if PRESERVE_UNKNOWN in field and "properties" not in field
     )
-    for path, theirs in structural.walk({"type": "object", **rook_crd_summary[section]}):
+    for path, rooks in structural.walk({"type": "object", **rook_crd_summary[section]}):
         name = f"{section}.{path}".rstrip(".")
         if path not in ours:
-            if not path.startswith(free_form):
+            if not path.startswith(free_form_prefixes):
                 yield f"{name}: missing"
-        elif any(ours[path].get(key) != theirs.get(key) for key in TYPE):
+        elif any(ours[path].get(key) != rooks.get(key) for key in TYPE_KEYS):
             yield f"{name}: type"
         elif section == "spec":
-            yield from (f"{name}: {what}" for what in narrowing_constraints(ours[path], theirs))
+            yield from (
+                f"{name}: {constraint}" for constraint in narrowing_constraints(ours[path], rooks)
+            )
 
 
 @each_kind
 def test_each_field_of_rook_is_there_with_its_type_and_no_narrower(kind, rook_crd_summary):
-    listed = [
+    differences = [
         *differences_from_rook(kind, rook_crd_summary, "spec"),
         *differences_from_rook(kind, rook_crd_summary, "status"),
     ]
 
-    assert listed == KNOWN_DIFFERENCES.get(kind.name, [])
+    assert differences == KNOWN_DIFFERENCES.get(kind.name, [])
 
 
 @pytest.mark.parametrize("kind", [CEPH_CLUSTER], ids=["CephCluster"])
@@ -142,7 +148,7 @@ def test_the_schema_is_structural_and_sets_no_defaults(kind):
         assert schema.get("type") or schema.get("x-kubernetes-int-or-string"), path
 
 
-@pytest.mark.parametrize("path", GOLDEN, ids=lambda path: path.parent.name)
+@pytest.mark.parametrize("path", GOLDEN_STATUS_FILES, ids=lambda path: path.parent.name)
 def test_every_status_we_write_is_named_in_the_schema(path):
     written = yaml.safe_load(path.read_text())
 

@@ -24,7 +24,7 @@ from tests.contract.paths import ROOT
 
 DOCS = ROOT / "docs"
 GENERATED_PAGES = pages.made()
-FIELDS = {one.path: one for one in fields.fields(CephClusterSpec)}
+FIELDS = {field.path: field for field in fields.fields(CephClusterSpec)}
 
 
 @pytest.mark.parametrize("name", sorted(GENERATED_PAGES))
@@ -39,7 +39,8 @@ def effect_on_platform(platform: Platform, path: str) -> fields.Effect:
 
 def test_fields_have_the_types_defaults_and_effects_of_the_models() -> None:
     hosts, pods = Platform.HOSTS, Platform.KUBERNETES
-    count, mode = FIELDS["mon.count"], FIELDS["mgr.modules[].settings.balancerMode"]
+    count = FIELDS["mon.count"]
+    mode = FIELDS["mgr.modules[].settings.balancerMode"]
     assert (count.type, count.default) == ("integer, 0 to 9", "3")
     assert mode.type == "`crush-compat` or `upmap` or `read` or `upmap-read`"
     assert FIELDS["network.addressRanges.public"].type == "list of string"
@@ -64,7 +65,7 @@ def test_fields_have_the_types_defaults_and_effects_of_the_models() -> None:
     )
     assert effect_on_platform(hosts, "labels").keys == ("all", "mgr", "mon", "osd")
     assert effect_on_platform(hosts, "annotations") == fields.Effect(acted_on=False)
-    kinds = (
+    label_keys = (
         "all",
         "cleanup",
         "crashcollector",
@@ -76,7 +77,7 @@ def test_fields_have_the_types_defaults_and_effects_of_the_models() -> None:
         "osd",
         "prepareosd",
     )
-    assert effect_on_platform(pods, "labels").keys == kinds
+    assert effect_on_platform(pods, "labels").keys == label_keys
     assert effect_on_platform(hosts, "cephConfig").acted_on
 
 
@@ -85,8 +86,8 @@ def test_every_field_with_an_effect_is_shown_with_it(platform: Platform) -> None
     effects = {path: field.effects[platform] for path, field in FIELDS.items()}
     shown = {path for path, effect in effects.items() if effect.acted_on}
     shown |= {f"{path}.{key}" for path, effect in effects.items() for key in effect.keys}
-    bare = {path.removesuffix(".*").removesuffix(".*") for path in EFFECTS[platform]}
-    assert bare == shown
+    paths_with_effect = {path.removesuffix(".*").removesuffix(".*") for path in EFFECTS[platform]}
+    assert paths_with_effect == shown
     assert set(GIVEN[platform]) == {path for path, effect in effects.items() if effect.given}
 
 
@@ -114,7 +115,7 @@ def test_a_command_is_shown_with_its_options_and_their_defaults() -> None:
 
 
 @pytest.mark.parametrize(
-    ("page", "words"),
+    ("page", "phrase"),
     [
         # A reader who copied a default of 0 would remove the users of mounted volumes.
         ("manifest.md", "keepPriorKeyCountMax`<br>integer, 0 to 10 |"),
@@ -125,13 +126,14 @@ def test_a_command_is_shown_with_its_options_and_their_defaults() -> None:
         ("kinds/CephBlockPool.md", "`erasureCoded.codingChunks`"),
     ],
 )
-def test_the_reference_says_it_once(page: str, words: str) -> None:
-    assert (DOCS / page).read_text().count(words) == 1
+def test_the_reference_says_it_once(page: str, phrase: str) -> None:
+    assert (DOCS / page).read_text().count(phrase) == 1
 
 
 def test_the_pools_of_other_kinds_name_only_what_differs_from_a_block_pool() -> None:
     lines = GENERATED_PAGES["kinds/CephObjectZone.md"].splitlines()
-    (row,) = (line for line in lines if line.startswith("| `dataPool"))
+    data_pool_rows = [line for line in lines if line.startswith("| `dataPool")]
+    (row,) = data_pool_rows
 
     assert "(CephBlockPool.md)" in row
     assert "**No effect: `application`, `enableRBDStats`, `mirroring`" in row
@@ -180,24 +182,24 @@ def test_a_diagram_has_its_boxes_arrows_and_words(tmp_path: Path) -> None:
 
 def test_words_of_the_diagram_fit_into_their_boxes() -> None:
     described = yaml.safe_load((DOCS / "images" / "pass.yaml").read_text())
-    words = [line for box in described["boxes"].values() for line in box["text"]]
+    box_lines = [line for box in described["boxes"].values() for line in box["text"]]
     # A character counts as 7 pixels. `BOX[0]` is the width of a box.
-    assert max(map(len, words)) * 7 < diagram.BOX[0]
+    assert max(map(len, box_lines)) * 7 < diagram.BOX[0]
 
 
-class Loads(HTMLParser):
+class DownloadCollector(HTMLParser):
     """An HTML parser that collects the files that a browser would download for a page."""
 
     def __init__(self) -> None:
         super().__init__()
-        self.found: list[str] = []
+        self.urls: list[str] = []
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        given = dict(attrs)
-        if tag == "link" and given.get("rel") not in {"canonical", "prev", "next"}:
-            self.found.append(given.get("href") or "")
-        elif tag != "a" and given.get("src"):
-            self.found.append(given["src"] or "")
+        attributes = dict(attrs)
+        if tag == "link" and attributes.get("rel") not in {"canonical", "prev", "next"}:
+            self.urls.append(attributes.get("href") or "")
+        elif tag != "a" and attributes.get("src"):
+            self.urls.append(attributes["src"] or "")
 
 
 @pytest.fixture(scope="module")
@@ -216,10 +218,10 @@ def test_no_page_loads_anything_from_elsewhere(site: Path) -> None:
     )
     assert len(html_files) > len(list(DOCS.glob("*.md")))
     for path in html_files:
-        loads = Loads()
-        loads.feed(path.read_text())
-        assert loads.found
-        assert not [url for url in loads.found if "//" in url], path
+        collector = DownloadCollector()
+        collector.feed(path.read_text())
+        assert collector.urls
+        assert not [url for url in collector.urls if "//" in url], path
 
 
 def test_no_box_or_tab_is_left_as_text(site: Path) -> None:

@@ -1,15 +1,15 @@
-"""No code prints around `orchestrator/console/output.py` and `styled.py`, which escape."""
+"""All printing goes through `orchestrator/console/output.py` and `styled.py`, which escape."""
 
 import ast
 import re
 from pathlib import Path
 
 SOURCES = Path(__file__).parents[2] / "orchestrator"
-WRITERS = re.compile(
+PRINTING_CALLS = re.compile(
     r"print|input|(rich\.\w+\.)?(Console|Text)(\.from_\w+)?|rich\.print\w*"
     r"|click\.(s?echo\w*|confirm|pause)|sys\.std(out|err)(\.buffer)?\.write\w*"
 )
-ALLOWED = (
+EXEMPT_PATHS = (
     "console/output.py",
     "console/styled.py",
     "model/crd/__main__.py",  # prints our own schema
@@ -27,15 +27,14 @@ def writes_unescaped(node: ast.AST) -> bool:
     if (name := ast.unparse(node.func)) == "click.prompt":
         question = node.args[0]
         return not (isinstance(question, ast.Constant) or "escaping.line(" in ast.unparse(question))
-    return bool(WRITERS.fullmatch(name))
+    return bool(PRINTING_CALLS.fullmatch(name))
 
 
 def test_all_output_is_escaped():
-    places = {
-        f"{name}:{node.lineno}"
-        for path in SOURCES.rglob("*.py")
-        if not (name := str(path.relative_to(SOURCES))).startswith(ALLOWED)
-        for node in ast.walk(ast.parse(path.read_text()))
-        if writes_unescaped(node)
-    }
+    places = set()
+    for path in SOURCES.rglob("*.py"):
+        name = str(path.relative_to(SOURCES))
+        if not name.startswith(EXEMPT_PATHS):
+            nodes = ast.walk(ast.parse(path.read_text()))
+            places |= {f"{name}:{node.lineno}" for node in nodes if writes_unescaped(node)}
     assert not places, "use echo of orchestrator.console.output, or orchestrator.console.styled"

@@ -11,7 +11,7 @@ from orchestrator.ansible.arguments.variables import TARGETS_OF
 from orchestrator.planning.joined_steps import ORDER
 from tests.contract.paths import ROOT
 
-WITHOUT_A_STEP = {
+OTHER_PLAYBOOKS = {
     "backup",
     "connect",
     "request",
@@ -28,16 +28,17 @@ WITHOUT_A_STEP = {
     "unlock",
     "version",
 }
-STEPS = sorted({path.stem for path in (ROOT / "playbooks").glob("*.yml")} - WITHOUT_A_STEP)
+STEP_PLAYBOOKS = sorted(
+    {path.stem for path in (ROOT / "playbooks").glob("*.yml")} - OTHER_PLAYBOOKS
+)
 
 
 def read_plays(name: str) -> list[dict[str, Any]]:
     return list(yaml.safe_load(Path(ROOT / "playbooks" / f"{name}.yml").read_text()))
 
 
-@pytest.mark.parametrize("name", STEPS)
-def test_a_step_holds_the_lock_from_its_first_play_on_and_ends_with_a_look(name: str) -> None:
-    """A "look" is the gathering of facts."""
+@pytest.mark.parametrize("name", STEP_PLAYBOOKS)
+def test_a_step_holds_the_lock_from_its_first_play_on_and_ends_with_facts(name: str) -> None:
     imported = [play.get("ansible.builtin.import_playbook", "") for play in read_plays(name)]
     assert imported[0] == "lock.yml"
     assert imported[-2:] == ["unlock.yml", "facts.yml"]
@@ -61,9 +62,10 @@ def roles_of(play: dict[str, Any]) -> list[str]:
 @pytest.mark.parametrize("name", ["mon", "mgr", "osd"])
 def test_site_yml_has_the_plays_of_all_daemons(name: str) -> None:
     """site.yml repeats the play of the daemon's own playbook, only with other `hosts`."""
-    (own,) = [play for play in read_plays(name) if roles_of(play)]
-    (shared,) = [play for play in read_plays("site") if roles_of(play) == roles_of(own)]
-    assert shared == {**own, "hosts": f"{{{{ {name}_targets | default('{name}s') }}}}"}
+    (daemon_play,) = [play for play in read_plays(name) if roles_of(play)]
+    (site_play,) = [play for play in read_plays("site") if roles_of(play) == roles_of(daemon_play)]
+    hosts = "{{ " + f"{name}_targets | default('{name}s')" + " }}"
+    assert site_play == {**daemon_play, "hosts": hosts}
 
 
 @pytest.mark.parametrize("name", ["mon", "mgr", "osd"])
@@ -76,11 +78,8 @@ def test_the_playbook_of_a_daemon_lists_the_task_files_of_its_role_in_order(name
 
 def test_without_a_quorum_a_run_ends_for_all_hosts() -> None:
     tasks = yaml.safe_load((ROOT / "roles" / "mon" / "tasks" / "quorum.yml").read_text())
-    (task,) = [
-        candidate
-        for candidate in tasks
-        if candidate["name"] == "Make sure that the mons are in quorum"
-    ]
+    checks = [task for task in tasks if task["name"] == "Make sure that the mons are in quorum"]
+    (task,) = checks
     assert task["any_errors_fatal"] is True
 
 

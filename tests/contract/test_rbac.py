@@ -45,7 +45,8 @@ def test_the_operator_may_watch_only_what_it_needs() -> None:
 def test_an_operator_of_all_namespaces_watches_everywhere_and_writes_only_where_bound() -> None:
     text = (ROOT / "deploy" / "all-namespaces" / "rbac.yaml").read_text()
     watch_role, binding, write_role = yaml.safe_load_all(text)
-    (role,) = (body for body in yaml.safe_load_all(RBAC.read_text()) if body["kind"] == "Role")
+    roles = [body for body in yaml.safe_load_all(RBAC.read_text()) if body["kind"] == "Role"]
+    (role,) = roles
     rules = watch_role["rules"]
     allowed = {(*rule["apiGroups"], resource) for rule in rules for resource in rule["resources"]}
     needed = (resource_of(kind) for kind in WATCHED if kind != NODE)
@@ -61,33 +62,34 @@ def test_kinds_that_may_be_watched_may_be_listed() -> None:
 
 
 def test_only_objects_that_have_an_effect_are_changed() -> None:
-    granted = {
+    our_groups = {kind.group for kind in KINDS}
+    verbs_by_resource = {
         name: verbs
         for group, name, verbs in operator_rights()
-        if group in {kind.group for kind in KINDS} and not name.startswith("cephclusters")
+        if group in our_groups and not name.startswith("cephclusters")
     }
     list_only = {kind.resource: frozenset({"list"}) for kind in KINDS if kind.blocks_deletion}
     reconciled = {kind.resource: frozenset({"get", "list", "update", "watch"}) for kind in CHILDREN}
     parts = (f"{kind.resource}/{part}" for kind in CHILDREN for part in ("status", "finalizers"))
     subresources = dict.fromkeys(parts, frozenset({"update"}))
-    assert granted == list_only | reconciled | subresources
+    assert verbs_by_resource == list_only | reconciled | subresources
 
 
 def test_each_rule_has_its_reason() -> None:
     """A comment stands above each rule."""
     lines = RBAC.read_text().splitlines()
-    before = [above for above, line in itertools.pairwise(lines) if "- apiGroups" in line]
-    assert before
-    assert all(line.startswith("  #") for line in before)
+    lines_above_rules = [
+        above for above, line in itertools.pairwise(lines) if "- apiGroups" in line
+    ]
+    assert lines_above_rules
+    assert all(line.startswith("  #") for line in lines_above_rules)
 
 
 def test_a_mgr_may_label_its_pod() -> None:
     documents = yaml.safe_load_all((RBAC.parent / "daemons.yaml").read_text())
-    (role,) = [
-        body
-        for body in documents
-        if (body["kind"], body["metadata"]["name"]) == ("Role", "rook-ceph-mgr")
-    ]
+    roles = [body for body in documents if body["kind"] == "Role"]
+    mgr_roles = [role for role in roles if role["metadata"]["name"] == "rook-ceph-mgr"]
+    (role,) = mgr_roles
     assert [(rule["resources"], rule["verbs"]) for rule in role["rules"]] == [
         (["pods"], ["list", "update", "patch"]),
         (["cephclusters"], ["get"]),

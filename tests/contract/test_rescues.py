@@ -17,7 +17,8 @@ def test_no_rescue_needs_an_error_that_its_host_may_lack():
     rescue_tasks = [
         str(task) for path in paths for task in all_rescue_tasks(yaml.safe_load(path.read_text()))
     ]
-    readers = [task for task in rescue_tasks if "ansible_failed_result" in task]
-    safe = ("ansible_failed_result is defined", "failed on another host", "'run_once': True")
-    assert readers
-    assert [task for task in readers if not any(words in task for words in safe)] == []
+    tasks_that_read_the_error = [task for task in rescue_tasks if "ansible_failed_result" in task]
+    guards = ("ansible_failed_result is defined", "failed on another host", "'run_once': True")
+    assert tasks_that_read_the_error
+    for task in tasks_that_read_the_error:
+        assert any(guard in task for guard in guards), task

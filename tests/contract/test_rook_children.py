@@ -19,6 +19,11 @@ CLUSTER = {
 STORED_RESOURCES = [
     pytest.param(stored, id=stored["kind"]) for stored in rook_examples.STORED_CHILDREN
 ]
+STORED_WITH_STATUS = [
+    pytest.param(stored, id=stored["kind"])
+    for stored in rook_examples.STORED_CHILDREN
+    if "status" in stored
+]
 
 
 @pytest.mark.parametrize("raw", STORED_RESOURCES)
@@ -33,9 +38,10 @@ def test_rooks_manifest_gives_no_warning(raw):
     assert parsed.warnings == ()
 
 
-@pytest.mark.parametrize("raw", [one for one in STORED_RESOURCES if "status" in one.values[0]])
+@pytest.mark.parametrize("raw", STORED_WITH_STATUS)
 def test_the_status_that_rook_writes_is_named_in_the_schema(raw):
-    (kind,) = (candidate for candidate in CHILDREN if candidate.name == raw["kind"])
+    matching_kinds = [kind for kind in CHILDREN if kind.name == raw["kind"]]
+    (kind,) = matching_kinds
 
     assert kind.status
     kind.status.model_validate(raw["status"], strict=False)

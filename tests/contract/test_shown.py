@@ -25,7 +25,7 @@ PAGES = [
     ROOT / "CONTRIBUTING.md",
 ]
 BLOCKS = [block for page in PAGES for block in blocks(page)]
-COMMANDS = [one for block in BLOCKS for one in block.commands]
+COMMANDS = [command for block in BLOCKS for command in block.commands]
 
 
 def block_id(block: Block) -> str:
@@ -57,20 +57,23 @@ def test_commands_that_need_no_hosts_work(block: Block, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    "command", [one for one in COMMANDS if one.text.startswith("orchestrator ")], ids=str
+    "command",
+    [command for command in COMMANDS if command.text.startswith("orchestrator ")],
+    ids=str,
 )
 def test_options_of_the_orchestrator_exist(command: Command) -> None:
     """Every option in a documented command must exist.
 
     This includes the commands that are meant for the reader's own hosts.
     """
-    words = shlex.split(command.text.partition(" | ")[0].partition(" -- ")[0])[1:]
+    before_pipe = command.text.partition(" | ")[0]
+    arguments = shlex.split(before_pipe.partition(" -- ")[0])[1:]
     parser: click.Command = cli
-    for word in takewhile(lambda word: not word.startswith("-"), words):
-        parser = parser.commands[word] if isinstance(parser, click.Group) else parser
+    for argument in takewhile(lambda argument: not argument.startswith("-"), arguments):
+        parser = parser.commands[argument] if isinstance(parser, click.Group) else parser
     context = click.Context(parser, **cli.context_settings)
     known = {option for parameter in parser.get_params(context) for option in parameter.opts}
-    assert {word for word in words if word.startswith("-")} <= known
+    assert {argument for argument in arguments if argument.startswith("-")} <= known
 
 
 def test_targets_of_make_exist() -> None:
@@ -139,7 +142,7 @@ def test_blocks_are_found_with_their_commands(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("prints", "line"),
+    ("prints", "first_missing"),
     [
         (("a b", "e"), ""),
         (("a …",), ""),
@@ -149,8 +152,10 @@ def test_blocks_are_found_with_their_commands(tmp_path: Path) -> None:
         (("x …",), "x …"),
     ],
 )
-def test_documented_output_must_come_in_the_same_order(prints: tuple[str, ...], line: str) -> None:
-    assert missing(Command(text="x", prints=prints), "a   b\nc d\ne\n") == line
+def test_documented_output_must_come_in_the_same_order(
+    prints: tuple[str, ...], first_missing: str
+) -> None:
+    assert missing(Command(text="x", prints=prints), "a   b\nc d\ne\n") == first_missing
 
 
 def test_a_failed_command_or_other_output_is_reported(tmp_path: Path) -> None:

@@ -14,27 +14,30 @@ from tests.contract.paths import ROOT
 from tests.laws.trial import law_parameters
 from tests.tiers import parts, table
 
-FILES = {str(path.relative_to(ROOT)): path.read_text() for path in ROOT.glob("tests/**/test_*.py")}
+SOURCE_BY_FILE = {
+    str(path.relative_to(ROOT)): path.read_text() for path in ROOT.glob("tests/**/test_*.py")
+}
 JOBS = (*table.first(), *table.more())
 
 
 def has_short_tests(text):
     """Return whether the source of a test file has a test that is not marked `long`."""
     body = ast.parse(text).body
-    marks = (ast.unparse(node) for node in body if isinstance(node, ast.Assign))
-    if any(line.startswith("pytestmark") and "mark.long" in line for line in marks):
+    assignments = (ast.unparse(node) for node in body if isinstance(node, ast.Assign))
+    if any(line.startswith("pytestmark") and "mark.long" in line for line in assignments):
         return False
     tests = (
-        node for node in body if isinstance(node, ast.FunctionDef) and node.name[:5] == "test_"
+        node for node in body if isinstance(node, ast.FunctionDef) and node.name.startswith("test_")
     )
     return any("pytest.mark.long" not in map(ast.unparse, test.decorator_list) for test in tests)
 
 
 def test_each_file_with_short_tests_is_in_a_job_of_ci():
-    paths = tuple(word for job in JOBS for word in job.command if word.startswith("tests/"))
+    arguments = chain.from_iterable(job.command for job in JOBS)
+    paths = tuple(argument for argument in arguments if argument.startswith("tests/"))
     assert [path for path in paths if not (ROOT / path).exists()] == []
-    others = (name for name in FILES if not name.startswith(paths))
-    assert [name for name in others if has_short_tests(FILES[name])] == []
+    files_outside_jobs = (name for name in SOURCE_BY_FILE if not name.startswith(paths))
+    assert [name for name in files_outside_jobs if has_short_tests(SOURCE_BY_FILE[name])] == []
 
 
 def test_ci_runs_each_linter_once():
@@ -53,14 +56,18 @@ def test_a_job_needs_only_jobs_of_its_tier(tier):
 def test_each_file_with_real_or_long_tests_is_in_a_part():
     expected_files = {
         name
-        for name, text in FILES.items()
+        for name, text in SOURCE_BY_FILE.items()
         if name.startswith(("tests/e2e/", "tests/kubernetes/"))
         or re.search(r"mark\.long\b[^\"]", text)
     }
     assert set(chain(*(part.files for part in parts.PARTS.values()))) == expected_files
-    whole = [name for part in parts.PARTS.values() if not part.only for name in part.files]
-    split = {name for part in parts.PARTS.values() if part.only for name in part.files}
-    assert sorted([*whole, *split]) == sorted(expected_files)
+    whole_files, split_files = [], set()
+    for part in parts.PARTS.values():
+        if part.only:
+            split_files.update(part.files)
+        else:
+            whole_files.extend(part.files)
+    assert sorted([*whole_files, *split_files]) == sorted(expected_files)
 
 
 @pytest.mark.parametrize(

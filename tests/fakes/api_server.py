@@ -13,7 +13,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 )
 
 Object = dict[str, Any]
-NOT_FOUND, CONFLICT, EXISTS, EXPIRED = 404, 409, 409, 410
+NOT_FOUND = 404
+CONFLICT = 409
+EXISTS = 409
+EXPIRED = 410
 
 
 class Refusal(Exception):  # noqa: N818 - what the client's own are called
@@ -52,11 +55,11 @@ class Server:
     def put(self, body: Object) -> Object:
         """Store an object with a new, unique resourceVersion, as a real API server does."""
         self._version += 1
-        kept = copy.deepcopy(body)
-        kept["metadata"] |= {"resourceVersion": str(self._version)}
-        kept["metadata"].setdefault("uid", f"uid-{self._version}")
-        self.objects[body["kind"], body["metadata"]["name"]] = kept
-        return kept
+        stored = copy.deepcopy(body)
+        stored["metadata"] |= {"resourceVersion": str(self._version)}
+        stored["metadata"].setdefault("uid", f"uid-{self._version}")
+        self.objects[body["kind"], body["metadata"]["name"]] = stored
+        return stored
 
     def find(self, kind: str, name: str) -> Object:
         return self.objects[kind, name]
@@ -65,12 +68,14 @@ class Server:
         """Return the verb, kind and name of each request that writes."""
         verbs = ("create", "replace", "delete")
         return [
-            (asked.verb, asked.kind, asked.name) for asked in self.questions if asked.verb in verbs
+            (question.verb, question.kind, question.name)
+            for question in self.questions
+            if question.verb in verbs
         ]
 
-    def request(self, verb: str, path: str, **given: Any) -> SimpleNamespace:
+    def request(self, verb: str, path: str, **arguments: Any) -> SimpleNamespace:
         """List the custom resources of a kind. The kind must be in `served`."""
-        self.questions.append(Question(verb, path, given=given))
+        self.questions.append(Question(verb, path, given=arguments))
         plural = path.rpartition("/")[2]
         kinds = [kind for kind in self.served if f"{kind.lower()}s" == plural]
         if not kinds:
@@ -83,7 +88,7 @@ class Server:
         del kind
         return [SimpleNamespace(group_version=f"{group}/v1")]
 
-    def _resource(self, *, kind: str, **_place: str) -> "Resource":
+    def _resource(self, *, kind: str, **_other_filters: str) -> "Resource":
         return Resource(self, kind)
 
 
@@ -94,43 +99,44 @@ class Resource:
     server: Server
     kind: str
 
-    def get(self, name: str = "", **given: Any) -> Any:
+    def get(self, name: str = "", **arguments: Any) -> Any:
         """Return one object, or without `name` a page of the list. Continue tokens are indexes."""
         if name:
-            return _answer(self._held(Question("get", self.kind, name, given)))
-        self.server.questions.append(Question("list", self.kind, given=given))
-        items = list(self._matching(given.get("label_selector", "")))
-        if given.get("field_selector"):
-            field, _equals, value = given["field_selector"].partition("=")
-            items = [item for item in items if item.get(field) == value]
-        start = int(given.get("_continue") or 0)
+            return _client_result(self._log_and_find(Question("get", self.kind, name, arguments)))
+        self.server.questions.append(Question("list", self.kind, given=arguments))
+        items = list(self._matching(arguments.get("label_selector", "")))
+        if arguments.get("field_selector"):
+            field_name, _equals, value = arguments["field_selector"].partition("=")
+            items = [item for item in items if item.get(field_name) == value]
+        start = int(arguments.get("_continue") or 0)
         if start and self.server.expired:
             raise Refusal(EXPIRED)
-        end = start + (given.get("limit") or len(items) or 1)
-        more = str(end) if end < len(items) else None
-        page = {"metadata": {"continue": more}, "items": items[start:end]}
-        is_raw = given.get("serialize") is False
-        return SimpleNamespace(data=json.dumps(page)) if is_raw else _answer(page)
+        page_size = arguments.get("limit") or max(len(items), 1)
+        end = start + page_size
+        continue_token = str(end) if end < len(items) else None
+        page = {"metadata": {"continue": continue_token}, "items": items[start:end]}
+        is_raw = arguments.get("serialize") is False
+        return SimpleNamespace(data=json.dumps(page)) if is_raw else _client_result(page)
 
-    def create(self, body: Object, **given: Any) -> Any:
+    def create(self, body: Object, **arguments: Any) -> Any:
         name = body["metadata"]["name"]
-        self.server.questions.append(Question("create", self.kind, name, given))
+        self.server.questions.append(Question("create", self.kind, name, arguments))
         if (self.kind, name) in self.server.objects:
             raise Refusal(EXISTS)
-        return _answer(self.server.put(body))
+        return _client_result(self.server.put(body))
 
-    def replace(self, body: Object, name: str, **given: Any) -> Any:
-        stored = self._held(Question("replace", self.kind, name, given))
+    def replace(self, body: Object, name: str, **arguments: Any) -> Any:
+        stored = self._log_and_find(Question("replace", self.kind, name, arguments))
         version = body["metadata"].get("resourceVersion")
         if version and version != stored["metadata"]["resourceVersion"]:
             raise Refusal(CONFLICT)
-        return _answer(self.server.put(body))
+        return _client_result(self.server.put(body))
 
-    def delete(self, name: str, **given: Any) -> None:
-        self._held(Question("delete", self.kind, name, given))
+    def delete(self, name: str, **arguments: Any) -> None:
+        self._log_and_find(Question("delete", self.kind, name, arguments))
         del self.server.objects[self.kind, name]
 
-    def _held(self, question: Question) -> Object:
+    def _log_and_find(self, question: Question) -> Object:
         """Log the request, and return the stored object that it names, or refuse with 404."""
         self.server.questions.append(question)
         if (self.kind, question.name) not in self.server.objects:
@@ -139,24 +145,21 @@ class Resource:
 
     def _matching(self, selector: str) -> Iterator[Object]:
         """Yield the objects that match a label selector. One with `in (...)` matches all."""
-        tests = [
-            _test(requirement)
-            for requirement in selector.split(",")
-            if requirement and "(" not in selector
-        ]
+        requirements = [] if "(" in selector else selector.split(",")
+        predicates = [_label_predicate(requirement) for requirement in requirements if requirement]
         for (kind, _name), body in sorted(self.server.objects.items()):
             labels = body["metadata"].get("labels") or {}
-            if kind == self.kind and all(test(labels) for test in tests):
+            if kind == self.kind and all(predicate(labels) for predicate in predicates):
                 yield body
 
 
-def _test(requirement: str) -> Callable[[dict[str, str]], bool]:
+def _label_predicate(requirement: str) -> Callable[[dict[str, str]], bool]:
     """Return a predicate on labels for `key=value`, or for `key` alone."""
     key, equals, value = requirement.partition("=")
     return lambda labels: labels.get(key) == value if equals else key in labels
 
 
-def _answer(body: Object) -> SimpleNamespace:
+def _client_result(body: Object) -> SimpleNamespace:
     """Wrap a body as the dynamic client does. Its `to_dict` returns a copy."""
     text = json.dumps(body)
     return SimpleNamespace(to_dict=lambda: json.loads(text))

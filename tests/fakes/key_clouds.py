@@ -1,7 +1,6 @@
 """Local HTTPS servers that answer as Azure Key Vault and IBM Key Protect do, with their logins.
 
-A cloud's `answer` gets the request as `asked` (see `_Handler`), and returns the HTTP status and the
-JSON body.
+A cloud's `answer` gets a request (see `_Handler`), and returns the HTTP status and the JSON body.
 """
 
 import base64
@@ -20,11 +19,13 @@ from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric import padding
 
 TOKEN = "precious-token"  # noqa: S105 - made up
-TENANT, CLIENT, INSTANCE = "the-tenant", "the-client", "the-instance"
+TENANT = "the-tenant"
+CLIENT = "the-client"
+INSTANCE = "the-instance"
 API_KEY = "precious+api/key"
 KEY_TYPE = "application/vnd.ibm.kms.key+json"
-GRANTED = (200, {"access_token": TOKEN, "token_type": "Bearer", "expires_in": 3600})
-REFUSED = (401, {"error": "the body may quote precious parts of the request"})
+TOKEN_RESPONSE = (200, {"access_token": TOKEN, "token_type": "Bearer", "expires_in": 3600})
+UNAUTHORIZED_RESPONSE = (401, {"error": "the body may quote precious parts of the request"})
 
 
 def _decoded(text):
@@ -36,40 +37,46 @@ class FakeAzureVault:
     """One vault. It trusts one certificate, and keeps all versions of each secret."""
 
     def __init__(self, certificate):
-        self.certificate, self.secrets, self.scopes, self.url = certificate, {}, [], ""
+        self.certificate = certificate
+        self.secrets = {}
+        self.scopes = []
+        self.url = ""
 
-    def answer(self, asked):
-        if asked.path == f"/{TENANT}/oauth2/v2.0/token":
-            self.scopes.append(asked.form["scope"])
-            return GRANTED if self._is_our_client(asked) else REFUSED
-        if asked.headers["Authorization"] != f"Bearer {TOKEN}":
-            return REFUSED
-        if "api-version" not in asked.query or not asked.path.startswith("/secrets/"):
+    def answer(self, request):
+        if request.path == f"/{TENANT}/oauth2/v2.0/token":
+            self.scopes.append(request.form["scope"])
+            return TOKEN_RESPONSE if self._is_our_client(request) else UNAUTHORIZED_RESPONSE
+        if request.headers["Authorization"] != f"Bearer {TOKEN}":
+            return UNAUTHORIZED_RESPONSE
+        if "api-version" not in request.query or not request.path.startswith("/secrets/"):
             return 400, {}
-        name = asked.path.split("/")[2]
-        if asked.method == "PUT":
-            self.secrets.setdefault(name, []).append(json.loads(asked.body)["value"])
+        name = request.path.split("/")[2]
+        if request.method == "PUT":
+            self.secrets.setdefault(name, []).append(json.loads(request.body)["value"])
         if name not in self.secrets:
             return 404, {"error": {"code": "SecretNotFound"}}
         return 200, {"id": f"{self.url}/secrets/{name}/1", "value": self.secrets[name][-1]}
 
-    def _is_our_client(self, asked):
+    def _is_our_client(self, request):
         """Return whether the login has a valid JWT, signed with the trusted certificate's key."""
-        text, _, signature = asked.form["client_assertion"].rpartition(".")
-        header, claims = (json.loads(_decoded(part)) for part in text.split("."))
-        digest, key = hashes.SHA256(), self.certificate.public_key()
+        text, _, signature = request.form["client_assertion"].rpartition(".")
+        encoded_header, encoded_claims = text.split(".")
+        header = json.loads(_decoded(encoded_header))
+        claims = json.loads(_decoded(encoded_claims))
+        digest = hashes.SHA256()
+        key = self.certificate.public_key()
         try:
             scheme = padding.PSS(padding.MGF1(digest), digest.digest_size)
             key.verify(_decoded(signature), text.encode(), scheme, digest)
         except InvalidSignature:
             return False
         return (
-            asked.form["grant_type"] == "client_credentials"
-            and asked.form["client_assertion_type"].endswith(":client-assertion-type:jwt-bearer")
+            request.form["grant_type"] == "client_credentials"
+            and request.form["client_assertion_type"].endswith(":client-assertion-type:jwt-bearer")
             and header["alg"] == "PS256"
             and _decoded(header["x5t#S256"]) == self.certificate.fingerprint(digest)
-            and {asked.form["client_id"], claims["iss"], claims["sub"]} == {CLIENT}
-            and claims["aud"] == self.url + asked.path
+            and {request.form["client_id"], claims["iss"], claims["sub"]} == {CLIENT}
+            and claims["aud"] == self.url + request.path
             and claims["exp"] > time.time()
         )
 
@@ -78,19 +85,21 @@ class FakeIbmKeyProtect:
     """One instance of Key Protect. `keys` maps ids to keys."""
 
     def __init__(self):
-        self.keys, self.may_delete, self.url = {}, True, ""
+        self.keys = {}
+        self.may_delete = True
+        self.url = ""
 
-    def answer(self, asked):
-        if asked.path == "/oidc/token":
+    def answer(self, request):
+        if request.path == "/oidc/token":
             login = {"grant_type": "urn:ibm:params:oauth:grant-type:apikey", "apikey": API_KEY}
-            return GRANTED if asked.form == login else REFUSED
-        caller = (asked.headers["Authorization"], asked.headers["Bluemix-Instance"])
+            return TOKEN_RESPONSE if request.form == login else UNAUTHORIZED_RESPONSE
+        caller = (request.headers["Authorization"], request.headers["Bluemix-Instance"])
         if caller != (f"Bearer {TOKEN}", INSTANCE):
-            return REFUSED
-        if (asked.method, asked.path) == ("POST", "/api/v2/keys"):
-            return self._create(json.loads(asked.body))
-        key = self._find(asked.path.removeprefix("/api/v2/keys/"))
-        if key and asked.method == "DELETE":
+            return UNAUTHORIZED_RESPONSE
+        if (request.method, request.path) == ("POST", "/api/v2/keys"):
+            return self._create(json.loads(request.body))
+        key = self._find(request.path.removeprefix("/api/v2/keys/"))
+        if key and request.method == "DELETE":
             return self._delete(key)
         return (200, {"resources": [key]}) if key else (404, {})
 
@@ -122,7 +131,7 @@ class _Handler(BaseHTTPRequestHandler):
         address = urlsplit(self.path)
         body = self.rfile.read(int(self.headers.get("Content-Length", 0))).decode()
         is_form = "x-www-form-urlencoded" in self.headers.get("Content-Type", "")
-        asked = SimpleNamespace(
+        request = SimpleNamespace(
             method=self.command,
             path=address.path,
             query=dict(parse_qsl(address.query)),
@@ -130,7 +139,7 @@ class _Handler(BaseHTTPRequestHandler):
             body=body,
             form=dict(parse_qsl(body)) if is_form else {},
         )
-        status, answer = self.server.cloud.answer(asked)
+        status, answer = self.server.cloud.answer(request)
         text = b"" if answer is None else json.dumps(answer).encode()
         self.send_response(status)
         self.send_header("Content-Type", "application/json")
@@ -140,7 +149,7 @@ class _Handler(BaseHTTPRequestHandler):
 
     do_GET = do_PUT = do_POST = do_DELETE = _answer  # noqa: N815 - the names of http.server
 
-    def log_message(self, *_words):
+    def log_message(self, *_arguments):
         pass
 
 
@@ -151,7 +160,8 @@ def serving(cloud, pair):
     context.load_cert_chain(pair.certificate, pair.key)
     with HTTPServer(("127.0.0.1", 0), _Handler) as server:
         server.socket = context.wrap_socket(server.socket, server_side=True)
-        server.cloud, cloud.url = cloud, f"https://127.0.0.1:{server.server_port}"
+        server.cloud = cloud
+        cloud.url = f"https://127.0.0.1:{server.server_port}"
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         try:
             yield cloud

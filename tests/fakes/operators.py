@@ -29,7 +29,7 @@ ENDPOINTS = {
 }
 
 
-def _secret(fsid: str) -> dict[str, Any]:
+def _mon_secret(fsid: str) -> dict[str, Any]:
     data = {"fsid": base64.b64encode(fsid.encode()).decode()}
     return {"name": "rook-ceph-mon", "type": "kubernetes.io/rook", "data": data}
 
@@ -61,15 +61,15 @@ class ScriptedRunner:
         return self.machines.observe(query)
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
-        if self._cut_off():
+        if self._is_canceled_after_pause():
             self.canceled += 1
             return Outcome(ok=False, run="0", playbook=variables.playbook, canceled=True)
-        mons = variables.playbook in {"mon.yml", "site.yml"}
-        if mons:
-            self._write(SECRET, _secret(str(variables.extra["ceph_fsid"])))
+        sets_up_mons = variables.playbook in {"mon.yml", "site.yml"}
+        if sets_up_mons:
+            self._create_once(SECRET, _mon_secret(str(variables.extra["ceph_fsid"])))
         outcome = self.machines.apply(variables, check=check)
-        if mons and self.machines.quorum():
-            self._write(CONFIG_MAP, ENDPOINTS)
+        if sets_up_mons and self.machines.quorum():
+            self._create_once(CONFIG_MAP, ENDPOINTS)
         return outcome
 
     def start_obstacles(self, _question: object) -> dict[str, Any]:
@@ -111,7 +111,7 @@ class ScriptedRunner:
     def upgrade_image_error(self, image: str) -> str:
         return f"no version of Ceph can be read from the image {image}" if "typo" in image else ""
 
-    def _cut_off(self) -> bool:
+    def _is_canceled_after_pause(self) -> bool:
         """Wait while the test pauses the run. Return whether the run was cancelled."""
         self.busy.set()
         if self.gate.exists():
@@ -121,7 +121,7 @@ class ScriptedRunner:
         self.busy.clear()
         return self.callbacks.canceled()
 
-    def _write(self, kind: Kind, body: Mapping[str, Any]) -> None:
+    def _create_once(self, kind: Kind, body: Mapping[str, Any]) -> None:
         """Create an object that the CephCluster owns, unless it exists."""
         owner = {
             "apiVersion": "ceph.rook.io/v1",
@@ -137,10 +137,10 @@ class ScriptedRunner:
             "finalizers": ["ceph.rook.io/disaster-protection"],
             "ownerReferences": [owner],
         }
-        whole = {"apiVersion": kind.api_version, "kind": kind.name, "metadata": meta}
+        header = {"apiVersion": kind.api_version, "kind": kind.name, "metadata": meta}
         content = {name: value for name, value in body.items() if name != "name"}
         with suppress(ConflictError):
-            self.source.connection.create(kind, {**whole, **content})
+            self.source.connection.create(kind, {**header, **content})
 
 
 @dataclass(slots=True)
@@ -154,10 +154,12 @@ class ScriptedRunners:
     prepare: Callable[[ScriptedRunner], None] = lambda _runner: None
 
     def __call__(self, source: OneCluster, callbacks: Callbacks) -> ScriptedRunner:
-        before = self.made.get(source.uid)
+        previous = self.made.get(source.uid)
         runner = ScriptedRunner(source, callbacks)
-        if before:
-            runner.machines, runner.held, runner.gate = before.machines, before.held, before.gate
+        if previous:
+            runner.machines = previous.machines
+            runner.held = previous.held
+            runner.gate = previous.gate
         else:
             self.prepare(runner)
         self.made[source.uid] = runner

@@ -62,9 +62,9 @@ def write_events(artifacts: Path, run: str, events: list[dict[str, Any]]) -> Non
 
 def make_run_record(**values: Any) -> RunRecord:
     """Return the record of a run that started at START_TIME, with these fields."""
-    plain = {"namespace": "rook-ceph", "name": "test", "generation": 3, "version": "0.1.0"}
-    begun = {"started": START_TIME.isoformat(timespec="milliseconds")}
-    return RunRecord(**{**plain, **begun, **values})
+    defaults = {"namespace": "rook-ceph", "name": "test", "generation": 3, "version": "0.1.0"}
+    start_field = {"started": START_TIME.isoformat(timespec="milliseconds")}
+    return RunRecord(**{**defaults, **start_field, **values})
 
 
 def create_change(
@@ -80,7 +80,7 @@ def full_run_record(names: list[str], word: str = "plain") -> RunRecord:
 
     Every text in the record contains `word`.
     """
-    place = HostName(names[0])
+    first_host = HostName(names[0])
     return make_run_record(
         ended=(START_TIME + timedelta(seconds=60)).isoformat(timespec="milliseconds"),
         ending=Ending.FAILED,
@@ -94,10 +94,10 @@ def full_run_record(names: list[str], word: str = "plain") -> RunRecord:
                 ),
             ),
         ),
-        left=(create_change(f"mgr.a {word}", place, f"left {word}"),),
-        blocked=(Reason(code="NoDevices", message=f"blocked {word}", host=place),),
-        notices=(Reason(code="DevicesSkipped", message=f"noted {word}", host=place),),
-        failures=(Failure(host=place, task=f"task {word}", message=f"failed {word}\nat 3"),),
+        left=(create_change(f"mgr.a {word}", first_host, f"left {word}"),),
+        blocked=(Reason(code="NoDevices", message=f"blocked {word}", host=first_host),),
+        notices=(Reason(code="DevicesSkipped", message=f"noted {word}", host=first_host),),
+        failures=(Failure(host=first_host, task=f"task {word}", message=f"failed {word}\nat 3"),),
         hosts=tuple(
             SeenHost(
                 name=name,
@@ -120,23 +120,23 @@ def task_events(names: list[str], word: str = "plain", tasks: int = 8) -> list[d
 
     The third task changes something, and the last task fails.
     """
-    results = []
+    events = []
     for number in range(tasks):
-        for place, name in enumerate(names):
-            failed = number == tasks - 1 and place == 0
-            results.append(
+        for host_index, name in enumerate(names):
+            has_failed = number == tasks - 1 and host_index == 0
+            events.append(
                 task_event(
                     name,
                     f"Task {number} {word}",
-                    kind="runner_on_failed" if failed else "runner_on_ok",
+                    kind="runner_on_failed" if has_failed else "runner_on_ok",
                     after=8 + 2.0 * number,
-                    seconds=0.4 + 0.3 * place,
+                    seconds=0.4 + 0.3 * host_index,
                     role=f"role {word}",
                     changed=number == 2,
                     stdout=f"a result that is not for the page {CEPHX_KEY}",
                 )
             )
-    return results
+    return events
 
 
 def cluster_status(names: list[str], word: str = "plain") -> dict[str, Any]:

@@ -19,7 +19,7 @@ from tests.e2e import cuts
 from tests.e2e.site import VENV_BIN, CommandResult, Site
 
 LONGEST_DELAY = 1.0
-LOCK = "Hold the lock"
+LOCK_TASK = "Hold the lock"
 
 
 @dataclass(slots=True)
@@ -36,18 +36,18 @@ class Killer:
     points: list[str] = field(default_factory=list)
     _passed: set[str] = field(default_factory=set)
 
-    def until_it_ends(self, manifest: Path, *words: str) -> CommandResult:
-        """Call `orchestrator WORDS` until a call ends by itself, and return that call."""
-        while (done := self.call(manifest, *words)) is None:
+    def until_it_ends(self, manifest: Path, *arguments: str) -> CommandResult:
+        """Call `orchestrator ARGUMENTS` until a call ends by itself, and return that call."""
+        while (result := self.call(manifest, *arguments)) is None:
             pass
-        return done
+        return result
 
-    def call(self, manifest: Path, *words: str) -> CommandResult | None:
-        """Call `orchestrator WORDS` once. Return None if it was killed."""
+    def call(self, manifest: Path, *arguments: str) -> CommandResult | None:
+        """Call `orchestrator ARGUMENTS` once. Return None if it was killed."""
         files = ("-f", str(manifest), "-i", str(self.site.inventory))
         lines: list[str] = []
         with subprocess.Popen(
-            [VENV_BIN / "orchestrator", *words, *files, "--output", "json"],
+            [VENV_BIN / "orchestrator", *arguments, *files, "--output", "json"],
             env=self.site.environment(),
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
@@ -55,7 +55,7 @@ class Killer:
             text=True,
         ) as run:
             assert run.stdout is not None
-            point = next(filter(self._is_due, kill_points(_copied(run.stdout, lines))), "")
+            point = self._next_due_point(_copied(run.stdout, lines))
             if point:
                 time.sleep(Random(point).uniform(0, LONGEST_DELAY))  # noqa: S311 - no secret
                 run.kill()
@@ -66,6 +66,13 @@ class Killer:
         if len(self.points) % 2:  # the workstation loses power; else Ansible outlives its parent
             cuts.kill_all(cuts.run_processes(self.site))
         return None
+
+    def _next_due_point(self, lines: Iterable[str]) -> str:
+        """Read the output up to the point at which to kill. Return "" if it ends without one."""
+        for point in kill_points(lines):
+            if self._is_due(point):
+                return point
+        return ""
 
     def _is_due(self, point: str) -> bool:
         """Remember the point if it is new, and return whether to kill there."""
@@ -88,8 +95,8 @@ def kill_points(lines: Iterable[str]) -> Iterator[str]:
         elif event["event"] == "wait":
             yield f"waiting: {event['code']}"
         elif step and event.get("kind") == "ok":
-            changes = event["changed"] and event["task"] != LOCK
-            yield f"{step}: {event['task']}" if changes else event["task"]
+            is_change = event["changed"] and event["task"] != LOCK_TASK
+            yield f"{step}: {event['task']}" if is_change else event["task"]
         previous = event["event"]
 
 

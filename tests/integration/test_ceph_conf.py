@@ -21,7 +21,7 @@ from tests.properties.foreign_text.slots import Slot
 from tests.properties.foreign_text.values import AWKWARD_TEXTS, END_MARK, HARMLESS_TEXT, START_MARK
 
 STORE = "CephObjectStore"
-SYNTAX = [text for text in awkward.PRINTABLE if not re.search(r"\$\{|\{\{", text)]
+SYNTAX_TEXTS = [text for text in awkward.PRINTABLE if not re.search(r"\$\{|\{\{", text)]
 """Parsing refuses the others as templates that no tool has filled."""
 LIMITS = ("--ulimit", "nofile=1024:1024", "--ulimit", "nproc=1024:1024", "--timeout", "280")
 READER = """
@@ -41,20 +41,26 @@ def resulting_confs(
 
     Each is a pair of the file's text and the intended options by section.
     """
-    odd = verdicts.manifest_with_value(kind, slot, value)
-    return journey.trace_object(odd, kind, Platform.HOSTS).sent.confs
+    manifest = verdicts.manifest_with_value(kind, slot, value)
+    return journey.trace_object(manifest, kind, Platform.HOSTS).sent.confs
+
+
+def expected_lookups(text: str, sections: dict[str, dict[str, str]]) -> dict[tuple[str, ...], str]:
+    """Return the value of each marked option, by the file's text and `ceph-conf`'s arguments."""
+    lookups: dict[tuple[str, ...], str] = {}
+    for section, options in sections.items():
+        for name, value in options.items():
+            if START_MARK in name + value:
+                lookups[text, f"--section={section}", f"--lookup={name}"] = value.strip()
+    return lookups
 
 
 def read_back(cases: Iterable[tuple[str, Slot, str]], folder: Path) -> int:
     """Compare each option that has an awkward value, and return their number."""
-    wanted = {
-        (text, f"--section={section}", f"--lookup={name}"): given.strip()
-        for case in cases
-        for text, sections in resulting_confs(*case)
-        for section, options in sections.items()
-        for name, given in options.items()
-        if START_MARK in name + given
-    }
+    wanted: dict[tuple[str, ...], str] = {}
+    for case in cases:
+        for text, sections in resulting_confs(*case):
+            wanted |= expected_lookups(text, sections)
     (folder / "questions.json").write_text(json.dumps(list(wanted)))
     mount = f"--volume={folder / 'questions.json'}:/questions.json:ro"
     start = ("run", "--rm", "--network=none", *LIMITS, mount, "--entrypoint=python3")
@@ -71,7 +77,7 @@ def test_the_value_of_a_gateways_option(tmp_path):
 
     cases = (
         (STORE, option, value)
-        for value in (*AWKWARD_TEXTS, f"{START_MARK}{' '.join(SYNTAX)}{END_MARK}")
+        for value in (*AWKWARD_TEXTS, f"{START_MARK}{' '.join(SYNTAX_TEXTS)}{END_MARK}")
     )
 
     assert read_back(cases, tmp_path) >= 8
@@ -80,13 +86,15 @@ def test_the_value_of_a_gateways_option(tmp_path):
 @pytest.mark.long
 @pytest.mark.parametrize("kind", [scenes.CLUSTER, STORE])
 def test_each_field_that_reaches_the_file(kind, tmp_path):
-    texts = {slot.field: slot for slot in scenes.schema_of_kind(kind).slots() if not slot.is_list}
-    reaching = [
+    slot_by_field = {
+        slot.field: slot for slot in scenes.schema_of_kind(kind).slots() if not slot.is_list
+    }
+    slots_in_file = [
         slot
-        for slot in texts.values()
+        for slot in slot_by_field.values()
         if START_MARK in str(resulting_confs(kind, slot, HARMLESS_TEXT))
     ]
 
     assert read_back(
-        ((kind, slot, value) for slot in reaching for value in AWKWARD_TEXTS), tmp_path
+        ((kind, slot, value) for slot in slots_in_file for value in AWKWARD_TEXTS), tmp_path
     )

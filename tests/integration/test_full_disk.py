@@ -33,11 +33,11 @@ all:
 @pytest.fixture
 def small_disk(tmp_path: Path) -> Iterator[Path]:
     """Mount a small file system for the test, and yield its path."""
-    place = tmp_path / "disk"
-    place.mkdir()
-    subprocess.run(["mount", "-t", "tmpfs", "-o", "size=512k", "tmpfs", place], check=True)
-    yield place
-    subprocess.run(["umount", place], check=True)
+    mount_point = tmp_path / "disk"
+    mount_point.mkdir()
+    subprocess.run(["mount", "-t", "tmpfs", "-o", "size=512k", "tmpfs", mount_point], check=True)
+    yield mount_point
+    subprocess.run(["umount", mount_point], check=True)
 
 
 def fill_disk(small_disk: Path) -> None:
@@ -99,15 +99,15 @@ def fake_runner(monkeypatch: pytest.MonkeyPatch) -> type[FakeRunner]:
     return runner_class
 
 
-def orchestrator(small_disk: Path, command: str, *words: str) -> Result:
+def orchestrator(small_disk: Path, command: str, *options: str) -> Result:
     """Run a command whose state folder is on `small_disk`."""
     manifest, inventory = small_disk.parent / "cluster.yaml", small_disk.parent / "hosts.yml"
     manifest.write_text(CLUSTER_MANIFEST)
     inventory.write_text("")
     hosts = [] if command == "report" else ["-i", str(inventory)]
     environment = {"XDG_STATE_HOME": str(small_disk)}
-    given = [command, "-f", str(manifest), *hosts, *words]
-    return CliRunner().invoke(cli.cli, given, env=environment)
+    arguments = [command, "-f", str(manifest), *hosts, *options]
+    return CliRunner().invoke(cli.cli, arguments, env=environment)
 
 
 @pytest.mark.usefixtures("fake_runner")
@@ -131,11 +131,11 @@ def disk_fills_at_first_step(
     """Fill the disk when the first step begins."""
     apply = fake_runner.apply
 
-    def filled(self, variables, *, check=False):  # type: ignore[no-untyped-def]
+    def fill_and_apply(self, variables, *, check=False):  # type: ignore[no-untyped-def]
         fill_disk(small_disk)
         return apply(self, variables, check=check)
 
-    monkeypatch.setattr(fake_runner, "apply", filled)
+    monkeypatch.setattr(fake_runner, "apply", fill_and_apply)
 
 
 @pytest.mark.usefixtures("disk_fills_at_first_step")

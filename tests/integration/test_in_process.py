@@ -62,20 +62,21 @@ def failed_task_results(run: Path) -> list:
         event["event_data"] for event in events if event["event"].startswith("runner_on_fail")
     ]
     results_by_task = {event_data["task"]: event_data["res"] for event_data in failed}
-    kept = ("msg", "changed", "errno", "censored")
-    return [
-        {name: results_by_task[task].get(name) for name in kept} for task in sorted(results_by_task)
-    ]
+    compared_fields = ("msg", "changed", "errno", "censored")
+    comparable = []
+    for _task, result in sorted(results_by_task.items()):
+        comparable.append({name: result.get(name) for name in compared_fields})
+    return comparable
 
 
 def test_results_are_the_same_and_secrets_stay_hidden(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    apart = run_playbook(tmp_path, monkeypatch, sys.executable, {})
-    together = run_playbook(tmp_path, monkeypatch, "/no/python/is/started", {IN_PROCESS: "1"})
-    assert together == apart
-    assert "argument 'wait' is of type" in apart[1]["msg"]
-    assert "hidden" in apart[2]["censored"]
+    separate = run_playbook(tmp_path, monkeypatch, sys.executable, {})
+    in_process = run_playbook(tmp_path, monkeypatch, "/no/python/is/started", {IN_PROCESS: "1"})
+    assert in_process == separate
+    assert "argument 'wait' is of type" in separate[1]["msg"]
+    assert "hidden" in separate[2]["censored"]
     artifact_texts = [path.read_text() for path in (tmp_path / "runs").rglob("*") if path.is_file()]
     assert not [text for text in artifact_texts if KEYRING["key"] in text]
 

@@ -36,15 +36,17 @@ module.exit_json()
 
 
 def test_a_module_is_compiled_once(tmp_path, monkeypatch):
-    playbook, inventory, result_file = (tmp_path / name for name in ("play.yml", "hosts", "told"))
+    playbook = tmp_path / "play.yml"
+    inventory = tmp_path / "hosts"
+    result_file = tmp_path / "result"
     playbook.write_text(PLAYBOOK)
     inventory.write_text(f"a ansible_connection=local ansible_python_interpreter={sys.executable}")
     (tmp_path / "library").mkdir()
     (tmp_path / "library" / "probe.py").write_text(PROBE)
     monkeypatch.setattr(content, "playbook", lambda _name: playbook)
 
-    order = PlaybookRequest(playbook="play.yml", extra={"place": str(result_file)}, forks=1)
-    outcome = make_runner(inventory, tmp_path, [], threading.Event()).run(order)
+    request = PlaybookRequest(playbook="play.yml", extra={"place": str(result_file)}, forks=1)
+    outcome = make_runner(inventory, tmp_path, [], threading.Event()).run(request)
 
     assert outcome.ok, outcome.failures
     assert json.loads(result_file.read_text())["saved"] > 10
@@ -86,8 +88,8 @@ def test_our_host_compiles_only_a_source_that_is_new(managed_host_root):
 
 def test_damaged_code_is_replaced(managed_host_root):
     import_zipped(managed_host_root, "print(1)")
-    (kept,) = managed_host_root.glob("run/*/*")
-    kept.write_bytes(kept.read_bytes()[:20])
+    (cache_file,) = managed_host_root.glob("run/*/*")
+    cache_file.write_bytes(cache_file.read_bytes()[:20])
 
     assert [import_zipped(managed_host_root, "print(1)") for _ in range(2)] == [
         ["compiled", "1"],

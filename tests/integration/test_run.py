@@ -51,7 +51,7 @@ def inventory(tmp_path: Path) -> Path:
 
 
 @pytest.fixture(autouse=True)
-def no_remains(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def private_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Return the folder for the secret files of runs, which must be empty after each run."""
     folder = tmp_path / "private"
     folder.mkdir()
@@ -60,19 +60,19 @@ def no_remains(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def make_runner(
-    inventory: Path, tmp_path: Path, seen: list[Progress], cancel: threading.Event
+    inventory: Path, tmp_path: Path, progress_events: list[Progress], cancel: threading.Event
 ) -> Runner:
-    """Return a runner that appends its progress to `seen`, and stops when `cancel` is set."""
+    """Return a runner that appends to `progress_events`, and stops when `cancel` is set."""
     return Runner(
         inventories=(inventory,),
         artifacts=tmp_path / "runs",
-        on_progress=seen.append,
+        on_progress=progress_events.append,
         canceled=cancel.is_set,
     )
 
 
 def test_a_look_reports_every_host_and_leaves_only_artifacts(
-    inventory: Path, tmp_path: Path, no_remains: Path
+    inventory: Path, tmp_path: Path, private_folder: Path
 ) -> None:
     progress_events: list[Progress] = []
     before = signal.getsignal(signal.SIGINT), signal.getsignal(signal.SIGTERM)
@@ -89,7 +89,7 @@ def test_a_look_reports_every_host_and_leaves_only_artifacts(
         facts.hosts
     )
     assert (signal.getsignal(signal.SIGINT), signal.getsignal(signal.SIGTERM)) == before
-    assert list(no_remains.iterdir()) == []
+    assert list(private_folder.iterdir()) == []
     command_record = json.loads((tmp_path / "runs" / outcome.run / "command").read_text())
     assert set(command_record) == {"command", "cwd"}
     task_records = tasks.read(tmp_path / "runs", outcome.run, "facts.yml")
@@ -98,11 +98,13 @@ def test_a_look_reports_every_host_and_leaves_only_artifacts(
     }
     assert all(task.state is tasks.TaskState.OK and 0 < task.seconds < 300 for task in task_records)
     assert all(abs(task.start - time.time()) < 600 for task in task_records)
-    kept = (path for path in (tmp_path / "runs").rglob("*") if path.is_file())
-    assert not [path for path in kept if "a-password-of" in path.read_text(errors="replace")]
+    artifact_files = (path for path in (tmp_path / "runs").rglob("*") if path.is_file())
+    assert not [
+        path for path in artifact_files if "a-password-of" in path.read_text(errors="replace")
+    ]
 
 
-OF_ANOTHER_PROJECT = """\
+FOREIGN_ANSIBLE_CFG = """\
 [defaults]
 any_errors_fatal = True
 no_log = True
@@ -119,19 +121,21 @@ def test_a_look_ignores_the_ansible_cfg_of_another_project(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    (tmp_path / "ansible.cfg").write_text(OF_ANOTHER_PROJECT)
+    (tmp_path / "ansible.cfg").write_text(FOREIGN_ANSIBLE_CFG)
     inventory = tmp_path / "hosts.ini"
     inventory.write_text("127.0.0.1 ansible_connection=local\n")
     ansible = make_runner(inventory, tmp_path, [], threading.Event())
-    facts = build_facts(ansible.members(), outcome := ansible.observe())
+    members = ansible.members()
+    outcome = ansible.observe()
+    facts = build_facts(members, outcome)
     assert outcome.ok, outcome.failures
     assert [host.reachable for host in facts.hosts.values()] == [True]
 
 
 def test_a_look_at_some_hosts_leaves_the_others_alone(inventory: Path, tmp_path: Path) -> None:
-    asked = (HostName("127.0.0.10"), HostName("no-longer-listed"))
+    chosen_hosts = (HostName("127.0.0.10"), HostName("no-longer-listed"))
     ansible = make_runner(inventory, tmp_path, [], threading.Event())
-    outcome = ansible.observe(FactsQuery(only_hosts=asked))
+    outcome = ansible.observe(FactsQuery(only_hosts=chosen_hosts))
     assert outcome.ok, outcome.failures
     assert list(outcome.reports) == ["127.0.0.10"]
     assert len(ansible.members()) == 3
@@ -143,8 +147,8 @@ def test_a_kind_of_object_that_fails_does_not_hold_up_the_next_one(
     monkeypatch.setenv("CEPH_CONF", str(tmp_path / "ceph.conf"))  # there is no cluster
     progress_events: list[Progress] = []
     extra = {"object_roles": ["pools", "facts"], "pools_wanted": [{"name": "images"}]}
-    order = PlaybookRequest(playbook="objects.yml", extra={**extra, "facts_hosts": []}, forks=1)
-    outcome = make_runner(inventory, tmp_path, progress_events, threading.Event()).run(order)
+    request = PlaybookRequest(playbook="objects.yml", extra={**extra, "facts_hosts": []}, forks=1)
+    outcome = make_runner(inventory, tmp_path, progress_events, threading.Event()).run(request)
 
     ends = [
         (progress.kind, progress.task)
@@ -159,17 +163,17 @@ def test_a_kind_of_object_that_fails_does_not_hold_up_the_next_one(
 
 
 def test_a_canceled_run_says_so_and_leaves_no_process(
-    inventory: Path, tmp_path: Path, no_remains: Path
+    inventory: Path, tmp_path: Path, private_folder: Path
 ) -> None:
     cancel = threading.Event()
     cancel.set()
     outcome = make_runner(inventory, tmp_path, [], cancel).observe()
     assert (outcome.ok, outcome.canceled, outcome.failures) == (False, True, ())
-    assert list(no_remains.iterdir()) == []
+    assert list(private_folder.iterdir()) == []
     assert gone_within(10.0, str(tmp_path))
 
 
-SLEEPING = """\
+SLEEP_PLAYBOOK = """\
 - hosts: all
   gather_facts: false
   tasks:
@@ -184,18 +188,18 @@ def test_a_cancel_in_mid_task_leaves_no_process_within_ten_seconds(
     number = f"{os.getpid()}"
     sleeping = "\0".join(("sleep", f"300.{number}"))
     playbook = tmp_path / "sleep.yml"
-    playbook.write_text(SLEEPING.format(number=number))
+    playbook.write_text(SLEEP_PLAYBOOK.format(number=number))
     monkeypatch.setattr(content, "playbook", lambda _name: playbook)
     cancel = threading.Event()
 
-    def begun(progress: Progress) -> None:
+    def cancel_at_start(progress: Progress) -> None:
         if progress.kind == "start":
             cancel.set()
 
     ansible = Runner(
         inventories=(inventory,),
         artifacts=tmp_path / "runs",
-        on_progress=begun,
+        on_progress=cancel_at_start,
         canceled=lambda: cancel.is_set() and running_now(sleeping),
     )
     before = signal.getsignal(signal.SIGINT), signal.getsignal(signal.SIGTERM)
@@ -206,14 +210,14 @@ def test_a_cancel_in_mid_task_leaves_no_process_within_ten_seconds(
     assert list((tmp_path / "processes").iterdir()) == []
 
 
-def running_now(words: str) -> bool:
-    """Return whether any process has these words in its command line."""
-    return any(words in command_line(path) for path in Path("/proc").glob("[0-9]*/cmdline"))
+def running_now(text: str) -> bool:
+    """Return whether any process has this text in its command line."""
+    return any(text in command_line(path) for path in Path("/proc").glob("[0-9]*/cmdline"))
 
 
 PROGRAMS = {"127.0.0.2": "grep -q nothing"}
 MARKER = "AQAASYNTHETICMARKERAAAAAAAAAAAAAAAAAAAA=="
-LOOPING = """\
+LOOP_PLAYBOOK = """\
 - hosts: all
   gather_facts: false
   tasks:
@@ -226,10 +230,10 @@ LOOPING = """\
 
 
 def test_a_key_is_nowhere_but_in_the_run_itself(
-    inventory: Path, tmp_path: Path, no_remains: Path, monkeypatch: pytest.MonkeyPatch
+    inventory: Path, tmp_path: Path, private_folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     playbook = tmp_path / "loop.yml"
-    playbook.write_text(LOOPING.format())
+    playbook.write_text(LOOP_PLAYBOOK.format())
     monkeypatch.setattr(content, "playbook", lambda _name: playbook)
     command_lines: list[str] = []
     progress_events: list[Progress] = []
@@ -258,12 +262,12 @@ def test_a_key_is_nowhere_but_in_the_run_itself(
     assert command_lines
     assert not [line for line in command_lines if MARKER in line]
     assert MARKER not in str(progress_events) + str(outcome)
-    kept = [path for path in (tmp_path / "runs").rglob("*") if path.is_file()]
-    assert not [path for path in kept if MARKER in path.read_text(errors="replace")]
-    assert list(no_remains.iterdir()) == []
+    artifact_files = [path for path in (tmp_path / "runs").rglob("*") if path.is_file()]
+    assert not [path for path in artifact_files if MARKER in path.read_text(errors="replace")]
+    assert list(private_folder.iterdir()) == []
 
 
-TOUCHING = """\
+TOUCH_PLAYBOOK = """\
 - hosts: all
   gather_facts: false
   tasks:
@@ -280,12 +284,12 @@ def test_variables_of_another_project_do_not_reach_our_roles(
 ) -> None:
     playbook = tmp_path / "plays" / "touch.yml"
     playbook.parent.mkdir()
-    playbook.write_text(TOUCHING)
+    playbook.write_text(TOUCH_PLAYBOOK)
     monkeypatch.setattr(content, "playbook", lambda _name: playbook)
-    theirs = "{osd_crush_location: {root: default, rack: r1}, osd_restarts: [7]}"
+    foreign_variables = "{osd_crush_location: {root: default, rack: r1}, osd_restarts: [7]}"
     for place in ("host_vars/127.0.0.1.yml", "group_vars/mons.yml", "group_vars/all.yml"):
         (tmp_path / place).parent.mkdir(exist_ok=True)
-        (tmp_path / place).write_text(theirs)
+        (tmp_path / place).write_text(foreign_variables)
     output_folder = tmp_path / "told"
     output_folder.mkdir()
     ansible = make_runner(inventory, tmp_path, [], threading.Event())
@@ -302,7 +306,7 @@ def test_variables_of_another_project_do_not_reach_our_roles(
     assert [path.name for path in output_folder.iterdir()] == ["127.0.0.1 host=a []"]
 
 
-CHOOSING = """\
+PYTHON_PLAYBOOK = """\
 - hosts: all
   gather_facts: false
   tasks:
@@ -317,7 +321,7 @@ CHOOSING = """\
 
 
 @pytest.mark.parametrize(
-    ("said", "chosen"),
+    ("host_variable", "chosen"),
     [
         ("", " usr bin python3"),
         ("ansible_interpreter_python_fallback: [/usr/bin/python3.11]", " usr bin python3.11"),
@@ -325,14 +329,14 @@ CHOOSING = """\
     ids=["usual", "of the inventory"],
 )
 def test_hosts_work_with_the_python_that_ceph_is_packaged_for(
-    said: str, chosen: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    host_variable: str, chosen: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)  # away from an ansible.cfg that names one
     playbook = tmp_path / "choose.yml"
-    playbook.write_text(CHOOSING)
+    playbook.write_text(PYTHON_PLAYBOOK)
     monkeypatch.setattr(content, "playbook", lambda _name: playbook)
     inventory = tmp_path / "hosts.yml"
-    inventory.write_text(f"all: {{hosts: {{a: {{ansible_connection: local, {said}}}}}}}")
+    inventory.write_text(f"all: {{hosts: {{a: {{ansible_connection: local, {host_variable}}}}}}}")
     output_folder = tmp_path / "told"
     output_folder.mkdir()
     ansible = make_runner(inventory, tmp_path, [], threading.Event())
@@ -343,7 +347,7 @@ def test_hosts_work_with_the_python_that_ceph_is_packaged_for(
     assert [path.name for path in output_folder.iterdir()] == [chosen]
 
 
-ECHOING = """\
+ECHO_PLAYBOOK = """\
 - hosts: all
   gather_facts: false
   tasks:
@@ -356,15 +360,15 @@ def test_no_variable_of_a_run_is_a_template(
     inventory: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     playbook = tmp_path / "echo.yml"
-    playbook.write_text(ECHOING)
+    playbook.write_text(ECHO_PLAYBOOK)
     monkeypatch.setattr(content, "playbook", lambda _name: playbook)
     texts = ["{{ 1 }}", "{% if true %}a{% endif %}", "pass{#word", '{"a": 1}', "off"]
-    given = {"{{ 2 }}": texts}
-    overlay = {"all": {"hosts": {"127.0.0.1": {"own": given}}, "vars": {"common": given}}}
-    order = PlaybookRequest(
-        playbook="echo.yml", extra={"extra": given}, overlay=overlay, limit=["127.0.0.1"], forks=1
+    value = {"{{ 2 }}": texts}
+    overlay = {"all": {"hosts": {"127.0.0.1": {"own": value}}, "vars": {"common": value}}}
+    request = PlaybookRequest(
+        playbook="echo.yml", extra={"extra": value}, overlay=overlay, limit=["127.0.0.1"], forks=1
     )
-    (failure,) = make_runner(inventory, tmp_path, [], threading.Event()).run(order).failures
+    (failure,) = make_runner(inventory, tmp_path, [], threading.Event()).run(request).failures
     assert failure.message == f"got {json.dumps([[{'key': '{{ 2 }}', 'value': texts}]] * 3)}"
 
 
@@ -390,11 +394,11 @@ def test_the_second_run_uses_the_module_that_the_first_one_packed(
 ) -> None:
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
     ansible = make_runner(inventory, tmp_path, [], threading.Event())
-    order = PlaybookRequest(playbook="facts.yml", extra={}, limit=["127.0.0.1"], forks=1)
-    assert ansible.run(order).ok
+    request = PlaybookRequest(playbook="facts.yml", extra={}, limit=["127.0.0.1"], forks=1)
+    assert ansible.run(request).ok
     (packed,) = (tmp_path / "orchestrator/modules").glob("*/*ceph_host_info*")
     packed.write_text("no module")
-    assert not ansible.run(order).ok
+    assert not ansible.run(request).ok
 
 
 def test_old_runs_are_rotated_away(
@@ -478,20 +482,21 @@ def test_templates_that_are_compiled_once_give_each_host_its_own_text(
     playbook = tmp_path / "templates.yml"
     playbook.write_text(TEMPLATES)
     monkeypatch.setattr(content, "playbook", lambda _name: playbook)
-    order = PlaybookRequest(playbook="templates.yml", extra={}, forks=1)
-    outcome = make_runner(inventory, tmp_path, [], threading.Event()).run(order)
+    request = PlaybookRequest(playbook="templates.yml", extra={}, forks=1)
+    outcome = make_runner(inventory, tmp_path, [], threading.Event()).run(request)
     assert [failure.message for failure in outcome.failures] == [
         "1 {{ inventory_hostname }}",
         "2 {{ inventory_hostname }}",
     ]
 
 
-INHERITED = """
+INHERITANCE_FILTER = """
 import gc, sys
 
 def inherited(_value):
-    (found,) = (one for one in gc.get_objects() if type(one).__name__ == "Templates")
-    compiled = found._code_by_template.values()
+    instances = [item for item in gc.get_objects() if type(item).__name__ == "Templates"]
+    (templates,) = instances
+    compiled = templates._code_by_template.values()
     ahead = {id(part) for code in compiled if code for part in code.co_consts}
     frame = sys._getframe()
     while frame.f_code.co_filename != "<template>":
@@ -503,7 +508,7 @@ class FilterModule:
     def filters(self):
         return {"inherited": inherited}
 """
-ASKING = """\
+INHERITANCE_PLAYBOOK = """\
 - hosts: 127.0.0.1
   gather_facts: false
   vars:
@@ -521,23 +526,24 @@ def test_a_worker_inherits_the_code_of_its_templates_and_our_filters(
     inventory: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (tmp_path / "filter_plugins").mkdir()
-    (tmp_path / "filter_plugins" / "inherited.py").write_text(INHERITED)
-    (tmp_path / "ask.yml").write_text(ASKING)
+    (tmp_path / "filter_plugins" / "inherited.py").write_text(INHERITANCE_FILTER)
+    (tmp_path / "ask.yml").write_text(INHERITANCE_PLAYBOOK)
     monkeypatch.setattr(content, "playbook", lambda name: tmp_path / name)
-    order = PlaybookRequest(playbook="ask.yml", extra={}, forks=1)
-    (failure,) = make_runner(inventory, tmp_path, [], threading.Event()).run(order).failures
+    request = PlaybookRequest(playbook="ask.yml", extra={}, forks=1)
+    (failure,) = make_runner(inventory, tmp_path, [], threading.Event()).run(request).failures
     assert failure.message.split("; ") == ["template True, filters True"] * 2
 
 
 def test_a_question_goes_to_all_hosts_only_if_the_last_speaker_is_silent(tmp_path, monkeypatch):
     """A question for Ceph goes to the host that answered last, and to all if that one does not."""
-    ansible, asked_hosts = make_runner(tmp_path / "hosts.yml", tmp_path, [], threading.Event()), []
+    ansible = make_runner(tmp_path / "hosts.yml", tmp_path, [], threading.Event())
+    asked_hosts = []
 
-    def run(order):
-        asked_hosts.append("".join(order.limit or "ab"))
+    def run(request):
+        asked_hosts.append("".join(request.limit or "ab"))
         cluster = {"fsid": "x", "quorum_names": ["a"], "mons": [{"name": "a", "rank": 0}]}
         reports = {speaker: {"cluster": cluster}} if speaker in asked_hosts[-1] else {}
-        return Outcome(playbook=order.playbook, ok=True, run="", reports=reports)
+        return Outcome(playbook=request.playbook, ok=True, run="", reports=reports)
 
     monkeypatch.setattr(ansible, "run", run)
     # `speaker` is the only host that answers for Ceph: twice a, then twice b.

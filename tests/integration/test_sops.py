@@ -20,17 +20,17 @@ from tests.contract.paths import ROOT
 pytestmark = pytest.mark.long
 
 SECTION = (ROOT / "docs" / "configuration.md").read_text().partition("### Secrets in SOPS")[2]
-SECRETS, VARIABLES, SETTINGS = re.findall(r"```\w+\n([^`]*(?:`[^`\n]+`[^`]*)?)```", SECTION)[:3]
+SECRETS, VARIABLES, ANSIBLE_CFG = re.findall(r"```\w+\n([^`]*(?:`[^`\n]+`[^`]*)?)```", SECTION)[:3]
 PLAINTEXT_DIGESTS = digests({"rgw-keystone": {"password": "hunter2"}})
-HOST = f"""
+INVENTORY = f"""
 all:
   hosts:
     127.0.0.1: {{ansible_connection: local, ansible_python_interpreter: {sys.executable}}}
 """
 
 
-def run_command(*words: object) -> str:
-    command = list(map(str, words))
+def run_command(*arguments: object) -> str:
+    command = list(map(str, arguments))
     return subprocess.run(command, check=True, capture_output=True, text=True).stdout
 
 
@@ -50,22 +50,24 @@ def sops_collections_path(tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = tmp_path_factory.mktemp("collections")
     run_command(sys.executable, "-m", "pip", "download", "--no-deps", "--dest", folder, "ansible")
     with zipfile.ZipFile(next(folder.glob("*.whl"))) as wheel:
-        own = "ansible_collections/community/sops/"
-        wheel.extractall(folder, [name for name in wheel.namelist() if name.startswith(own)])
+        sops_folder = "ansible_collections/community/sops/"
+        wheel.extractall(
+            folder, [name for name in wheel.namelist() if name.startswith(sops_folder)]
+        )
     return folder
 
 
 @pytest.fixture
 def folder(tmp_path: Path, sops_bin_dir: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    place = tmp_path / "my cluster"
-    (place / "group_vars" / "all").mkdir(parents=True)
-    (place / "inventory.yml").write_text(HOST)
+    cluster_folder = tmp_path / "my cluster"
+    (cluster_folder / "group_vars" / "all").mkdir(parents=True)
+    (cluster_folder / "inventory.yml").write_text(INVENTORY)
     run_command("age-keygen", "-o", tmp_path / "key")
     monkeypatch.setenv("SOPS_AGE_KEY_FILE", str(tmp_path / "key"))
     monkeypatch.setenv("PATH", str(sops_bin_dir), prepend=":")
     monkeypatch.delenv("ANSIBLE_CONFIG", raising=False)
-    monkeypatch.chdir(place)
-    return place
+    monkeypatch.chdir(cluster_folder)
+    return cluster_folder
 
 
 def encrypt(path: Path, text: str, folder: Path) -> None:
@@ -113,6 +115,6 @@ def test_in_group_vars_it_needs_the_plugin(
     with pytest.raises(InventoryError, match="ansible_become_password is still encrypted"):
         gather_host_facts(folder)
 
-    (folder / "ansible.cfg").write_text(SETTINGS)
+    (folder / "ansible.cfg").write_text(ANSIBLE_CFG)
     monkeypatch.setenv("ANSIBLE_COLLECTIONS_PATH", str(sops_collections_path))
     assert gather_host_facts(folder).secrets == PLAINTEXT_DIGESTS

@@ -39,7 +39,10 @@ Action: TypeAlias = str | Callable[[Client], Any]
 
 @dataclass(frozen=True, kw_only=True)
 class Case:
-    """`only` is "hosts" or "kubernetes". A `short` case is part of CI, on hosts."""
+    """One test case of a kind.
+
+    `only` limits it to "hosts" or "kubernetes". A `short` case is part of CI, on hosts.
+    """
 
     only: str = ""
     short: bool = False
@@ -141,13 +144,13 @@ def make_manifest(kind: str, name: str, /, **spec: Any) -> Document:
     return {"apiVersion": "ceph.rook.io/v1", "kind": kind, "metadata": metadata, "spec": spec}
 
 
-def kubectl(*words: str) -> Action:
+def kubectl(*arguments: str) -> Action:
     """Return an action that calls `client.kubectl`, which only the Kubernetes platform has."""
-    return methodcaller("kubectl", *words)
+    return methodcaller("kubectl", *arguments)
 
 
 def delete_objects(*objects: str) -> ManualChange:
-    """Somebody deletes objects that the operator has made."""
+    """Return the case in which somebody deletes objects that the operator has made."""
     return ManualChange(do=kubectl("delete", *objects), says="", only="kubernetes")
 
 

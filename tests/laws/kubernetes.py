@@ -20,7 +20,7 @@ from tests.laws.cases import Document, InvalidEdit, kind_and_name, merge_patched
 from tests.waiting import eventually
 
 PASS_SECONDS = 300
-SUSPENDED = "ceph.rook.io/do-not-reconcile"
+DO_NOT_RECONCILE = "ceph.rook.io/do-not-reconcile"
 SERVICE_URL = re.compile(r"https?://(rook-ceph-rgw-[a-z0-9-]+)\.[a-z.-]+:(\d+)")
 WITHOUT_STATUS = {"StorageClass", "Secret", "ConfigMap"}
 
@@ -37,9 +37,9 @@ class KubernetesPlatform:
     def sh(self, script: str) -> str:
         return self._site.toolbox("timeout", "120", "bash", "-ec", script, timeout=150)
 
-    def kubectl(self, *words: str) -> str:
-        """For the rows of kinds that exist only in Kubernetes."""
-        return self._site.kubectl(*words)
+    def kubectl(self, *arguments: str) -> str:
+        """Run kubectl, for the cases that exist only in Kubernetes."""
+        return self._site.kubectl(*arguments)
 
     def address(self, service: str) -> str:
         return str(self._site.get("service", service)["spec"]["clusterIP"])
@@ -52,22 +52,23 @@ class KubernetesPlatform:
         return assert_succeeded(run_command(command, seconds=120))
 
     def credentials(self, name: str, secret: str) -> dict[str, str]:
-        (owner,) = (manifest for manifest in self._manifests if kind_and_name(manifest) == name)
-        within = ("--namespace", owner["metadata"]["namespace"])
-        encoded = self._site.get("secret", secret, *within)["data"]
+        matching = [manifest for manifest in self._manifests if kind_and_name(manifest) == name]
+        (owner,) = matching
+        in_namespace = ("--namespace", owner["metadata"]["namespace"])
+        encoded = self._site.get("secret", secret, *in_namespace)["data"]
         values = {key: base64.b64decode(value).decode() for key, value in encoded.items()}
         same_name = ("--field-selector", f"metadata.name={secret}")
-        for configmap in self._site.get("configmaps", *same_name, *within)["items"]:
+        for configmap in self._site.get("configmaps", *same_name, *in_namespace)["items"]:
             values |= configmap["data"]
         return values
 
     def secret(self, name: str, values: dict[str, str], namespace: str = "rook-ceph") -> None:
-        named = {
+        header = {
             "apiVersion": "v1",
             "kind": "Secret",
             "metadata": {"name": name, "namespace": namespace},
         }
-        self._kubectl([{**named, "stringData": values}], "apply")
+        self._kubectl([{**header, "stringData": values}], "apply")
 
     def apply(self, manifests: Sequence[Document]) -> None:
         self._write(manifests)
@@ -75,8 +76,9 @@ class KubernetesPlatform:
         eventually(self.status, PASS_SECONDS, until=lambda status: status[0], pause=2)
 
     def refusal(self, manifests: Sequence[Document], mistake: InvalidEdit) -> None:
-        def is_told(said: tuple[bool, str]) -> bool:
-            return not said[0] and mistake.says in said[1]
+        def reports_mistake(status: tuple[bool, str]) -> bool:
+            is_ready, text = status
+            return not is_ready and mistake.says in text
 
         try:
             self._write(manifests)
@@ -84,7 +86,7 @@ class KubernetesPlatform:
             if not names_mistake(str(error), mistake):
                 raise
         else:
-            eventually(self.status, PASS_SECONDS, until=is_told, pause=2)
+            eventually(self.status, PASS_SECONDS, until=reports_mistake, pause=2)
 
     def plan(self, *, thorough: bool = False) -> None:
         """Return no plan, because the operator may have made the changes already."""
@@ -110,19 +112,21 @@ class KubernetesPlatform:
 
     def status(self) -> tuple[bool, str]:
         """Return whether all objects that were written last are ready, and their statuses."""
-        ours = [manifest for manifest in self._manifests if manifest["kind"] not in WITHOUT_STATUS]
-        answer = json.loads(self._kubectl(ours, "get", "--output", "json"))
+        with_status = [
+            manifest for manifest in self._manifests if manifest["kind"] not in WITHOUT_STATUS
+        ]
+        answer = json.loads(self._kubectl(with_status, "get", "--output", "json"))
         resources = answer.get("items", [answer])
         statuses = {kind_and_name(resource): resource.get("status") for resource in resources}
         return all(map(_is_ready, resources)), str(statuses)
 
     def hold_back(self, manifests: Sequence[Document], daemon: str) -> None:
-        self._label_deployments(daemon, f"{SUSPENDED}=true")
+        self._label_deployments(daemon, f"{DO_NOT_RECONCILE}=true")
         self._write(manifests)
 
     def release(self, manifests: Sequence[Document], daemon: str) -> None:
         self._write(manifests)
-        self._label_deployments(daemon, f"{SUSPENDED}-")
+        self._label_deployments(daemon, f"{DO_NOT_RECONCILE}-")
         self.apply(manifests)
 
     def _label_deployments(self, daemon: str, label: str) -> None:
@@ -165,10 +169,10 @@ class KubernetesPlatform:
         ]
         self._kubectl(self._manifests, "apply")
 
-    def _kubectl(self, manifests: Sequence[Document], *words: str) -> str:
+    def _kubectl(self, manifests: Sequence[Document], *arguments: str) -> str:
         text = yaml.safe_dump_all(manifests)
         config = self._site.kubeconfig
-        return kubectl.run(config, *words, "--filename=-", stdin=text, timeout=PASS_SECONDS)
+        return kubectl.run(config, *arguments, "--filename=-", stdin=text, timeout=PASS_SECONDS)
 
 
 def names_mistake(error: str, mistake: InvalidEdit) -> bool:

@@ -31,8 +31,9 @@ from tests.laws.rows.object_stores import (
 from tests.waiting import eventually
 
 SECURE_PORT = 8443
-KEYS, NEW_KEYS = ("FIRSTACCESS", "first-secret-key"), ("SECONDACCESS", "second-secret-key")
-HIDDEN = "cn=hidden-bind-name"
+KEYS = ("FIRSTACCESS", "first-secret-key")
+NEW_KEYS = ("SECONDACCESS", "second-secret-key")
+HIDDEN_VALUE = "cn=hidden-bind-name"
 POOLS = [
     make_manifest("CephBlockPool", name, application="rgw", **POOL_SPEC) for name in ("hot", "cold")
 ]
@@ -49,16 +50,16 @@ ARCHIVE = {
     **SHARED,
     "storageClasses": [{"name": "GLACIER", "dataPoolName": "cold"}],
 }
-READ = "print(s3.get_object(Bucket='photos', Key='kept')['Body'].read().decode())"
+READ_PROGRAM = "print(s3.get_object(Bucket='photos', Key='kept')['Body'].read().decode())"
 
 
 def user_manifest(name):
     """Return a CephObjectStoreUser in the namespace `default`, with the keys in `own-keys`."""
     pair = {f"{part}KeyRef": {"name": "own-keys", "key": part} for part in ("access", "secret")}
-    own = make_manifest(
+    manifest = make_manifest(
         "CephObjectStoreUser", name, store="laws", clusterNamespace="rook-ceph", keys=[pair]
     )
-    return merge_patched(own, {"metadata": {"namespace": "default"}})
+    return merge_patched(manifest, {"metadata": {"namespace": "default"}})
 
 
 def store_manifests(*edits):
@@ -78,10 +79,11 @@ def s3(platform, program, keys=NEW_KEYS):
         return str(error)
 
 
-def sees(platform, program, expected, keys=NEW_KEYS):
+def wait_for_output(platform, program, expected, keys=NEW_KEYS):
     """Wait until the S3 program prints `expected`."""
-    ask, seconds = partial(s3, platform, program, keys), 20 + platform.repair_seconds
-    eventually(ask, seconds, until=lambda output: output == expected, pause=3)
+    run_program = partial(s3, platform, program, keys)
+    seconds = 20 + platform.repair_seconds
+    eventually(run_program, seconds, until=lambda output: output == expected, pause=3)
 
 
 def keystone_keys(url, authority):
@@ -91,24 +93,26 @@ def keystone_keys(url, authority):
 
     def post(path, body, token=""):
         headers = {"Content-Type": "application/json", "X-Auth-Token": token}
-        asked = urllib.request.Request(f"{url}/v3/{path}", json.dumps(body).encode(), headers)  # noqa: S310
-        with urllib.request.build_opener(*direct).open(asked, timeout=60) as answer:
+        request = urllib.request.Request(f"{url}/v3/{path}", json.dumps(body).encode(), headers)  # noqa: S310
+        with urllib.request.build_opener(*direct).open(request, timeout=60) as answer:
             return answer.headers["X-Subject-Token"], next(iter(json.load(answer).values()))
 
     named = {"name": "admin", "domain": {"id": "default"}}
     login = {"methods": ["password"], "password": {"user": named | {"password": keystone.PASSWORD}}}
-    token, who = post("auth/tokens", {"auth": {"identity": login, "scope": {"project": named}}})
-    path = f"users/{who['user']['id']}/credentials/OS-EC2"
-    _, keys = post(path, {"tenant_id": who["project"]["id"]}, token)
+    token, token_info = post(
+        "auth/tokens", {"auth": {"identity": login, "scope": {"project": named}}}
+    )
+    path = f"users/{token_info['user']['id']}/credentials/OS-EC2"
+    _, keys = post(path, {"tenant_id": token_info["project"]["id"]}, token)
     return keys["access"], keys["secret"]
 
 
-def refused(platform, documents, words):
-    """Assert that the orchestrator refuses the manifests with these words.
+def assert_refused(platform, documents, message):
+    """Assert that the orchestrator refuses the manifests with this message.
 
-    The API server accepts these manifests, so the words must be ours.
+    The API server accepts these manifests, so the message must be ours.
     """
-    platform.refusal(documents, InvalidEdit(spec={}, says=words))
+    platform.refusal(documents, InvalidEdit(spec={}, says=message))
 
 
 class StoreCases:
@@ -127,7 +131,7 @@ class StoreCases:
             platform.secret("vault-authority", {"cert": vault.authority})
             vault.ask("sys/mounts/transit", {"type": "transit"})
             vault.ask("secret/data/photos", {"data": {"key": base64.b64encode(b"k" * 32).decode()}})
-            place = {
+            connection_details = {
                 "KMS_PROVIDER": "vault",
                 "VAULT_ADDR": vault.url,
                 "VAULT_CACERT": "vault-authority",
@@ -137,7 +141,10 @@ class StoreCases:
                 "s3": {"VAULT_SECRET_ENGINE": "transit"},
             }
             yield {
-                field: {"tokenSecretName": "vault-token", "connectionDetails": place | engine}
+                field: {
+                    "tokenSecretName": "vault-token",
+                    "connectionDetails": connection_details | engine,
+                }
                 for field, engine in engines.items()
             }
 
@@ -164,7 +171,7 @@ class StoreCases:
             "tls", {"tls.crt": pair.certificate.read_text(), "tls.key": pair.key.read_text()}
         )
         platform.secret("authorities", {"cabundle": authority.certificate.read_text()})
-        platform.secret("more", {"name": HIDDEN})
+        platform.secret("more", {"name": HIDDEN_VALUE})
         edit = {
             "auth": {"keystone": with_keystone},
             "protocols": {"s3": {"authUseKeystone": True}},
@@ -185,13 +192,13 @@ class StoreCases:
             },
         }
         platform.apply(store_manifests(edit))
-        sees(platform, READ, "kept")
+        wait_for_output(platform, READ_PROGRAM, "kept")
         return edit
 
     def test_a_user_of_another_namespace_writes_to_shared_pools_with_its_own_keys(self, platform):
         platform.secret("own-keys", {"access": KEYS[0], "secret": KEYS[1]}, "default")
         platform.apply(store_manifests())
-        sees(
+        wait_for_output(
             platform,
             "s3.create_bucket(Bucket='photos'); print(put('photos', 'kept', b'kept'))",
             "stored",
@@ -199,33 +206,33 @@ class StoreCases:
         )
         assert "_kept" in platform.sh("rados -p hot -N laws.buckets.data ls")
         assert "laws.rgw" not in platform.sh("ceph osd pool ls")
-        given = platform.credentials(
+        credentials = platform.credentials(
             "CephObjectStoreUser/gallery", "rook-ceph-object-user-laws-gallery"
         )
-        assert set(KEYS) < set(given.values())
+        assert set(KEYS) < set(credentials.values())
 
     def test_new_keys_replace_the_old(self, platform):
         platform.secret("own-keys", {"access": NEW_KEYS[0], "secret": NEW_KEYS[1]}, "default")
         platform.apply(store_manifests())
-        sees(platform, READ, "kept")
-        assert "(InvalidAccessKeyId)" in s3(platform, READ, KEYS)
+        wait_for_output(platform, READ_PROGRAM, "kept")
+        assert "(InvalidAccessKeyId)" in s3(platform, READ_PROGRAM, KEYS)
 
     def test_no_user_gets_the_access_key_of_another(self, platform):
-        refused(
+        assert_refused(
             platform,
             [*store_manifests(), user_manifest("thief")],
             "another user has one of its access keys",
         )
         platform.delete([user_manifest("thief")])
-        sees(platform, READ, "kept")
+        wait_for_output(platform, READ_PROGRAM, "kept")
 
     def test_data_is_never_hidden_by_other_pools(self, platform):
         """A change of `sharedPools` is refused, because the objects would stay in the old pool."""
         for shared in ({"dataPoolName": "cold"}, None):
-            refused(
+            assert_refused(
                 platform, store_manifests({"sharedPools": shared}), "Undo the change of spec.shared"
             )
-        sees(platform, READ, "kept")
+        wait_for_output(platform, READ_PROGRAM, "kept")
 
     def test_a_placement_is_added_and_a_lost_zone_comes_back_with_it(self, platform):
         platform.apply(store_manifests({"sharedPools": {"poolPlacements": [ARCHIVE]}}))
@@ -234,12 +241,12 @@ class StoreCases:
             "s3.create_bucket(Bucket='old', CreateBucketConfiguration=where)\n"
             "s3.put_object(Bucket='old', Key='a', Body=b'a', StorageClass='GLACIER')"
         )
-        sees(platform, program, "")
+        wait_for_output(platform, program, "")
         assert platform.sh("rados -p cold -N laws.GLACIER ls").strip()
         platform.sh(f"{RADOSGW_ADMIN} zone delete")
         platform.repair(thorough=False)
         assert "cold:laws.GLACIER" in platform.sh(f"{RADOSGW_ADMIN} zone get")
-        sees(platform, READ, "kept")
+        wait_for_output(platform, READ_PROGRAM, "kept")
 
     def test_a_store_with_external_gateways_serves_users_and_claims(self, platform, consumer):
         create_user = "user create --uid=ops --display-name=ops --caps='users=*;buckets=*'"
@@ -247,19 +254,11 @@ class StoreCases:
         login = {"accessKey": key["access_key"], "secretKey": key["secret_key"]}
         platform.secret("rgw-admin-ops-user", login, consumer)
         endpoints = [{"ip": platform.address("rook-ceph-rgw-laws")}]
-        store, guest = (
-            merge_patched(manifest, {"metadata": {"namespace": consumer}})
-            for manifest in (
-                make_manifest(
-                    "CephObjectStore",
-                    "far",
-                    gateway={"port": PORT, "externalRgwEndpoints": endpoints},
-                ),
-                make_manifest(
-                    "CephObjectStoreUser", "guest", store="far", quotas={"maxBuckets": 7}
-                ),
-            )
-        )
+        in_consumer = {"metadata": {"namespace": consumer}}
+        gateway = {"port": PORT, "externalRgwEndpoints": endpoints}
+        store = merge_patched(make_manifest("CephObjectStore", "far", gateway=gateway), in_consumer)
+        user = make_manifest("CephObjectStoreUser", "guest", store="far", quotas={"maxBuckets": 7})
+        guest = merge_patched(user, in_consumer)
         storage_class = {
             "apiVersion": "storage.k8s.io/v1",
             "kind": "StorageClass",
@@ -278,7 +277,7 @@ class StoreCases:
         )
         visitor = BucketClient("", "CephObjectStoreUser/guest", "rook-ceph-object-user-far-guest")
         assert visitor.does("print(s3.list_buckets()['Owner']['ID'])")(platform) == "guest"
-        refused(
+        assert_refused(
             platform,
             [merge_patched(store, {"spec": {"gateway": {"port": 81}}})],
             "no external RGW serves",
@@ -288,13 +287,13 @@ class StoreCases:
 
     @pytest.mark.usefixtures("everything")
     @pytest.mark.parametrize(
-        "how", ["'AES256'", "'aws:kms', SSEKMSKeyId='photos'"], ids=["s3", "kms"]
+        "sse", ["'AES256'", "'aws:kms', SSEKMSKeyId='photos'"], ids=["s3", "kms"]
     )
-    def test_objects_are_encrypted_with_keys_from_vault(self, platform, how):
+    def test_objects_are_encrypted_with_keys_from_vault(self, platform, sse):
         write = (
-            f"s3.put_object(Bucket='photos', Key='safe', Body=b'plain', ServerSideEncryption={how})"
+            f"s3.put_object(Bucket='photos', Key='safe', Body=b'plain', ServerSideEncryption={sse})"
         )
-        assert s3(platform, f"{write}; {READ.replace('kept', 'safe')}") == "plain"
+        assert s3(platform, f"{write}; {READ_PROGRAM.replace('kept', 'safe')}") == "plain"
         rados = "rados -p hot -N laws.buckets.data"
         stored = base64.b64decode(platform.sh(f"{rados} get $({rados} ls | grep _safe) - | base64"))
         assert (len(stored), stored == b"plain") == (5, False)
@@ -317,30 +316,36 @@ print(context.wrap_socket(plain, server_hostname="{address}").cipher()[0])"""
     @pytest.mark.usefixtures("everything")
     def test_secrets_reach_the_gateway_and_nothing_else(self, platform):
         program = "print(s3.list_buckets()['ResponseMetadata']['HTTPHeaders']['server'])"
-        assert s3(platform, program) == HIDDEN
-        assert self.file_of_gateway(platform, "/var/rgw/more/name").strip() == HIDDEN
+        assert s3(platform, program) == HIDDEN_VALUE
+        assert self.file_of_gateway(platform, "/var/rgw/more/name").strip() == HIDDEN_VALUE
         traces = self.traces(platform)
-        secrets = (HIDDEN, keystone.PASSWORD, key_stores.ROOT_TOKEN, NEW_KEYS[1], "PRIVATE KEY")
+        secrets = (
+            HIDDEN_VALUE,
+            keystone.PASSWORD,
+            key_stores.ROOT_TOKEN,
+            NEW_KEYS[1],
+            "PRIVATE KEY",
+        )
         assert [secret for secret in secrets if secret in traces] == []
         assert '"operation":"get_obj"' in self.operations(platform)
         platform.secret("more", {"name": "another-name"})
         platform.repair(thorough=False)
-        sees(platform, program, "another-name")
+        wait_for_output(platform, program, "another-name")
 
     def test_a_secret_with_a_wrong_name_stops_no_gateway(self, platform, everything):
         mount = {"subPath": "more", "volumeSource": {"secret": {"secretName": "less"}}}
-        for gateway, words in (
+        for gateway, message in (
             ({"caBundleRef": "nobody"}, "Secret nobody"),
             ({"additionalVolumeMounts": [mount]}, "Secret less"),
         ):
-            refused(platform, store_manifests(everything, {"gateway": gateway}), words)
-            assert s3(platform, READ) == "kept"
+            assert_refused(platform, store_manifests(everything, {"gateway": gateway}), message)
+            assert s3(platform, READ_PROGRAM) == "kept"
 
     def test_fields_leave_with_the_manifest_and_s3_can_be_turned_off(self, platform):
         """Options of Vault and Keystone are removed from Ceph when the manifest drops them."""
         platform.apply(store_manifests({"protocols": {"s3": {"enabled": False}}}))
         eventually(
-            partial(s3, platform, READ),
+            partial(s3, platform, READ_PROGRAM),
             30,
             until=lambda output: "Allowed)" in output or "(405)" in output,
             pause=3,

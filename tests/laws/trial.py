@@ -35,7 +35,7 @@ SEQUENCE_LENGTH = int(os.environ.get("LAWS_STEPS", "3"))
 EVERY_CASE = bool(os.environ.get("LAWS_ALL"))
 """Else Kubernetes gets one case of each law, and its own. Both platforms share the planners."""
 NEW_AND_EMPTY = "new and empty"
-WAITS = "waits, because"
+WAITING_PHRASE = "waits, because"
 FORGET_LOSSES = """ceph config-key ls | grep -o 'ceph-orchestrator/intents/lost/[^"]*' |
     xargs -r -n 1 ceph config-key rm"""
 SPREAD_SECONDS = 20
@@ -98,19 +98,22 @@ class Trial:
         self._edit = Edit(spec={})
         # The first result of `row.shape` for each edit, and whether the last step succeeded.
         self._shapes: dict[str, Any] = {}
-        self._sound = False
+        self._last_step_passed = False
 
     def hold(self, row: KindCases, step: Callable[["Trial"], None]) -> None:
         """Take a step with the row's object. After a failure, the next step gets a new object."""
-        sound, self._sound = self._sound, False
-        if not sound or row is not self.row:
+        can_reuse = self._last_step_passed
+        self._last_step_passed = False
+        if not can_reuse or row is not self.row:
             self.clear(keep=row.needs)
-            self.row, self._edit, self._shapes = row, Edit(spec={}), {}
+            self.row = row
+            self._edit = Edit(spec={})
+            self._shapes = {}
             self._create()
         step(self)
         if self._edit.spec:
             self.edit(Edit(spec={}))
-        self._sound = True
+        self._last_step_passed = True
 
     def clear(self, keep: Sequence[Document] = ()) -> None:
         """Remove the client's data, and delete all objects except those in `keep`."""
@@ -121,7 +124,7 @@ class Trial:
         self._platform.delete(leaving)
 
     def edit(self, edit: Edit) -> None:
-        """A good edit is served, and gives the same state in Ceph each time it is applied."""
+        """Apply a good edit. It must be served, and give the same state in Ceph each time."""
         self._edit = edit
         self._platform.apply(self._manifests())
         self._assert_served()
@@ -154,7 +157,8 @@ class Trial:
 
     def hold_back(self, edit: DeferredRestart) -> None:
         """Law 5: an edit that waits says so, and changes nothing else that is published."""
-        before, edited = ([*self._manifests(spec), *edit.readers] for spec in (None, edit.spec))
+        before = [*self._manifests(), *edit.readers]
+        edited = [*self._manifests(edit.spec), *edit.readers]
         self._platform.apply(before)
         addresses = self._platform.published(before)
         assert addresses or not edit.readers
@@ -163,7 +167,7 @@ class Trial:
             eventually(
                 self._platform.status,
                 SPREAD_SECONDS + self._platform.repair_seconds,
-                until=lambda status: not status[0] and WAITS in status[1],
+                until=lambda status: not status[0] and WAITING_PHRASE in status[1],
                 pause=2,
             )
             assert self._platform.published(edited) == addresses
@@ -186,16 +190,16 @@ class Trial:
 
     def wander(self, platform: str) -> None:
         """Take random steps, and compare the result with an object that is made at once."""
-        chance = random.Random(f"{SEED} {self.row.kind}")  # noqa: S311
+        rng = random.Random(f"{SEED} {self.row.kind}")  # noqa: S311
         steps = [(name, step) for name, step, _short in _steps(self.row, platform)]
-        for name, step in chance.choices(steps, k=SEQUENCE_LENGTH):
+        for name, step in rng.choices(steps, k=SEQUENCE_LENGTH):
             print(f"LAWS_SEED={SEED}: {name}")  # noqa: T201 - shown if the test fails
             if self._edit.spec and name.startswith(("mistake", "by-hand", "held-back")):
                 self.edit(Edit(spec={}))  # these are written for the row's own manifest
             step(self)
         edits = [edit for edit in self.row.edits.values() if edit.only in {"", platform}]
         if edits:
-            self.edit(chance.choice(edits))
+            self.edit(rng.choice(edits))
         self.restart()
         self.clear(keep=self.row.needs)
         self._create()
@@ -207,8 +211,8 @@ class Trial:
 
     def _manifests(self, mistake: Document | None = None) -> list[Document]:
         """Return all manifests of the row. Its object has `mistake`, or else the current edit."""
-        own = merge_patched(self.row.manifest, {"spec": mistake or self._edit.spec})
-        return [*self.row.needs, own, *self.row.served_by]
+        edited = merge_patched(self.row.manifest, {"spec": mistake or self._edit.spec})
+        return [*self.row.needs, edited, *self.row.served_by]
 
     def _create(self) -> None:
         """Create the row's objects, store the client's data, and check that it is served."""
@@ -249,15 +253,17 @@ class Trial:
             pause=2,
         )
 
-    def _wait_for_status(self, seconds: float, words: str = "") -> None:
-        """Wait until the status says that all is as described, and contains `words`."""
-        status = self._platform.status
-        eventually(status, seconds, until=lambda status: status[0] and words in status[1], pause=2)
+    def _wait_for_status(self, seconds: float, phrase: str = "") -> None:
+        """Wait until the status says that all is as described, and contains `phrase`."""
+        read_status = self._platform.status
+        eventually(
+            read_status, seconds, until=lambda status: status[0] and phrase in status[1], pause=2
+        )
 
     def _do(self, action: Action) -> Any:
         if callable(action):
             return action(self._platform)
-        return action and self._platform.sh(action).strip()
+        return self._platform.sh(action).strip() if action else ""
 
     def _try(self, action: Action) -> Any:
         """Return the result of the action, or `Unserved` if it fails."""
@@ -283,27 +289,36 @@ def _steps(row: KindCases, platform: str) -> Iterator[tuple[str, Callable[[Trial
         yield "restart", Trial.restart, row.short
 
 
-def _tried(row: KindCases, platform: str) -> Iterator[tuple[str, Callable[[Trial], None], bool]]:
+def _selected_steps(
+    row: KindCases, platform: str
+) -> Iterator[tuple[str, Callable[[Trial], None], bool]]:
     """Yield the steps that run on this platform, as `_steps` does. See `EVERY_CASE`."""
     if platform == "hosts" or EVERY_CASE or row.only == platform:
         yield from _steps(row, platform)
         yield "sequence", partial(Trial.wander, platform=platform), False
         return
 
-    def few(cases: Mapping[str, Any]) -> dict[str, Any]:
+    def first_shared_case(cases: Mapping[str, Any]) -> dict[str, Any]:
         """Keep only the first of the cases for both platforms, and all for a single one."""
         shared = [name for name, case in cases.items() if not case.only]
         return {name: case for name, case in cases.items() if name not in shared[1:]}
 
-    fewer = replace(row, edits=few(row.edits), mistakes=few(row.mistakes), by_hand=few(row.by_hand))
+    fewer = replace(
+        row,
+        edits=first_shared_case(row.edits),
+        mistakes=first_shared_case(row.mistakes),
+        by_hand=first_shared_case(row.by_hand),
+    )
     yield from _steps(fewer, platform)
 
 
 def law_parameters(platform: str) -> list[Any]:
     """Return `row` and `step` for each test of this platform."""
-    return [
-        pytest.param(row, step, id=f"{row.kind}-{name}", marks=() if short else pytest.mark.long)
-        for row in ROWS
-        if row.only in {"", platform}
-        for name, step, short in _tried(row, platform)
-    ]
+    parameters = []
+    for row in ROWS:
+        if row.only not in {"", platform}:
+            continue
+        for name, step, short in _selected_steps(row, platform):
+            marks = () if short else pytest.mark.long
+            parameters.append(pytest.param(row, step, id=f"{row.kind}-{name}", marks=marks))
+    return parameters

@@ -29,7 +29,8 @@ class LargeLife(Simulation):
         machines = (large.machine(number, disks) for number in range(1, hosts + 1))
         self.ceph = large.Large(machines={host.name: host for host in machines}, disks=disks)
         self.spec, self.pace = {"mon": {"count": 3}, "mgr": {"count": 2}}, {}
-        self._stations, self._station = [stores.make_world(None, None)], 0
+        self._stations = [stores.make_world(None, None)]
+        self._station = 0
         self.unchanged()
 
     def _patience(self):
@@ -78,7 +79,9 @@ def _totals(ceph):
 def _finishes_a_host(variables):
     """Return whether this playbook run does a rolling operation's work for the OSDs of a host."""
     extra = variables.extra
-    restarted = sum(len(own.get("osd_restarts", ())) for own in variables.hosts.values())
+    restarted = sum(
+        len(host_vars.get("osd_restarts", ())) for host_vars in variables.hosts.values()
+    )
     return (
         variables.playbook == "reboot.yml"
         or extra.get("keys_group") == "osd"
@@ -89,22 +92,28 @@ def _finishes_a_host(variables):
 def measure(life, operation, sample=None):
     """Play the operation on a copy of the cluster, and return its costs."""
     life = copy.deepcopy(life)
-    ceph, marks = life.ceph, []
+    ceph = life.ceph
+    snapshots = []
 
-    def mark(variables):
+    def take_snapshot(variables):
         if sample and _finishes_a_host(variables):
-            marks.append(_totals(ceph))
-            if len(marks) == sample:
+            snapshots.append(_totals(ceph))
+            if len(snapshots) == sample:
                 raise Killed
 
-    ceph.after_play, before = mark, _totals(ceph)
+    ceph.after_play, before = take_snapshot, _totals(ceph)
     try:
         getattr(life, operation)()
     except Killed:
         half = sample // 2
         hosts_left = len(ceph.machines) - sample
-        each = {name: (marks[-1][name] - marks[-1 - half][name]) / half for name in before}
-        costs = {name: marks[-1][name] - before[name] + hosts_left * each[name] for name in before}
+        per_host = {
+            name: (snapshots[-1][name] - snapshots[-1 - half][name]) / half for name in before
+        }
+        costs = {
+            name: snapshots[-1][name] - before[name] + hosts_left * per_host[name]
+            for name in before
+        }
         return {**costs, "projected": True}
     return {name: total - before[name] for name, total in _totals(ceph).items()}
 

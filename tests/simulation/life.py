@@ -40,7 +40,8 @@ from tests.fakes.machines.placement import SIZE
 from tests.fakes.machines.pools import REPLICATED
 from tests.simulation import borrowing, promises
 
-PATIENCE_SECONDS, PAUSE_SECONDS = 60, 20
+PATIENCE_SECONDS = 60
+PAUSE_SECONDS = 20
 NEW_VERSION = "20.2.5"
 _MOST_HOSTS = 6
 _NO_HOME = files.Home(Path("/dev/null"))
@@ -60,7 +61,8 @@ class Simulation:
     the one in use. `overlaps` collects the pairs of operations that were open at the same time.
     """
 
-    MODEL, SPEC = Living, MappingProxyType({})
+    MODEL = Living
+    SPEC = MappingProxyType({})
 
     def __init__(self, hosts, disks, mons, gently, pools=(REPLICATED,)):
         self.ceph = self.MODEL(machines=clusters.simulated_hosts(hosts=hosts, disks=disks).machines)
@@ -106,7 +108,8 @@ class Simulation:
 
     def run(self, _number=0):
         """Make one pass, as `orchestrator run` does, and check what it leaves set in Ceph."""
-        world, meets_fault = self.world(), bool(self.ceph.meanwhile)
+        world = self.world()
+        meets_fault = bool(self.ceph.meanwhile)
         result = converge(world.specs.cluster.key, world, self._patience())
         if result.failed or meets_fault:
             self._ledger.excuse()
@@ -124,11 +127,10 @@ class Simulation:
         )
 
     def waiting_run(self, _number):
-        """What cannot be done now must wait with a reason. It must not be tried, and fail."""
+        """Run, and assert that no task fails: what cannot be done now must wait with a reason."""
         result = self.run()
-        assert not (result.failed and any(failure.task for failure in result.outcome.failures)), (
-            result.outcome
-        )
+        has_failed_task = result.failed and any(failure.task for failure in result.outcome.failures)
+        assert not has_failed_task, result.outcome
 
     def status(self, _number=0):
         world = self.world()
@@ -136,7 +138,7 @@ class Simulation:
         if world.cache.facts[world.specs.cluster.key].cluster:
             promises.check_status(self.ceph, world.statuses.status)
 
-    def _ask(self, propose):
+    def _request(self, propose):
         """Store a request as `orchestrator osd` and `host` do, unless they would refuse it."""
         world = self.world()
         cluster = world.specs.cluster
@@ -144,14 +146,15 @@ class Simulation:
         with suppress(NotFoundError, RefusedError):
             proposal = propose(facts)
             plan = one_round.plan_for_predicted_facts(cluster, world, proposal.predict_facts(facts))
-            step = plan.admin_host and not proposal.blocker(plan) and proposal.step(plan, facts)
-            if step:
+            if not plan.admin_host or proposal.blocker(plan):
+                return
+            if step := proposal.step(plan, facts):
                 self.ceph.apply(variables.for_step(step, facts, step.fsid))
 
-    def _retire(self, goal, number, **more):
+    def _retire(self, goal, number, **options):
         """Request the drain, removal or replacement of the OSD that `number` picks."""
         ids = [pick(self.ceph.data.osds, number)]
-        self._ask(partial(osd_requests.decommission, ids=ids, goal=goal, **more))
+        self._request(partial(osd_requests.decommission, ids=ids, goal=goal, **options))
 
     def drain_osd(self, number):
         self._retire(OsdGoal.DRAIN, number)
@@ -171,21 +174,21 @@ class Simulation:
     def replace_osd(self, number):
         self._retire(OsdGoal.REPLACE, number)
 
-    def _ask_about_rebuild(self, propose, **more):
-        self._ask(partial(propose, self.world().specs.cluster.spec, **more))
+    def _request_rebuild(self, propose, **options):
+        self._request(partial(propose, self.world().specs.cluster.spec, **options))
 
     def rebuild_osds(self, number):
         ids = {pick(self.ceph.data.osds, number + offset) for offset in range(2)}
-        self._ask_about_rebuild(rebuild_requests.begin, ids=sorted(ids), force=False)
+        self._request_rebuild(rebuild_requests.begin, ids=sorted(ids), force=False)
 
     def pause_rebuild(self, _number):
-        self._ask_about_rebuild(rebuild_requests.pause)
+        self._request_rebuild(rebuild_requests.pause)
 
     def resume_rebuild(self, _number):
-        self._ask_about_rebuild(rebuild_requests.resume)
+        self._request_rebuild(rebuild_requests.resume)
 
     def cancel_rebuild(self, _number):
-        self._ask_about_rebuild(rebuild_requests.cancel)
+        self._request_rebuild(rebuild_requests.cancel)
 
     def cancel_osd(self, number):
         ids = {
@@ -194,13 +197,13 @@ class Simulation:
             if "id" in request and not request["done"]
         }
         if ids:
-            self._ask(partial(osd_requests.cancel, ids=[pick(ids, number)]))
+            self._request(partial(osd_requests.cancel, ids=[pick(ids, number)]))
 
     def drain_host(self, number):
-        self._ask(partial(host_requests.drain, name=pick(self.ceph.machines, number)))
+        self._request(partial(host_requests.drain, name=pick(self.ceph.machines, number)))
 
     def maintenance(self, number):
-        self._ask(partial(host_requests.maintenance, name=pick(self.ceph.machines, number)))
+        self._request(partial(host_requests.maintenance, name=pick(self.ceph.machines, number)))
 
     def return_host(self, number):
         hosts = {
@@ -209,7 +212,7 @@ class Simulation:
             if key.startswith("host/")
         }
         if hosts:
-            self._ask(partial(host_requests.return_to_service, name=pick(hosts, number)))
+            self._request(partial(host_requests.return_to_service, name=pick(hosts, number)))
 
     def _store(self, name, request):
         """Write a request directly into the mons' store, if they have a quorum."""
@@ -278,19 +281,19 @@ class Simulation:
         with self._killed_after(number):
             self.recover()
 
-    def _wish(self, wish):
+    def _request_move(self, wish):
         """Ask to pause, undo or resume the throttled backfill, if there is one."""
         if "move/current" in self.ceph.requests():
             self._store("move/wish", {"wish": wish})
 
     def pause_move(self, _number):
-        self._wish("pause")
+        self._request_move("pause")
 
     def undo_move(self, _number):
-        self._wish("undo")
+        self._request_move("undo")
 
     def resume_move(self, _number):
-        self._wish("resume")
+        self._request_move("resume")
 
     def other_workstation(self, _number):
         self._station = 1 - self._station
@@ -312,7 +315,7 @@ class Simulation:
         self.spec["mon"]["count"] = 5 if self.spec["mon"]["count"] == 3 else 3
 
     def upgrade(self, _number):
-        """This is never undone. The admin installs the packages, also on hosts that are off."""
+        """Upgrade for good. The admin installs the packages, also on hosts that are off."""
         self.spec["cephVersion"] = {"image": f"example.test/ceph:v{NEW_VERSION}"}
         for machine in self.ceph.machines.values():
             machine.version = NEW_VERSION
@@ -353,12 +356,14 @@ class Simulation:
         self.ceph.meanwhile = partial(self.host_fails, number)
 
     def host_returns(self, number):
-        off = (name for name, machine in self.ceph.machines.items() if not machine.reachable)
-        if name := pick(off, number):
+        unreachable = (
+            name for name, machine in self.ceph.machines.items() if not machine.reachable
+        )
+        if name := pick(unreachable, number):
             self.ceph.boot(name)
 
     def disk_fails(self, number):
-        """No orchestrator can help against the loss of a last copy, so that does not happen."""
+        """Let an OSD's disk die, unless it has a last copy: no orchestrator can help with that."""
         osd = pick(self.ceph.data.osds, number)
         if min(self.ceph.data.spare_copies([osd]).values()) > 0:
             machine = self.ceph.machines[self.ceph.data.osds[osd].host]
@@ -370,12 +375,16 @@ class Simulation:
             self.ceph.data.forget_data(osd)
 
     def stores_fail(self, number):
-        """All mons but one of the quorum lose their stores, or their whole folders."""
+        """Let all mons but one of the quorum lose their stores, or their whole folders."""
         surviving_mon = pick(self.ceph.quorum(), number)
-        for machine, mon in list(self.ceph.units("mon")) if surviving_mon else ():
-            if mon.id != surviving_mon and number % 2:
+        if not surviving_mon:
+            return
+        for machine, mon in list(self.ceph.units("mon")):
+            if mon.id == surviving_mon:
+                continue
+            if number % 2:
                 del machine.units[f"mon.{mon.id}"]
-            elif mon.id != surviving_mon:
+            else:
                 mon.store, mon.active = "broken", "failed"
 
     @contextmanager
@@ -408,7 +417,7 @@ class Simulation:
         if any(key.startswith("reboot/") for key in self.ceph.requests()):
             self.cancel_reboot(0)
         for host in sorted(self.ceph.in_maintenance()):
-            self._ask(partial(host_requests.return_to_service, name=host))
+            self._request(partial(host_requests.return_to_service, name=host))
         for dead in (unit for _, unit in self.ceph.units("osd") if unit.active == "failed"):
             self.ceph.keys.pop(f"{stored_requests.PREFIX}restart/osd.{dead.id}", None)
         for _ in range(6):

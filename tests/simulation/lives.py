@@ -26,10 +26,16 @@ EVENTS = (
     *("edit_mons", "edit_osds", "edit_mon_count", "rotate_keys", "add_host", "add_disk"),
     *("host_fails", "host_fails_after_look", "host_returns", "disk_fails", "force_osd_out"),
 )
-ON_HOSTS = ("other_workstation", "reboot_host", "killed_reboot", "cancel_reboot", "pause_upgrade")
-RECOVERY = ("stores_fail", "recover", "killed_recovery")
-ON_NODES = ("cordon", "drain_node", "drain_node", "uncordon", "refuse_manifest")
-WITH_CLIENTS = (
+HOST_EVENTS = (
+    "other_workstation",
+    "reboot_host",
+    "killed_reboot",
+    "cancel_reboot",
+    "pause_upgrade",
+)
+RECOVERY_EVENTS = ("stores_fail", "recover", "killed_recovery")
+NODE_EVENTS = ("cordon", "drain_node", "drain_node", "uncordon", "refuse_manifest")
+CLIENT_EVENTS = (
     *("restart_server", "restart_service", "edit_servers", "edit_servers", "edit_server_count"),
     *("break_gateways", "edit_gateway_port", "server_crashes"),
 )
@@ -40,34 +46,40 @@ LENGTH = 20
 
 def random_scenario(seed):
     """Return a random shape and events. Only some kinds of events occur, so they meet often."""
-    chance = random.Random(seed)  # noqa: S311 - it must repeat
-    shape = (chance.randint(3, 5), chance.randint(1, 2), 3, chance.random() < 0.5)
+    rng = random.Random(seed)  # noqa: S311 - it must repeat
+    shape = (rng.randint(3, 5), rng.randint(1, 2), 3, rng.random() < 0.5)
     if seed % 3 == 2:
-        shape, platform_events = (*shape, "nodes"), ON_NODES
+        shape = (*shape, "nodes")
+        platform_events = NODE_EVENTS
     else:
-        platform_events = chance.sample((*ON_HOSTS, "upgrade", "upgrade", "convert", "convert"), 3)
-        platform_events += RECOVERY if seed % 3 and chance.random() < 0.5 else ()
-    kinds = [*chance.sample(EVENTS, 6), *platform_events, *ALWAYS]
-    return shape, [(chance.choice(kinds), chance.randrange(12)) for _ in range(LENGTH)]
+        platform_events = rng.sample((*HOST_EVENTS, "upgrade", "upgrade", "convert", "convert"), 3)
+        if seed % 3 == 1 and rng.random() < 0.5:
+            platform_events += RECOVERY_EVENTS
+    event_names = [*rng.sample(EVENTS, 6), *platform_events, *ALWAYS]
+    return shape, [(rng.choice(event_names), rng.randrange(12)) for _ in range(LENGTH)]
 
 
 def random_full_scenario(seed):
     """Like `random_scenario`, for a cluster with clients, an erasure-coded pool, or both."""
-    chance = random.Random(f"full {seed}")  # noqa: S311 - it must repeat
-    words = FULL_SHAPES[seed % len(FULL_SHAPES)]
-    hosts = chance.randint(4 if "erasure" in words else 3, 5)
-    shape = (hosts, chance.randint(1, 2), 3, chance.random() < 0.5, *words)
-    on_hosts = chance.sample((*ON_HOSTS, "upgrade", "upgrade", "convert", "convert"), 3)
-    kinds = [*chance.sample(EVENTS, 6), *(ON_NODES if "nodes" in words else on_hosts), *ALWAYS]
-    if "clients" in words:
-        kinds += (*chance.sample(WITH_CLIENTS, 4), "maintenance", "host_fails", "host_returns")
-    return shape, [(chance.choice(kinds), chance.randrange(12)) for _ in range(LENGTH)]
+    rng = random.Random(f"full {seed}")  # noqa: S311 - it must repeat
+    features = FULL_SHAPES[seed % len(FULL_SHAPES)]
+    hosts = rng.randint(4 if "erasure" in features else 3, 5)
+    shape = (hosts, rng.randint(1, 2), 3, rng.random() < 0.5, *features)
+    on_hosts = rng.sample((*HOST_EVENTS, "upgrade", "upgrade", "convert", "convert"), 3)
+    event_names = [
+        *rng.sample(EVENTS, 6),
+        *(NODE_EVENTS if "nodes" in features else on_hosts),
+        *ALWAYS,
+    ]
+    if "clients" in features:
+        event_names += (*rng.sample(CLIENT_EVENTS, 4), "maintenance", "host_fails", "host_returns")
+    return shape, [(rng.choice(event_names), rng.randrange(12)) for _ in range(LENGTH)]
 
 
 def parse_events(text):
     """Read events such as `maintenance:2 run`."""
-    words = (word.partition(":") for word in text.split())
-    return [(name, int(number or 0)) for name, _, number in words]
+    parts = (word.partition(":") for word in text.split())
+    return [(name, int(number or 0)) for name, _, number in parts]
 
 
 def play_scenario(shape, events):
@@ -77,16 +89,15 @@ def play_scenario(shape, events):
     follow: "erasure" for a second pool, and either "nodes" for Kubernetes or "clients" for MDS,
     gateways and NFS servers.
     """
-    kind = (
-        SimulationOnNodes
-        if "nodes" in shape
-        else SimulationWithClients
-        if "clients" in shape
-        else Simulation
-    )
+    if "nodes" in shape:
+        simulation_class = SimulationOnNodes
+    elif "clients" in shape:
+        simulation_class = SimulationWithClients
+    else:
+        simulation_class = Simulation
     pools = POOLS if "erasure" in shape else (REPLICATED,)
     with mock.patch.object(maps, "CrushMap", Crush):
-        life = kind(*shape[:4], pools=pools)
+        life = simulation_class(*shape[:4], pools=pools)
         try:
             life.play(events)
             life.end()
@@ -116,10 +127,9 @@ def shortened(shape, events):
 
 
 if __name__ == "__main__":
+    make_scenario = random_full_scenario if sys.argv[3:] == ["full"] else random_scenario
     for number in range(int(sys.argv[1]), int(sys.argv[2]) + 1):
-        cluster, story = (random_full_scenario if sys.argv[3:] == ["full"] else random_scenario)(
-            number
-        )
+        cluster, story = make_scenario(number)
         if failure_message(cluster, story) is not None:
             story = shortened(cluster, story)
             text = " ".join(f"{name}:{pick}" for name, pick in story)

@@ -26,8 +26,8 @@ OPERATIONS = (
     "conversion",
     "recovery",
 )
-_BEHIND_A_DEAD_DISK = {"KeyRotationWaits", "OsdNotBack", "OsdStarting", "RestartWaits"}
-_LACK_OF_DISKS = {"OsdDataCannotMove", "OsdDraining", "NotOkToStop", "RestartWaits"}
+_DEAD_DISK_CODES = {"KeyRotationWaits", "OsdNotBack", "OsdStarting", "RestartWaits"}
+_LACK_OF_DISKS_CODES = {"OsdDataCannotMove", "OsdDraining", "NotOkToStop", "RestartWaits"}
 
 
 def _is_upgrading(ceph):
@@ -37,14 +37,16 @@ def _is_upgrading(ceph):
 def overlaps(life):
     """Return the pairs of operations that are open now."""
     open_operations = {"upgrade"} if _is_upgrading(life.ceph) else set()
-    open_operations |= {"conversion"} if _unconverted(life.ceph) else set()
-    open_operations |= {"recovery" for host in life.ceph.machines.values() if host.recovering}
+    if _unconverted(life.ceph):
+        open_operations.add("conversion")
+    if any(host.recovering for host in life.ceph.machines.values()):
+        open_operations.add("recovery")
     for key, request in life.ceph.requests().items():
-        topic, goal = key.partition("/")[0], request.get("goal")
+        topic = key.partition("/")[0]
+        goal = request.get("goal")
         if not request.get("done") and topic != "upgrade" and not _is_closed_rotation(key):
-            open_operations.add(
-                "host drain" if (topic, goal) == ("host", "drain") else goal or topic
-            )
+            operation = goal or topic
+            open_operations.add("host drain" if (topic, goal) == ("host", "drain") else operation)
     return set(combinations([name for name in OPERATIONS if name in open_operations], 2))
 
 
@@ -67,21 +69,23 @@ def check_status(ceph, status):
     """Assert that the cluster survives each loss of a host or OSD that its status calls safe."""
     level = status["overview"].get("survives", {}).get("level")
     working = ceph.works_without(())
-    for host in ceph.machines if level == "host" else ():
-        assert ceph.works_without({host}) == working, f"status promises to survive {host}"
-    for operation in status["overview"].get("operations", ()) if working else ():
-        if operation["progress"] == "it may be switched off":
-            assert ceph.works_without({operation["subject"]}) == working, (
-                f"status lets {operation['subject']} go off"
-            )
-            clients = getattr(ceph, "clients_without", lambda _hosts: ())
-            assert clients({operation["subject"]}) == clients(()), (
-                f"clients need {operation['subject']}"
-            )
-    for osd in ceph.data.osds if level else ():
-        assert ceph.data.active([osd]) == ceph.data.active(), (
-            f"status promises to survive osd.{osd}"
-        )
+    if level == "host":
+        for host in ceph.machines:
+            assert ceph.works_without({host}) == working, f"status promises to survive {host}"
+    if working:
+        for operation in status["overview"].get("operations", ()):
+            if operation["progress"] == "it may be switched off":
+                _check_may_go_off(ceph, operation["subject"], working)
+    if level:
+        for osd in ceph.data.osds:
+            survives = ceph.data.active([osd]) == ceph.data.active()
+            assert survives, f"status promises to survive osd.{osd}"
+
+
+def _check_may_go_off(ceph, host, working):
+    assert ceph.works_without({host}) == working, f"status lets {host} go off"
+    if hasattr(ceph, "clients_without"):
+        assert ceph.clients_without({host}) == ceph.clients_without(()), f"clients need {host}"
 
 
 def check_clients(ceph):
@@ -90,7 +94,7 @@ def check_clients(ceph):
 
 
 def check_applied(ceph, servers):
-    """A run that calls the cluster converged has given each daemon the settings of its manifest."""
+    """Assert that each daemon has the settings of its manifest, as it must after convergence."""
     for kind, wanted in servers.items():
         for name in (f"{kind}.{daemon}" for daemon in ceph.serving(kind)):
             entry = ceph.entries[name]
@@ -101,49 +105,54 @@ def check_applied(ceph, servers):
 
 
 def check_endpoint(ceph, url):
-    """An address that `credentials` prints answers."""
-    answering = {
-        f"http://{name}:{port}"
-        for machine in ceph.machines.values()
-        for name in (machine.name, machine.address)
-        for port in ceph.gateway_ports(machine).values()
-    }
+    """Assert that an address that `credentials` prints answers."""
+    answering = set()
+    for machine in ceph.machines.values():
+        for port in ceph.gateway_ports(machine).values():
+            answering |= {f"http://{machine.name}:{port}", f"http://{machine.address}:{port}"}
     assert not url or url in answering, f"nothing answers at {url}"
 
 
 def check_copies(ceph):
-    """After hours without a run, Ceph has restored each copy for which there is a disk."""
-    data, requests = ceph.data, ceph.requests()
+    """Assert that Ceph, after hours without a run, has restored each copy that has a disk."""
+    data = ceph.data
+    requests = ceph.requests()
     if not ceph.quorum() or data.noout:
         return
     move = requests.get("move/current", {})
     leaving = {request.get("uuid") for request in requests.values()}
-    usable = {
+    usable_hosts = {
         osd.host
         for number, osd in data.osds.items()
-        if osd.up and osd.uuid not in leaving
-        if _was_seen(move, number, osd)
+        if osd.up and osd.uuid not in leaving and _may_take_data(move, number, osd)
     }
     for pg, (_, acting) in enumerate(data.sets()):
-        is_down, wanted = len(acting) < pool_of(pg).needed, min(pool_of(pg).size, len(usable))
+        is_down = len(acting) < pool_of(pg).needed
+        wanted = min(pool_of(pg).size, len(usable_hosts))
         assert is_down or len(acting) >= wanted, f"PG {pg_name(pg)} lacks a copy"
 
 
-def _was_seen(move, number, osd):
+def _may_take_data(move, number, osd):
     """Return False for a new or replaced OSD that the throttled backfill still keeps empty.
 
     A run that ends right after it has created an OSD leaves it to the next run to give it its
     weight. `known` is a hexadecimal bitmap of the ids of the OSDs that the backfill knows.
     """
-    is_new = not int(move.get("known", "0"), 16) >> number & 1 or number in move["replaced"]
-    return not (move and is_new) or (osd.weight > 1 and osd.reweight == 1)
+    if not move:
+        return True
+    is_known = (int(move.get("known", "0"), 16) >> number) & 1
+    if is_known and number not in move["replaced"]:
+        return True
+    return osd.weight > 1 and osd.reweight == 1
 
 
 def check_end(ceph, result, mons):
-    """Once faults have ended, the runs converge or give a true reason, and give all back."""
+    """Assert that the last run converged or gave a true reason, and left no flag or lock set."""
     assert not result.failed, result.outcome.failures
-    untrue = [why for why in result.plan.blocked if not _is_true(ceph, why.code, mons)]
-    assert not untrue, untrue
+    unjustified = [
+        reason for reason in result.plan.blocked if not _is_justified(ceph, reason.code, mons)
+    ]
+    assert not unjustified, unjustified
     is_autoscaler_paused = "upgrade/autoscaler" in ceph.requests()
     assert result.plan.upgrade or not is_autoscaler_paused, "the autoscaler stays held"
     flags = ceph.data.flags - ({"noautoscale"} if is_autoscaler_paused else set())
@@ -169,7 +178,7 @@ def check_end(ceph, result, mons):
         assert not (left := borrowed & {name for _, name in ceph.config}), f"{left} stays"
 
 
-def _is_true(ceph, code, mons):
+def _is_justified(ceph, code, mons):
     """Return whether the cluster's state justifies a plan that is blocked with this code.
 
     `mons` is the manifest's number of mons. The goal `keep` cancels a request. A request with a
@@ -177,16 +186,16 @@ def _is_true(ceph, code, mons):
     """
     requests = [request for request in ceph.requests().values() if request.get("goal") != "keep"]
     leaving = {request["uuid"] for request in requests if "uuid" in request}
-    with_osds = {osd.host for osd in ceph.data.osds.values() if osd.up and osd.uuid not in leaving}
+    hosts_with_osds = {
+        osd.host for osd in ceph.data.osds.values() if osd.up and osd.uuid not in leaving
+    }
     drained = {
         request["host"] for request in requests if "bucket" in request and "uuid" not in request
     }
     if code in {"MonPlacement", "MonNotReplaced", "HostExcluded"}:
         return len(ceph.machines.keys() - drained) < mons
-    if code in _BEHIND_A_DEAD_DISK and any(
-        unit.active == "failed" for _, unit in ceph.units("osd")
-    ):
+    if code in _DEAD_DISK_CODES and any(unit.active == "failed" for _, unit in ceph.units("osd")):
         return True
     waits_for_upgrade = code == "KeyRotationWaits" and _is_upgrading(ceph)
-    lacks_hosts = len(with_osds) < max(pool.size for pool in ceph.data.pools)
-    return (code in _LACK_OF_DISKS or waits_for_upgrade) and lacks_hosts
+    lacks_hosts = len(hosts_with_osds) < max(pool.size for pool in ceph.data.pools)
+    return (code in _LACK_OF_DISKS_CODES or waits_for_upgrade) and lacks_hosts

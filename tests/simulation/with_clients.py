@@ -17,6 +17,11 @@ from tests.simulation import promises
 from tests.simulation.life import Simulation, pick
 
 _KINDS = ("mds", "rgw", "nfs")
+_COUNT_FIELD_AND_MINIMUM = {
+    "mds": ("activeCount", 1),
+    "rgw": ("instances", 2),
+    "nfs": ("active", 2),
+}
 _POOL = {"replicated": {"size": 3}}
 
 
@@ -36,9 +41,9 @@ def _document(kind, name, spec):
 class SimulationWithClients(Simulation):
     MODEL = Serving
 
-    def __init__(self, *shape, **named):
+    def __init__(self, *shape, **options):
         self.servers = {}
-        super().__init__(*shape, **named)
+        super().__init__(*shape, **options)
         self.servers = {
             "mds": {"activeCount": 1, "activeStandby": True},
             "rgw": {"instances": 2, "port": 80},
@@ -52,7 +57,9 @@ class SimulationWithClients(Simulation):
         return replace(super().world(), children=lambda _cluster: children, has_all_children=True)
 
     def _manifest(self):
-        mds, gateway, server = (self.servers[kind] for kind in _KINDS)
+        mds = self.servers["mds"]
+        gateway = self.servers["rgw"]
+        server = self.servers["nfs"]
         filesystem = {"metadataPool": _POOL, "dataPools": [_POOL], "metadataServer": mds}
         store = {"metadataPool": _POOL, "dataPool": _POOL, "gateway": gateway}
         export = {"pseudoPath": "/files", "filesystemName": "files"}
@@ -85,13 +92,15 @@ class SimulationWithClients(Simulation):
         world = self.world()
         cluster = world.specs.cluster
         facts, _ = one_round.get_or_gather_facts(cluster.key, world, cluster)
-        (store,) = (child for child in world.children(cluster) if child.key.name == "objects")
+        object_stores = [child for child in world.children(cluster) if child.key.name == "objects"]
+        (store,) = object_stores
         promises.check_endpoint(self.ceph, access.store_endpoint(store, facts))
 
     def maintenance(self, number):
         """Begin a maintenance. If a client needs the host, the plan must say so."""
         before = self.ceph.clients_without(self.ceph.in_maintenance())
-        meets_fault, self.ceph.is_admin_asking = bool(self.ceph.meanwhile), True
+        meets_fault = bool(self.ceph.meanwhile)
+        self.ceph.is_admin_asking = True
         super().maintenance(number)
         self.ceph.is_admin_asking = False
         lost = before - self.ceph.clients_without(self.ceph.in_maintenance())
@@ -120,10 +129,8 @@ class SimulationWithClients(Simulation):
         There is always one to spare, as nobody can restart a lone daemon without an outage.
         """
         kind = _KINDS[number % 3]
-        field, fewest = {"mds": ("activeCount", 1), "rgw": ("instances", 2), "nfs": ("active", 2)}[
-            kind
-        ]
-        self.servers[kind][field] = fewest + (self.servers[kind][field] == fewest)
+        field, fewest = _COUNT_FIELD_AND_MINIMUM[kind]
+        self.servers[kind][field] = fewest + 1 if self.servers[kind][field] == fewest else fewest
 
     def edit_gateway_port(self, _number):
         self.servers["rgw"]["port"] = 81 if self.servers["rgw"]["port"] == 80 else 80

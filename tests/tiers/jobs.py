@@ -36,7 +36,7 @@ class Job:
 
 @dataclass(frozen=True)
 class Ended:
-    """`code` is None if the job has not run."""
+    """The result of a job. `code` is its exit code, or None if the job has not run."""
 
     name: str
     code: int | None
@@ -56,7 +56,9 @@ class Jobs:
     """Writes NAME.log and NAME.jsonl of each job into `folder`."""
 
     def __init__(self, folder: Path, *, at_once: int, labs: int) -> None:
-        self._folder, self._at_once, self._labs = folder, at_once, labs
+        self._folder = folder
+        self._max_jobs = at_once
+        self._max_labs = labs
         self._running: dict[str, tuple[Job, subprocess.Popen[str]]] = {}
         self._endings: queue.SimpleQueue[Ended] = queue.SimpleQueue()
         self._unsignalled: queue.SimpleQueue[subprocess.Popen[str]] = queue.SimpleQueue()
@@ -69,7 +71,8 @@ class Jobs:
 
     def run(self, jobs: Iterable[Job]) -> list[Ended]:
         """Start the jobs in their order. A failure holds up only the jobs that need this one."""
-        waiting, ended = list(jobs), []
+        waiting = list(jobs)
+        ended = []
         while True:
             passed = {result.name for result in ended if result.code == 0}
             for job in list(waiting):
@@ -78,9 +81,10 @@ class Jobs:
                     self._start(job)
             if not self._running:
                 return [*ended, *(Ended(job.name, None) for job in waiting)]
-            ended.append(last := self._next_ending())
+            last = self._next_ending()
+            ended.append(last)
             job, _ = self._running.pop(last.name)
-            self._tell(last)
+            self._print_result(last)
             if not self.is_interrupted and (following := job.then()):
                 waiting.insert(0, following)
 
@@ -89,7 +93,7 @@ class Jobs:
             try:
                 return self._endings.get(timeout=_QUIET_SECONDS)
             except queue.Empty:
-                self._say(", ".join(self._running), "still running")
+                self._print_progress(", ".join(self._running), "still running")
 
     def interrupt(self, *_signal: object) -> None:
         """Pass a Ctrl-C on, once. A second one would cut off the removal of the labs."""
@@ -107,11 +111,13 @@ class Jobs:
     def _has_room(self, job: Job) -> bool:
         """Return whether the job may start within the limits for jobs and for labs."""
         labs = sum(other.has_lab for other, _ in self._running.values())
-        has_room = len(self._running) < self._at_once and labs + job.has_lab <= self._labs
+        if job.has_lab:
+            labs += 1
+        has_room = len(self._running) < self._max_jobs and labs <= self._max_labs
         return has_room and not self.is_interrupted
 
     def _start(self, job: Job) -> None:
-        self._say(job.name, "begins")
+        self._print_progress(job.name, "begins")
         record = self._folder / f"{job.name}.jsonl"
         process = subprocess.Popen(
             job.command,
@@ -137,16 +143,21 @@ class Jobs:
                 for line in process.stdout or ():
                     log.write(line)
                     if job.has_lab and line.startswith("tests/") and ".py " in line:
-                        self._say(job.name, line.rstrip())  # pytest has ended a file
+                        self._print_progress(job.name, line.rstrip())  # pytest has ended a file
         finally:
             self._endings.put(Ended(job.name, process.returncode, time.monotonic() - began))
 
-    def _tell(self, ended: Ended) -> None:
+    def _print_result(self, ended: Ended) -> None:
         """Print a job's result, and its log if it has failed."""
         if ended.code and not self.is_interrupted:
             say((self._folder / f"{ended.name}.log").read_text())
-        verb = "passed" if ended.code == 0 else "stopped" if self.is_interrupted else "FAILED"
-        self._say(ended.name, f"{verb} after {minutes(ended.seconds)}")
+        if ended.code == 0:
+            verb = "passed"
+        elif self.is_interrupted:
+            verb = "stopped"
+        else:
+            verb = "FAILED"
+        self._print_progress(ended.name, f"{verb} after {minutes(ended.seconds)}")
 
-    def _say(self, name: str, text: str) -> None:
+    def _print_progress(self, name: str, text: str) -> None:
         say(f"[{minutes(self.seconds):>6}] {name}: {text}")

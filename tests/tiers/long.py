@@ -21,28 +21,32 @@ RESULTS = touches.ROOT / ".test-parts.jsonl"
 CHOSEN = "TEST_PARTS"
 """The environment variable with the parts that one pytest runs."""
 
-_STATE = "TEST_STATE"
-_WORDS = {True: "passed", False: "FAILED", None: "skipped"}
+_STATE_VARIABLE = "TEST_STATE"
+_RESULT_LABELS = {True: "passed", False: "FAILED", None: "skipped"}
 
 
 def note(part: str, *, passed: bool | None, seconds: float) -> None:
     """Append a result; None if all tests were skipped. Several processes may do so at once."""
     result = {"part": part, "passed": passed, "seconds": round(seconds), "ended": time.time()}
     with RESULTS.open("a") as file:
-        file.write(json.dumps(result | json.loads(os.environ[_STATE])) + "\n")
+        file.write(json.dumps(result | json.loads(os.environ[_STATE_VARIABLE])) + "\n")
 
 
 def results() -> dict[str, dict[str, Any]]:
     """Return the last result of each part with the present runtime."""
     lines = RESULTS.read_text().splitlines() if RESULTS.exists() else []
-    every = (json.loads(line) for line in lines if line.endswith("}"))  # else the disk was full
-    return {result["part"]: result for result in every if result["runtime"] == _runtime()}
+    all_results = (
+        json.loads(line) for line in lines if line.endswith("}")
+    )  # else the disk was full
+    return {result["part"]: result for result in all_results if result["runtime"] == _runtime()}
 
 
 def why_due(part: str, result: dict[str, Any] | None) -> str:
     """Return why the part must run, or "" if its last result still holds."""
-    if result is None or not result["passed"]:
-        return _WORDS[result["passed"]].lower() if result else "never run"
+    if result is None:
+        return "never run"
+    if not result["passed"]:
+        return _RESULT_LABELS[result["passed"]].lower()
     changed = _changed_since(result["tree"])
     if changed is None:
         return "its commit is unknown"
@@ -61,13 +65,12 @@ def table_lines() -> Iterator[str]:
     yield f"{'PART':22}{'RESULT':8}{'TIME':>7}  {'COMMIT':10}DUE"
     for name in _available():
         last_result = last.get(name)
-        result = _WORDS[last_result["passed"]] if last_result else "-"
-        time_, commit = (
-            (minutes(last_result["seconds"]), last_result["commit"][:8])
-            if last_result
-            else ("-", "-")
-        )
-        yield f"{name:22}{result:8}{time_:>7}  {commit:10}{why_due(name, last_result)}".rstrip()
+        result = duration = commit = "-"
+        if last_result:
+            result = _RESULT_LABELS[last_result["passed"]]
+            duration = minutes(last_result["seconds"])
+            commit = last_result["commit"][:8]
+        yield f"{name:22}{result:8}{duration:>7}  {commit:10}{why_due(name, last_result)}".rstrip()
     hours = sum(result["seconds"] for name, result in last.items() if name in parts.PARTS) / 3600
     took = f"; the last runs took {hours:.1f} hours" if last else ""
     yield f"{len(due())} of {len(_available())} parts are due{took}"
@@ -76,19 +79,19 @@ def table_lines() -> Iterator[str]:
 def jobs(chosen: Sequence[str]) -> list[Job]:
     """Return one job for each lab. The labs build their images when they need them."""
     wanted = set(chosen) & set(_available())
-    by_lab = {
-        lab: [name for name in lab_parts if name in wanted] for lab, lab_parts in parts.LABS.items()
-    }
-    labs = (_job(lab, names) for lab, names in by_lab.items() if names)
-    return [table.make(table.VENV), table.make("kubernetes"), *labs]
+    lab_jobs = []
+    for lab, lab_parts in parts.LABS.items():
+        if names := [name for name in lab_parts if name in wanted]:
+            lab_jobs.append(_job(lab, names))
+    return [table.make(table.VENV), table.make("kubernetes"), *lab_jobs]
 
 
 def _job(lab: str, names: Sequence[str], attempt: int = 1) -> Job:
     """Return the pytest job that runs these parts in one lab."""
     began = time.time()
 
-    def rest() -> Job | None:
-        """After a failed part, go on with the others. None runs twice."""
+    def follow_up_job() -> Job | None:
+        """Return a job for the parts that a failed one has kept from running."""
         last = results()
         left = [name for name in names if last.get(name, {}).get("ended", 0) < began]
         return _job(lab, left, attempt + 1) if 0 < len(left) < len(names) else None
@@ -98,10 +101,10 @@ def _job(lab: str, names: Sequence[str], attempt: int = 1) -> Job:
     job = table.pytest(title, "", list(paths), "kubernetes", has_lab=True)
     environment = {
         CHOSEN: " ".join(names),
-        _STATE: json.dumps(_state()),
+        _STATE_VARIABLE: json.dumps(_state()),
         lab_folders.OWNER: str(list(parts.LABS).index(lab)),
     }
-    return replace(job, environment=environment, then=rest)
+    return replace(job, environment=environment, then=follow_up_job)
 
 
 def _available() -> list[str]:
@@ -131,10 +134,10 @@ def _changed_since(tree: str) -> list[str] | None:
     return None if listed is None else listed.splitlines()
 
 
-def _git(*words: str) -> str | None:
+def _git(*arguments: str) -> str | None:
     try:
         done = subprocess.run(
-            ["git", *words], cwd=touches.ROOT, capture_output=True, text=True, check=False
+            ["git", *arguments], cwd=touches.ROOT, capture_output=True, text=True, check=False
         )
     except FileNotFoundError:
         return None

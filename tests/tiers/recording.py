@@ -26,16 +26,18 @@ class Recorder:
     def __init__(self, path: Path, chosen: str) -> None:
         self._path, self._chosen = path, chosen.split()
         self._reports: list[pytest.TestReport] = []
-        self._left, self._seconds = Counter[str](), Counter[str]()
+        self._left = Counter[str]()
+        self._seconds = Counter[str]()
         self._outcomes: dict[str, set[str]] = {}
 
     @pytest.hookimpl(trylast=True)
     def pytest_collection_modifyitems(self, session: pytest.Session, items: list) -> None:
         self._session = session
         if self._chosen:
-            items[:] = [
-                item for name in self._chosen for item in items if parts.has(name, item.nodeid)
-            ]
+            selected: list[pytest.Item] = []
+            for name in self._chosen:
+                selected += [item for item in items if parts.has(name, item.nodeid)]
+            items[:] = selected
             self._left = Counter(parts.of(item.nodeid) for item in items)
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
@@ -45,7 +47,7 @@ class Recorder:
         phase_reports = [phase for phase in self._reports if phase.nodeid == report.nodeid]
         self._reports = [phase for phase in self._reports if phase.nodeid != report.nodeid]
         worst = min(
-            phase_reports, key=lambda one: ("failed", "skipped", "passed").index(one.outcome)
+            phase_reports, key=lambda phase: ("failed", "skipped", "passed").index(phase.outcome)
         )
         seconds = sum(phase.duration for phase in phase_reports)
         record = {"test": report.nodeid, "outcome": worst.outcome, "reason": _reason(worst)}

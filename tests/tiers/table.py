@@ -6,10 +6,8 @@ from collections.abc import Sequence
 from tests.tiers.jobs import Job
 
 VENV = "venv"
-FIRST_LINTERS, OTHER_LINTERS = (
-    ("ruff", "format"),
-    ("mypy", "mypy-plugins", "yaml", "docs", "imports"),
-)
+FIRST_LINTERS = ("ruff", "format")
+OTHER_LINTERS = ("mypy", "mypy-plugins", "yaml", "docs", "imports")
 WITHOUT_HOSTS = (
     ("tests/unit", "tests/golden"),
     ("tests/properties",),
@@ -25,9 +23,11 @@ def make(target: str, *needs: str) -> Job:
     return Job(target, ["make", target], needs)
 
 
-def pytest(name: str, marks: str, words: Sequence[str], *needs: str, has_lab: bool = False) -> Job:
-    """Return a job that runs pytest with `-m marks` and the arguments `words`."""
-    command = [".venv/bin/python", "-m", "pytest", "-m", marks, "-rfE", *words]
+def pytest(
+    name: str, marks: str, arguments: Sequence[str], *needs: str, has_lab: bool = False
+) -> Job:
+    """Return a job that runs pytest with `-m marks` and the arguments `arguments`."""
+    command = [".venv/bin/python", "-m", "pytest", "-m", marks, "-rfE", *arguments]
     return Job(name, command, (VENV, *needs), has_lab)
 
 
@@ -65,14 +65,16 @@ def first() -> list[Job]:
 def more() -> list[Job]:
     """Return all other tests that are not long. Each job with a lab builds it once."""
 
-    def lab(name: str, words: Sequence[str], *needs: str) -> Job:
-        return pytest(name, "not long", words, *needs, has_lab=True)
+    def lab(name: str, arguments: Sequence[str], *needs: str) -> Job:
+        return pytest(name, "not long", arguments, *needs, has_lab=True)
 
     ceph_20_image = "image-20"
-    nodes = files("kubernetes", "backups beside cluster leadership mending resources teardown")
-    plane = files("kubernetes", "control_plane deploy objects rights services_play spare_osds")
-    shared = files("e2e", "applications host_keys passwords pool_safety without_quorum")
-    hosts = [*shared, "-k", "ceph20"]
+    node_tests = files("kubernetes", "backups beside cluster leadership mending resources teardown")
+    control_plane_tests = files(
+        "kubernetes", "control_plane deploy objects rights services_play spare_osds"
+    )
+    shared_lab_tests = files("e2e", "applications host_keys passwords pool_safety without_quorum")
+    hosts = [*shared_lab_tests, "-k", "ceph20"]
     integration = ["tests/integration", "--ignore", API_SERVER]
     return [
         make(VENV),
@@ -81,7 +83,7 @@ def more() -> list[Job]:
         lab("ceph-20", hosts, ceph_20_image),
         lab("small", ["tests/e2e/small"], ceph_20_image),
         make("image-operator", VENV, ceph_20_image, "kubernetes"),
-        lab("nodes", nodes, "image-operator"),
+        lab("nodes", node_tests, "image-operator"),
         lab("production", ["tests/e2e/production"], ceph_20_image),
         make("image-16"),
         make("image-cephadm"),
@@ -95,7 +97,7 @@ def more() -> list[Job]:
         lab("ceph-16", [*files("e2e", "cluster"), "-k", "ceph16"], "image-16"),
         lab("interruption", files("e2e", "interruption"), ceph_20_image),
         pytest("api-server", "not long and not first", [API_SERVER], "kubernetes"),
-        pytest("control-plane", "not long", plane, "kubernetes"),
+        pytest("control-plane", "not long", control_plane_tests, "kubernetes"),
         pytest("packaging", "not long", ["tests/packaging"], ceph_20_image),
         make("promtool", VENV),
         pytest(

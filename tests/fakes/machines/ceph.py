@@ -92,9 +92,10 @@ class Ceph:
         members = self.members_in_map or {
             entry["name"]: entry["addr"] for _, unit in self.units("mon") for entry in unit.monmap
         }
-        heard = [name for name in running if not self.kept_out_by.get(name)]
-        present = [name for name in heard if name in members]
-        return present if members and 2 * len(present) > len(members) else []
+        accepted = [name for name in running if not self.kept_out_by.get(name)]
+        present = [name for name in accepted if name in members]
+        is_majority = 2 * len(present) > len(members)
+        return present if is_majority else []
 
     def _is_member(self, machine: Machine, unit: Unit) -> bool:
         """Return whether the mon's address is in the monmap.
@@ -111,7 +112,8 @@ class Ceph:
         """
         names = self.quorum()
         if names != self.quorum_seen:
-            self.quorum_seen, self.quorum_at = names, self.clock
+            self.quorum_seen = names
+            self.quorum_at = self.clock
         if not names:
             return
         running = [unit for _, unit in self.units("mon") if unit.id in names]
@@ -163,8 +165,10 @@ class Ceph:
 
     def _probing(self) -> set[str]:
         """Return the mons that their peers reject. If this prevents a quorum, return all mons."""
-        out = {name for name, peers in self.kept_out_by.items() if peers}
-        return out if self.quorum() or not out else set(self.members_in_map)
+        rejected = {name for name, peers in self.kept_out_by.items() if peers}
+        if rejected and not self.quorum():
+            return set(self.members_in_map)
+        return rejected
 
     def report(self, machine: Machine) -> dict[str, Any]:
         """Return the facts of one host."""
@@ -194,15 +198,15 @@ class Ceph:
             "osds": [dict(osd) for osd in self.osds],
             "mgr": {
                 "available": bool(mgrs),
-                "active": (mgrs or [""])[0],
+                "active": mgrs[0] if mgrs else "",
                 "standbys": mgrs[1:],
                 "services": self.store.services(self.modules) if mgrs else {},
             },
             "mgr_modules": {"enabled": sorted(self.modules), "always_on": [], "available": []},
-            **self._stored(),
+            **self._config_view(),
             "dashboard": dict(self.dashboard) if "dashboard" in self.modules else None,
             "auth": [
-                {"entity": user, "caps": dict(self.caps.get(user) or _first_caps(user))}
+                {"entity": user, "caps": dict(self.caps.get(user) or _initial_caps(user))}
                 for user in sorted(self.users | set(self.caps))
             ],
             "df": {"pools": {}},
@@ -223,7 +227,7 @@ class Ceph:
             **self._ok_to_stop(),
         }
 
-    def _stored(self) -> dict[str, Any]:
+    def _config_view(self) -> dict[str, Any]:
         stored = self.store.view()
         return {**stored, "owned": {**stored["owned"], "clients": sorted(self.clients)}}
 
@@ -233,8 +237,10 @@ class Ceph:
         answers: list[dict[str, Any]] = []
         for osd in waiting:
             ok = osd not in self.refusals
-            more = [other for other in waiting if other not in self.refusals and other != osd]
-            osds = [osd, *more][: self.together] if ok else []
+            other_stoppable = [
+                other for other in waiting if other not in self.refusals and other != osd
+            ]
+            osds = [osd, *other_stoppable][: self.together] if ok else []
             reason = self.refusals.get(osd, "")
             answers.append({"osd": osd, "ok": ok, "osds": osds, "reason": reason})
             if ok:
@@ -262,7 +268,10 @@ class Ceph:
 
     def toggle(self, module: dict[str, Any]) -> None:
         """Enable or disable a mgr module."""
-        (self.modules.add if module["enabled"] else self.modules.discard)(module["name"])
+        if module["enabled"]:
+            self.modules.add(module["name"])
+        else:
+            self.modules.discard(module["name"])
         self.store.restart(module["name"])
 
     def set_up_dashboard(self, wanted: dict[str, Any]) -> None:
@@ -274,6 +283,6 @@ class Ceph:
         }
 
 
-def _first_caps(user: str) -> Mapping[str, str]:
+def _initial_caps(user: str) -> Mapping[str, str]:
     """Return the caps with which a user is created."""
     return caps.CAPS.get(user) or caps.CAPS.get(user.partition(".")[0], {})

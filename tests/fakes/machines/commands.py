@@ -37,7 +37,7 @@ class Crush(crush_map.CrushMap):
     def dump(self):
         def bucket(number, name, kind, items):
             listed = [{"id": item, "weight": weight} for item, weight in items.items()]
-            return {"id": number, "name": name, "items": listed} | _type(kind, "type_name")
+            return {"id": number, "name": name, "items": listed} | _type_fields(kind, "type_name")
 
         hosts = [bucket(_bucket_id(host), host, "host", osds) for host, osds in self.hosts.items()]
         sums = {_bucket_id(host): sum(osds.values()) for host, osds in self.hosts.items()}
@@ -67,8 +67,8 @@ class Crush(crush_map.CrushMap):
     def map_pgs(self, pool, seeds, reweights):
         """Return the OSDs of each PG of a pool."""
         tree = tuple((host, tuple(osds.items())) for host, osds in self.hosts.items())
-        lowered = tuple(sorted(reweights.items()))
-        return [list(osds) for osds in POOLS[pool["pool"] - 1].places(tree, lowered)]
+        sorted_reweights = tuple(sorted(reweights.items()))
+        return [list(osds) for osds in POOLS[pool["pool"] - 1].places(tree, sorted_reweights)]
 
 
 def _bucket_id(host):
@@ -76,7 +76,7 @@ def _bucket_id(host):
     return -1 - int(host.rpartition("-")[2])
 
 
-def _type(kind, field="type"):
+def _type_fields(kind, field="type"):
     return {field: kind, "type_id": {"osd": 0, "host": 1, "root": 11}[kind]}
 
 
@@ -84,28 +84,32 @@ class Client:
     """Methods that begin with `ask_` only read. Each that begins with `do_` is an act."""
 
     def __init__(self, cluster):
-        self._cluster, self._data = cluster, cluster.data
+        self._cluster = cluster
+        self._data = cluster.data
 
-    def command(self, prefix, inbuf=b"", target="mon", **given):
+    def command(self, prefix, inbuf=b"", target="mon", **arguments):
         """Call the method that is named after the command: `osd dump` calls `ask_osd_dump`."""
         name = prefix.replace(" ", "_").replace("-", "_")
         if not self._cluster.quorum() or (target == "mgr" and not self._cluster.mgrs()):
             raise CephError(errno.ETIMEDOUT, f"{prefix}: timed out")
-        if ask := getattr(self, f"ask_{name}", None):
-            return ask(**given)
-        change, content = getattr(self, f"do_{name}"), {"content": inbuf} if inbuf else {}
+        if read_method := getattr(self, f"ask_{name}", None):
+            return read_method(**arguments)
+        change = getattr(self, f"do_{name}")
+        content = {"content": inbuf} if inbuf else {}
 
         def act():
-            change(**given, **content)
+            change(**arguments, **content)
             self._data.changed()
 
-        return self._cluster.act(f"ceph {prefix} {given}", act)
+        return self._cluster.act(f"ceph {prefix} {arguments}", act)
 
     def together(self, commands):
-        return [self.command(prefix, **given) for prefix, given in commands]
+        return [self.command(prefix, **arguments) for prefix, arguments in commands]
 
-    def read_bytes(self, prefix, **given):
-        return self.command(prefix, **given).encode() if prefix != "pg ls" else self._pg_table()
+    def read_bytes(self, prefix, **arguments):
+        if prefix == "pg ls":
+            return self._pg_table()
+        return self.command(prefix, **arguments).encode()
 
     def _pg_table(self):
         """Return the plain-text output of `ceph pg ls`."""
@@ -143,7 +147,7 @@ class Client:
         return {"active_name": mgrs["active"], "active_gid": 1, "standbys": standbys}
 
     def do_mgr_fail(self, who):
-        """In the model, the first mgr that runs is active, and a standby takes over at once."""
+        """Do nothing: here the first mgr that runs is active, and a standby takes over at once."""
 
     def ask_fs_dump(self):
         return {"standbys": [], "filesystems": []}
@@ -167,7 +171,7 @@ class Client:
         osds = [
             {"osd": osd_id, "uuid": osd.uuid, "up": osd.up, "in": bool(osd.reweight)}
             | {"weight": osd.reweight, "up_from": osd.up_from}
-            | {"state": ["destroyed"] * (osd.uuid == DESTROYED)}
+            | {"state": ["destroyed"] if osd.uuid == DESTROYED else []}
             for osd_id, osd in sorted(data.osds.items())
         ]
         return {
@@ -199,14 +203,16 @@ class Client:
         tree = dict(self._data.tree)
         root = {"id": -1, "name": "default", "children": [_bucket_id(host) for host in tree]}
         hosts = (
-            {"id": _bucket_id(host), "name": host, "children": list(dict(osds))} | _type("host")
+            {"id": _bucket_id(host), "name": host, "children": list(dict(osds))}
+            | _type_fields("host")
             for host, osds in tree.items()
         )
         osds = (
-            {"id": osd_id, "name": f"osd.{osd_id}", "crush_weight": osd.weight / ONE} | _type("osd")
+            {"id": osd_id, "name": f"osd.{osd_id}", "crush_weight": osd.weight / ONE}
+            | _type_fields("osd")
             for osd_id, osd in self._data.osds.items()
         )
-        return {"nodes": [root | _type("root"), *hosts, *osds]}
+        return {"nodes": [root | _type_fields("root"), *hosts, *osds]}
 
     def ask_osd_getcrushmap(self):
         return json.dumps(self._data.tree)
@@ -229,10 +235,11 @@ class Client:
         return {"stats": {"num_osds": 1, "num_per_pool_osds": 1}, "pools": pools}
 
     def ask_osd_df(self):
-        copies = [(pg, osd) for pg, own in enumerate(self._data.copies) for osd, _ in own]
-        pgs, used = Counter(osd for _, osd in copies), Counter()
-        for pg, osd in copies:
-            used[osd] += PG_BYTES // pool_of(pg).needed
+        pgs, used = Counter(), Counter()
+        for pg, copies in enumerate(self._data.copies):
+            for osd, _shard in copies:
+                pgs[osd] += 1
+                used[osd] += PG_BYTES // pool_of(pg).needed
         nodes = [
             {"id": osd_id, "kb": osd.size >> 10, "kb_used": used[osd_id] >> 10, "pgs": pgs[osd_id]}
             | ({} if osd.up and osd.reweight else {"kb": 0})
@@ -259,14 +266,19 @@ class Client:
 
     def ask_osd_ok_to_stop(self, ids):
         osds = set(map(int, ids))
-        acting = enumerate({osd for osd, _ in copies} for _, copies in self._data.sets())
-        touched = ((pg, own - osds) for pg, own in acting if own & osds)
-        if bad := [pg_name(pg) for pg, left in touched if len(left) < pool_of(pg).min_size]:
-            raise CephError(errno.EBUSY, "unsafe", json.dumps({"bad_become_inactive": bad}))
+        inactive_pgs = []
+        for pg, (_up, acting) in enumerate(self._data.sets()):
+            acting_osds = {osd for osd, _shard in acting}
+            if acting_osds & osds and len(acting_osds - osds) < pool_of(pg).min_size:
+                inactive_pgs.append(pg_name(pg))
+        if inactive_pgs:
+            raise CephError(
+                errno.EBUSY, "unsafe", json.dumps({"bad_become_inactive": inactive_pgs})
+            )
         return {"ok_to_stop": True, "osds": sorted(osds)}
 
     def ask_osd_safe_to_destroy(self, ids):
-        """Of an OSD that is down, the mgr knows nothing. It then needs all PGs to be clean."""
+        """List the OSDs without PGs. If an OSD is down, all PGs must also be clean."""
         pgs = self._data.reports()
         used = {osd for pg in pgs for osd in (*pg["up"], *pg["acting"])}
         is_clean = all(pg["state"] == "active+clean" for pg in pgs)
@@ -315,7 +327,8 @@ class Client:
         self._data.noout.difference_update(who)
 
     def do_osd_reweight(self, id, weight):  # noqa: A002 - as Ceph names it
-        self._data.osds[id].reweight, self._data.osds[id].out_from = weight, 0.0
+        self._data.osds[id].reweight = weight
+        self._data.osds[id].out_from = 0.0
 
     def do_osd_out(self, ids):
         for osd in map(int, ids):
@@ -329,8 +342,9 @@ class Client:
         self._data.osds[int(name.removeprefix("osd."))].weight = int(weight * ONE)
 
     def do_osd_setcrushmap(self, content, prior_version):
-        for osd, weight in (pair for _, osds in json.loads(content) for pair in osds):
-            self._data.osds[osd].weight = weight
+        for _host, osds in json.loads(content):
+            for osd, weight in osds:
+                self._data.osds[osd].weight = weight
 
     def do_osd_crush_remove(self, name):
         self._data.hosts.discard(name)
@@ -343,7 +357,7 @@ class Client:
         self._data.upmaps.pop(pg_number(pgid), None)
 
     def do_osd_down(self, ids):
-        """An OSD that still runs comes up again."""
+        """Do nothing, because an OSD that still runs comes up again."""
 
     def do_osd_destroy_actual(self, id, yes_i_really_mean_it):  # noqa: A002 - as Ceph names it
         if self._data.osds[id].up:

@@ -31,18 +31,20 @@ from tests.fakes.machines.pools import REPLICATED
 VISIT_SECONDS = 0.08
 """What each host adds to the four seconds of a playbook. `bench/fleet.py` measures 0.07."""
 
-RESTART_SECONDS, BOOT_SECONDS, RECOVERY_SECONDS = 30, 180, 30
+RESTART_SECONDS = 30
+BOOT_SECONDS = 180
+RECOVERY_SECONDS = 30
 _DISK_BYTES = 4 * 10**12
 
 
 def machine(number, disks):
     """Return a host with blank disks. The names sort as their numbers do."""
-    blank = [Disk(f"sd{chr(97 + index)}", size=_DISK_BYTES) for index in range(disks)]
+    blank = [Disk(f"sd{chr(ord('a') + index)}", size=_DISK_BYTES) for index in range(disks)]
     address = f"10.0.{number // 250}.{number % 250 + 1}"
     return Machine(f"store-{number:03}", address, blank, prefix_length=16)
 
 
-class _Map(Placement):
+class _MapWithoutCrush(Placement):
     """An OSD map without CRUSH."""
 
     @property
@@ -60,11 +62,11 @@ class _Map(Placement):
 
 
 class _CountingClient(Client):
-    def command(self, prefix, inbuf=b"", target="mon", **given):
+    def command(self, prefix, inbuf=b"", target="mon", **arguments):
         self._cluster.counts["commands"] += 1
         if prefix == "pg ls-by-osd":  # too frequent for a look at the quorum
-            return self.ask_pg_ls_by_osd(**given)
-        return Client.command(self, prefix, inbuf, target, **given)
+            return self.ask_pg_ls_by_osd(**arguments)
+        return Client.command(self, prefix, inbuf, target, **arguments)
 
     @property
     def _pools(self):
@@ -85,8 +87,9 @@ class _CountingClient(Client):
         return {"num_pg_by_state": [{"name": self._pg_state, "num": len(self._data.osds)}]}
 
     def ask_pg_ls_by_osd(self, osd):
-        count, step = len(self._data.osds), self._cluster.disks
-        placed = [(osd + copy * step) % count for copy in range(REPLICATED.size)]
+        count = len(self._data.osds)
+        osds_per_host = self._cluster.disks
+        placed = [(osd + copy * osds_per_host) % count for copy in range(REPLICATED.size)]
         acting = [other for other in placed if self._data.osds[other].up]
         state = self._pg_state if self._cluster.is_recovering else "active"
         report = {"pgid": f"1.{osd:x}", "state": state, "up": acting, "acting": acting}
@@ -104,7 +107,9 @@ class _CountingClient(Client):
 
 @dataclass(slots=True)
 class Large(Living):
-    """`counts` has the playbook runs, the visits to hosts, Ceph's commands, and bytes of variables.
+    """A simulated cluster of hundreds of hosts, which counts what the orchestrator costs it.
+
+    `counts` has the playbook runs, the visits to hosts, Ceph's commands, and bytes of variables.
 
     `visited` has the hosts of each playbook run. `own_cpu` is the processor time of the simulation
     itself, and `plain_seconds` what the restarts, boots and recoveries alone have taken.
@@ -112,7 +117,7 @@ class Large(Living):
     """
 
     disks: int = 20
-    data: Placement = field(default_factory=_Map)
+    data: Placement = field(default_factory=_MapWithoutCrush)
     counts: Counter = field(default_factory=Counter)
     visited: list[tuple[str, ...]] = field(default_factory=list)
     own_cpu: float = 0.0
@@ -137,7 +142,9 @@ class Large(Living):
     @contextmanager
     def simulating(self):
         """Add the processor time of the block to `own_cpu`."""
-        began, is_nested, self._is_simulating = time.process_time(), self._is_simulating, True
+        began = time.process_time()
+        is_nested = self._is_simulating
+        self._is_simulating = True
         try:
             yield
         finally:
@@ -146,9 +153,11 @@ class Large(Living):
                 self._is_simulating = False
 
     def units(self, kind):
-        """Mons and mgrs are found among the first hosts, where the planner puts them."""
+        """Yield each daemon of this type with its host."""
         machines = list(self.machines.values())
-        for host in machines if kind == "osd" else machines[:12]:
+        if kind != "osd":  # the planner puts mons and mgrs on the first hosts
+            machines = machines[:12]
+        for host in machines:
             yield from ((host, unit) for unit in host.units.values() if unit.type == kind)
 
     def act(self, name, change):
@@ -164,7 +173,7 @@ class Large(Living):
             self.settle()
 
     def stop_for_restart(self, unit):
-        """All daemons of one playbook restart at the same time, in `_play`."""
+        """Stop a daemon. `_play` counts one restart time for all daemons of a playbook."""
         unit.active, unit.version = "", ""
         self._stopped.add(unit.type)
 

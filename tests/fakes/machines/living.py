@@ -45,9 +45,11 @@ from tests.fakes.machines.commands import Client
 from tests.fakes.machines.placement import DESTROYED, ONE, Osd, Placement, pg_name
 from tests.fakes.machines.room import Machines
 
-_QUESTIONS = ("osd dump", "osd tree", "osd crush rule dump", "df")
-_SECTIONS = ("osds", "crush_hosts", "crush_weights", "crush_rules", "failure_domains", "pools")
-_PLAYBOOK_SECONDS, _RESTART_SECONDS, _BOOT_SECONDS = 4, 3, 30
+_VIEW_COMMANDS = ("osd dump", "osd tree", "osd crush rule dump", "df")
+_VIEW_SECTIONS = ("osds", "crush_hosts", "crush_weights", "crush_rules", "failure_domains", "pools")
+_PLAYBOOK_SECONDS = 4
+_RESTART_SECONDS = 3
+_BOOT_SECONDS = 30
 
 
 class Killed(BaseException):
@@ -60,7 +62,10 @@ class TaskError(Exception):
 
 @dataclass(slots=True)
 class Living(Machines):
-    """`meanwhile` happens between the next look and its act. `kill_after` counts acts.
+    """Simulated hosts that fail the test if an act takes away something that worked.
+
+    `meanwhile` is called between the next look and its act. The run is killed after `kill_after`
+    more acts.
 
     `data` has the OSD map and the copies of each PG, `keys` the mons' config-key store, and
     `secrets` the cephx keys by user. `boots` counts each host's boots, and `booting` has the time
@@ -88,7 +93,7 @@ class Living(Machines):
         return Client(self)
 
     def members(self):
-        """The admin installs the packages."""
+        """Return the hosts of the inventory, on which the admin installs the packages."""
         return tuple(
             replace(member, package_policy=Policy.UNMANAGED, runtime=self.runtime)
             for member in Machines.members(self)
@@ -122,16 +127,15 @@ class Living(Machines):
     def works_without(self, hosts):
         """List what would still work if these hosts were switched off."""
         osds = [osd_id for osd_id, osd in self.data.osds.items() if osd.host in hosts]
-        if not self.has_quorum_without(
-            mon.id for host, mon in self.units("mon") if host.name in hosts
-        ):
+        mons = (mon.id for host, mon in self.units("mon") if host.name in hosts)
+        if not self.has_quorum_without(mons):
             return set()
         return {"the quorum", *(f"PG {pg_name(pg)}" for pg in self.data.active(osds))}
 
     def _assets(self):
-        """A host in maintenance may be switched off at any moment.
+        """Describe each thing that works now, and that no act may take away.
 
-        The result describes each thing that works now, and that no act may take away.
+        A host in maintenance may be switched off at any moment, so what works without it counts.
         """
         promised = self.works_without(self.in_maintenance())
         return {
@@ -164,8 +168,12 @@ class Living(Machines):
         for machine in self.machines.values():
             for unit in machine.units.values():  # a process keeps the version that it began with
                 runs = machine.reachable and unit.active == "active"
-                unit.image = machine.image if unit.image is None else unit.image
-                unit.version = (unit.version or unit.image or machine.version) if runs else ""
+                if unit.image is None:
+                    unit.image = machine.image
+                if not runs:
+                    unit.version = ""
+                elif not unit.version:
+                    unit.version = unit.image or machine.version
         Machines.settle(self)
         running = (
             osd for host, osd in self.units("osd") if host.reachable and osd.active == "active"
@@ -176,15 +184,16 @@ class Living(Machines):
     def wait(self, seconds):
         """Advance the clock in steps, in which hosts boot, data recovers and the lock expires."""
         while seconds > 0:
-            part = min(seconds, max(60, seconds / 8))
-            seconds, self.clock = seconds - part, self.clock + part
+            step = min(seconds, max(60, seconds / 8))
+            seconds -= step
+            self.clock += step
             for name in [name for name, end in self.booting.items() if end <= self.clock]:
                 self.boot(name)
             self.settle()
             if self.quorum():
-                self.data.pass_time(part, self.clock)
+                self.data.pass_time(step, self.clock)
             if self.lock:
-                left = self.lock["seconds_left"] - part
+                left = self.lock["seconds_left"] - step
                 self.lock = {**self.lock, "seconds_left": left} if left > 0 else None
 
     def stop_for_restart(self, unit):
@@ -200,7 +209,8 @@ class Living(Machines):
             raise TaskError(answer.reason)
 
     def new_osd(self, machine, disk, ids):
-        osds, uuid = self.data.osds, f"00000000-0000-4000-8000-{next(self._uuids):012}"
+        osds = self.data.osds
+        uuid = f"00000000-0000-4000-8000-{next(self._uuids):012}"
         number = ids[0] if ids else next(osd_id for osd_id in count() if osd_id not in osds)
         if ids:
             assert osds[number].uuid == DESTROYED, f"osd.{number} is there already"
@@ -223,20 +233,26 @@ class Living(Machines):
         report = Machines.report(self, machine)
         for daemon, unit in zip(report["daemons"], machine.units.values(), strict=True):
             daemon.update(containers.report(machine, unit))
-        own = {"containers": dict(machine.containers), "recovering": machine.recovering}
-        own["shutdown"] = machine.shutdown
-        return {**report, **own, "boot_id": boot}
+        return {
+            **report,
+            "containers": dict(machine.containers),
+            "recovering": machine.recovering,
+            "shutdown": machine.shutdown,
+            "boot_id": boot,
+        }
 
     def view(self):
-        client, basic_view = self.client, Machines.view(self)
-        answers = {name: client.command(name) for name in _QUESTIONS}
-        sections, stored = cluster_view.build_sections(answers, []), stored_requests.dump(client)
+        client = self.client
+        basic_view = Machines.view(self)
+        answers = {name: client.command(name) for name in _VIEW_COMMANDS}
+        sections = cluster_view.build_sections(answers, [])
+        stored = stored_requests.dump(client)
         states = decommission_checks.request_states(
             client, stored, answers["osd dump"], basic_view["mgr"]
         )
         return {
             **basic_view,
-            **{name: sections[name] for name in _SECTIONS},
+            **{name: sections[name] for name in _VIEW_SECTIONS},
             **placement_view.sections(
                 client, self._question, is_moving="move/current" in self.requests()
             ),
@@ -286,12 +302,16 @@ class Living(Machines):
             self.meanwhile = None
             event()
         self.wait(_PLAYBOOK_SECONDS)
-        extra, names = variables.extra, [str(name) for name in variables.hosts]
-        self.asked, failures = extra, ()
-        needed = (*variables.targets, *filter(None, [extra.get("ceph_admin_host")]))
-        if not all(self.machines[name].reachable for name in needed):
-            silent = Failure(host=needed[0], task="", message="down", unreachable=True)
-            return Outcome(ok=False, run="0", playbook=variables.playbook, failures=(silent,))
+        extra = variables.extra
+        names = [str(name) for name in variables.hosts]
+        self.asked = extra
+        failures = ()
+        needed_hosts = list(variables.targets)
+        if extra.get("ceph_admin_host"):
+            needed_hosts.append(extra["ceph_admin_host"])
+        if not all(self.machines[name].reachable for name in needed_hosts):
+            unreachable = Failure(host=needed_hosts[0], task="", message="down", unreachable=True)
+            return Outcome(ok=False, run="0", playbook=variables.playbook, failures=(unreachable,))
         if "lock_id" in extra:
             if self.lock and self.lock["id"] != extra["lock_id"]:
                 holder = Lock(**self.lock)
@@ -306,7 +326,7 @@ class Living(Machines):
             if extra.get("lock_release_hosts"):
                 self.lock = None
         except (CephError, TaskError, decommission_commands.RefusedError) as error:
-            failures = (Failure(host=needed[0], task="a task", message=str(error)),)
+            failures = (Failure(host=needed_hosts[0], task="a task", message=str(error)),)
         return replace(self._outcome(variables.playbook, names, failures), recovery=answers or {})
 
     def _record_upgrade_time(self, extra, began):
@@ -322,10 +342,9 @@ class Living(Machines):
             self.keys[stored_requests.PREFIX + name] = json.dumps(times)
 
     def _outcome(self, playbook, names, failures):
-        """`reboot.yml` ends before its hosts go down, and gathers no facts."""
-        return Machines._outcome(
-            self, playbook, [] if playbook == "reboot.yml" else names, failures
-        )
+        if playbook == "reboot.yml":  # it ends before its hosts go down, and gathers no facts
+            names = []
+        return Machines._outcome(self, playbook, names, failures)
 
     def _play(self, variables):
         """Simulate one playbook. Only `recover.yml` returns something: its hosts' answers."""
@@ -359,7 +378,11 @@ class Living(Machines):
     def _run_roles(self, variables):
         for name in variables.extra.get("mon_need_consent", ()):
             self._require_stoppable(f"mon.{name}")
-        mons = (mon for own in variables.hosts.values() for mon in own.get("mon_daemons", ()))
+        mons = (
+            mon
+            for host_vars in variables.hosts.values()
+            for mon in host_vars.get("mon_daemons", ())
+        )
         mons_exist = [
             f"mon.{mon['id']}" in self.machines[variables.targets[0]].units for mon in mons
         ]
@@ -367,8 +390,10 @@ class Living(Machines):
             raise TaskError("the mons do not answer")
         self._keep_autoscaler(variables.extra.get("config_autoscaler"))
         renewed = variables.extra.get("ceph_renewed", ())
-        for machine in (self.machines[host] for host in variables.targets):
-            for unit in (machine.units[name] for name in machine.units.keys() & {*renewed}):
+        for host in variables.targets:
+            machine = self.machines[host]
+            for name in machine.units.keys() & set(renewed):
+                unit = machine.units[name]
                 if unit.type == "mon" and unit.id not in self.members_in_map:
                     unit.image = machine.image  # the role renews it before it joins
         for operation in self._operations(variables):
@@ -382,12 +407,13 @@ class Living(Machines):
 
     def renew(self, machine, variables, name):
         """Restart a daemon if the step gives it another version or runtime."""
-        unit, is_renewed = machine.units.get(name), name in variables.extra.get("ceph_renewed", ())
-        if not unit or not (is_renewed or name in variables.extra.get("upgrade_daemons", ())):
+        unit = machine.units.get(name)
+        is_renewed = name in variables.extra.get("ceph_renewed", ())
+        is_in_step = is_renewed or name in variables.extra.get("upgrade_daemons", ())
+        if not unit or not is_in_step:
             return
-        if unit.version not in {"", machine.programs} or (
-            is_renewed and unit.image != machine.image
-        ):
+        runs_other_version = unit.version not in {"", machine.programs}
+        if runs_other_version or (is_renewed and unit.image != machine.image):
             unit.image = machine.image if is_renewed or unit.image else ""
             self._start_again(unit)
 
@@ -397,7 +423,9 @@ class Living(Machines):
 
     def _keep_autoscaler(self, state):
         """Hold or release the PG autoscaler, if the step gives a state for it."""
-        hold = state and ceph_autoscaler.observe(self.client)
+        if not state:
+            return
+        hold = ceph_autoscaler.observe(self.client)
         if hold and (wanted := ceph_autoscaler.wanted(hold, state)) != hold:
             ceph_autoscaler.apply(self.client, wanted)
 
@@ -408,28 +436,33 @@ class Living(Machines):
         for name in extra.get("mon_need_consent", ()):
             self._require_stoppable(f"mon.{name}")
         for host, names in extra["upgrade_daemons_by_host"].items():
-            for unit in (self.machines[host].units[name] for name in names):
-                unit.image = unit.image and self.machines[host].image
+            for name in names:
+                unit = self.machines[host].units[name]
+                if unit.image:
+                    unit.image = self.machines[host].image
                 self._start_again(unit)
 
     def _rotate(self, variables):
-        """Keyring files, and keys that are handed to running daemons, are not simulated."""
-        given = {key.removeprefix("keys_"): value for key, value in variables.extra.items()}
-        client, group, generation = self.client, given["group"], given["generation"]
-        if given["awaited"]:
-            self._require_stoppable(given["awaited"], *given["other_osds"])
-        key_rotation.begin(client, group, given["users"], generation)
-        for units in (self.machines[host].units for host in variables.targets):
-            for name in sorted(units.keys() & {*map(self.unit_of, given["restarts"])}):
+        """Simulate `keys.yml`, without keyring files and without handing keys to daemons."""
+        settings = {key.removeprefix("keys_"): value for key, value in variables.extra.items()}
+        client, group, generation = self.client, settings["group"], settings["generation"]
+        if settings["awaited"]:
+            self._require_stoppable(settings["awaited"], *settings["other_osds"])
+        key_rotation.begin(client, group, settings["users"], generation)
+        for host in variables.targets:
+            units = self.machines[host].units
+            for name in sorted(units.keys() & {*map(self.unit_of, settings["restarts"])}):
                 self._start_again(units[name])
-        for user in given["users"]:
+        for user in settings["users"]:
             key_rotation.commit(client, user, live=False)
-        for name in filter(None, given["users"] or [given["awaited"]]):
-            if given["only_hosts"]:
-                key_rotation.record_hosts(client, group, name, given["only_hosts"])
+        for name in settings["users"] or [settings["awaited"]]:
+            if not name:
+                continue
+            if settings["only_hosts"]:
+                key_rotation.record_hosts(client, group, name, settings["only_hosts"])
             else:
                 key_rotation.record_done(client, group, name, generation)
-        key_rotation.finish_groups(client, given["groups"], generation)
+        key_rotation.finish_groups(client, settings["groups"], generation)
 
     def _start_again(self, unit):
         if unit.active == "active":
@@ -451,10 +484,13 @@ class Living(Machines):
 
     def _wipe(self, variables):
         """Wipe the disks of destroyed OSDs. The module refuses one on which an OSD runs."""
-        order = partial(decommission_commands.DecommissionCommand, self.client, check=False)
-        for name, own in variables.hosts.items():
+        command_from = partial(decommission_commands.DecommissionCommand, self.client, check=False)
+        for name, host_vars in variables.hosts.items():
             machine = self.machines[name]
-            for osd in (*own.get("retirement_wiped", ()), *own.get("retirement_foreign", ())):
+            for osd in (
+                *host_vars.get("retirement_wiped", ()),
+                *host_vars.get("retirement_foreign", ()),
+            ):
                 units = (unit for unit in machine.units.values() if unit.active == "active")
                 assert osd["uuid"] not in {unit.osd_uuid for unit in units}, (
                     "a running OSD is wiped"
@@ -463,7 +499,7 @@ class Living(Machines):
                     if disk.osd and disk.osd["uuid"] == osd["uuid"]:
                         self.act(f"the wipe of {disk.name}", partial(disk.clear, disk.osd["fsid"]))
                 if "key" in osd:
-                    decommission_commands.ACTIONS["wiped"](order({**osd, "action": "wiped"}))
+                    decommission_commands.ACTIONS["wiped"](command_from({**osd, "action": "wiped"}))
 
     def _set_shutdown_flags(self, variables):
         """Simulate the stages of `shutdown.yml` that talk to Ceph."""
@@ -476,11 +512,13 @@ class Living(Machines):
             raise TaskError("the mons have no quorum")
 
     def _go_down(self, name):
-        self.machines[name].reachable, self.booting[name] = False, self.clock + _BOOT_SECONDS
+        self.machines[name].reachable = False
+        self.booting[name] = self.clock + _BOOT_SECONDS
 
     def boot(self, name):
         machine = self.machines[name]
-        machine.reachable, self.boots[name] = True, self.boots.get(name, 0) + 1
+        machine.reachable = True
+        self.boots[name] = self.boots.get(name, 0) + 1
         self.booting.pop(name, None)
         for unit in machine.units.values():
             if unit.active != "failed":
@@ -488,21 +526,24 @@ class Living(Machines):
 
     def _require_stoppable(self, *daemons):
         """Fail the task if the product's own check objects to stopping these daemons together."""
-        if why := restart_checks.restart_blocker(self.client, daemons):
-            raise TaskError(why)
+        if reason := restart_checks.restart_blocker(self.client, daemons):
+            raise TaskError(reason)
 
     def _retire(self, variables):
         """Simulate `retirement.yml`. If one of its checks objects, it changes nothing."""
-        order = partial(decommission_commands.DecommissionCommand, self.client, check=False)
-        if any(order(given).objection() for given in variables.extra.get("retirement_checked", ())):
+        command_from = partial(decommission_commands.DecommissionCommand, self.client, check=False)
+        if any(
+            command_from(fields).objection()
+            for fields in variables.extra.get("retirement_checked", ())
+        ):
             return
-        for name, own in variables.hosts.items():
-            self.stop_osds(self.machines[name], own)
-        for given in variables.extra.get("retirement_orders", ()):
-            decommission_commands.ACTIONS[given["action"]](order(given))
+        for name, host_vars in variables.hosts.items():
+            self.stop_osds(self.machines[name], host_vars)
+        for fields in variables.extra.get("retirement_orders", ()):
+            decommission_commands.ACTIONS[fields["action"]](command_from(fields))
 
-    def stop_osds(self, machine, given):
-        for unit in given.get("retirement_units", ()):
+    def stop_osds(self, machine, host_vars):
+        for unit in host_vars.get("retirement_units", ()):
             key = f"osd.{unit['id']}"
             self.act(f"the stop of {key}", partial(machine.stop, key))
             self.act(f"the removal of {key}", partial(machine.forget, key, unit["data"]))

@@ -15,7 +15,9 @@ _PENDING = "pending"
 
 @dataclass(slots=True)
 class Nodes(Living):
-    """`budgets` has the variables of the role that wrote them last, without its prefix.
+    """Simulated nodes that can be cordoned and drained.
+
+    `budgets` has the variables of the role that wrote them last, without its prefix.
 
     The budgets are the PodDisruptionBudgets. Normally `most` OSDs may be away. While the failure
     domain `draining` is drained, the OSDs in `domains` may not be evicted. `mons_away` are mons
@@ -32,12 +34,12 @@ class Nodes(Living):
 
     def members(self):
         return tuple(
-            replace(node, pods=True, taints=_CORDON * (node.name in self.cordoned))
+            replace(node, pods=True, taints=_CORDON if node.name in self.cordoned else ())
             for node in Living.members(self)
         )
 
     def _outcome(self, playbook, names, failures):
-        """After each playbook the operator reads all ready nodes, not only those of the step."""
+        # After each playbook the operator reads all ready nodes, not only those of the step.
         ready = (name for name, node in self.machines.items() if node.reachable)
         return Living._outcome(self, playbook, list(dict.fromkeys((*names, *ready))), failures)
 
@@ -45,31 +47,38 @@ class Nodes(Living):
         report = Living.report(self, machine)
         for daemon, unit in zip(report["daemons"], machine.units.values(), strict=True):
             daemon["running_seconds"] = self.clock - unit.started if unit.active == "active" else -1
-            daemon["active"] = "active" if unit.enabled else daemon["active"]
-            daemon["replace_stage"] = self.stages.get(unit.osd_uuid, "").replace(
-                "stopped", "in-progress"
-            )
+            if unit.enabled:
+                daemon["active"] = "active"
+            stage = self.stages.get(unit.osd_uuid, "")
+            daemon["replace_stage"] = stage.replace("stopped", "in-progress")
         is_first = machine is next(node for node in self.machines.values() if node.reachable)
-        return {**report, "admin_keyring": True, "services": [self._state()] * is_first}
+        services = [self._budget_facts()] if is_first else []
+        return {**report, "admin_keyring": True, "services": services}
 
-    def _state(self):
+    def _budget_facts(self):
         """Return the facts about the budgets, which the first reachable node reports."""
         notes = {
             "draining": self.budgets.get("draining", ""),
             "seconds": str(self.clock - self.draining_since),
             "noout": "true" if self.budgets.get("noout") else "",
         }
-        made = {"installed": True, "enabled": True, "active": "active", "keyring": True}
-        return {"name": "budgets", **made, "record": self.budgets.get("record", ""), "notes": notes}
+        installed = {"installed": True, "enabled": True, "active": "active", "keyring": True}
+        return {
+            "name": "budgets",
+            **installed,
+            "record": self.budgets.get("record", ""),
+            "notes": notes,
+        }
 
     def settle(self):
         """Keep evicted pods pending until their node is uncordoned."""
         for unit in self._evicted:
-            unit.active = _PENDING if unit.active == "active" else unit.active
+            if unit.active == "active":
+                unit.active = _PENDING
         Living.settle(self)
 
     def is_away_on_purpose(self, host):
-        """The budgets take a node for drained while it has OSDs that are down."""
+        # The budgets take a node for drained while it has OSDs that are down.
         is_down = any(osd.host == host and not osd.up for osd in self.data.osds.values())
         return is_down or Living.is_away_on_purpose(self, host)
 
@@ -83,10 +92,10 @@ class Nodes(Living):
             return self.write_budgets(variables)
         return Living._play(self, variables)
 
-    def stop_osds(self, machine, given):
-        """The Deployment of a replaced OSD stays, and shows how far the replacement is."""
-        Living.stop_osds(self, machine, given)
-        for deployment in given.get("retirement_deployments", ()):
+    def stop_osds(self, machine, host_vars):
+        """Stop OSDs. A replaced OSD keeps its Deployment, which shows the replacement's stage."""
+        Living.stop_osds(self, machine, host_vars)
+        for deployment in host_vars.get("retirement_deployments", ()):
             key, stage = f"osd.{deployment['id']}", deployment["stage"]
             self.stages[machine.units[key].osd_uuid] = "" if stage == "none" else stage
             if stage in {"stopped", "ready-for-swap"}:
@@ -95,13 +104,15 @@ class Nodes(Living):
     def write_budgets(self, variables):
         if not self.quorum():
             raise TaskError("the mons do not answer")
-        (given,) = (own for own in variables.hosts.values() if "budgets_state" in own)
-        new = {name.removeprefix("budgets_"): value for name, value in given.items()}
-        self.data.noout |= {new["draining"]} if new["noout"] else set()
-        self.data.noout -= set(new["released"])
-        if new["draining"] != self.budgets.get("draining"):
+        with_budgets = [host for host in variables.hosts.values() if "budgets_state" in host]
+        (host_vars,) = with_budgets
+        budgets = {name.removeprefix("budgets_"): value for name, value in host_vars.items()}
+        if budgets["noout"]:
+            self.data.noout.add(budgets["draining"])
+        self.data.noout -= set(budgets["released"])
+        if budgets["draining"] != self.budgets.get("draining"):
             self.draining_since = self.clock
-        self.budgets = new
+        self.budgets = budgets
         self.after_act()
 
     def evict_one(self, node):
@@ -132,7 +143,10 @@ class Nodes(Living):
 
     def uncordon(self, node):
         self.cordoned.discard(node)
-        own = self.machines[node].units.values()
-        self._evicted = [unit for unit in self._evicted if not any(unit is pod for pod in own)]
-        for unit in (unit for unit in own if unit.active == _PENDING):
-            unit.active = "active"
+        node_pods = self.machines[node].units.values()
+        self._evicted = [
+            unit for unit in self._evicted if all(unit is not pod for pod in node_pods)
+        ]
+        for pod in node_pods:
+            if pod.active == _PENDING:
+                pod.active = "active"

@@ -18,8 +18,9 @@ SIZE = REPLICATED.size
 ONE = 0x10000
 # The uuid of a destroyed OSD.
 DESTROYED = "00000000-0000-0000-0000-000000000000"
-# Seconds until a down OSD is marked out, an outdated copy has caught up, and a new one is filled.
-_OUT_AFTER, _CATCH_UP, _BACKFILL = 600, 8, 40
+_MARK_OUT_SECONDS = 600  # until an OSD that is down is marked out
+_CATCH_UP_SECONDS = 8  # until an outdated copy is current again
+_BACKFILL_SECONDS = 40  # until a new copy is filled
 
 
 def pool_of(pg: int) -> Pool:
@@ -38,7 +39,7 @@ def pg_number(name: str) -> int:
 
 @dataclass(slots=True)
 class Osd:
-    """`out_from` is the reweight that it had when the mons marked it out by themselves."""
+    """An OSD in the map. `out_from` is its reweight from before the mons marked it out."""
 
     uuid: str
     host: str
@@ -53,7 +54,9 @@ class Osd:
 
 @dataclass(slots=True)
 class Placement:
-    """`copies` has for each PG the replicas or shards with its newest write.
+    """The OSD map, and the places of all data.
+
+    `copies` has for each PG the replicas or shards with its newest write.
 
     `_copying` has the seconds that were spent on each copy under recovery. `_outdated` has the
     copies that missed writes. `noout` has the hosts with that flag.
@@ -72,34 +75,33 @@ class Placement:
 
     @property
     def tree(self) -> Tree:
-        return tuple(
-            (
-                host,
-                tuple(
-                    (osd_id, osd.weight) for osd_id, osd in self.osds.items() if osd.host == host
-                ),
-            )
-            for host in sorted(self.hosts)
-        )
+        return tuple((host, self._weights_on(host)) for host in sorted(self.hosts))
 
-    def _raw(self) -> Places:
+    def _weights_on(self, host: str) -> tuple[tuple[int, int], ...]:
+        return tuple((osd_id, osd.weight) for osd_id, osd in self.osds.items() if osd.host == host)
+
+    def _crush_places(self) -> Places:
         """Return the OSDs of each PG as CRUSH chooses them, without upmaps."""
-        lowered = sorted(
+        reweights = sorted(
             (osd_id, osd.reweight) for osd_id, osd in self.osds.items() if osd.reweight < 1
         )
-        return tuple(osds for pool in self.pools for osds in pool.places(self.tree, (*lowered,)))
+        return tuple(osds for pool in self.pools for osds in pool.places(self.tree, (*reweights,)))
 
     def changed(self) -> None:
         """Begin an epoch. The mons drop an upmap that is needless, or names a weightless OSD."""
         self.epoch += 1
-        raw = self._raw()
+        raw = self._crush_places()
         self.upmaps = {
-            pg: osds
-            for pg, osds in self.upmaps.items()
-            if all(osd in self.osds for osd in osds if osd != HOLE)
-            if self._is_ignored(osds)
-            or (osds != raw[pg] and all(self.osds[osd].weight for osd in osds if osd != HOLE))
+            pg: osds for pg, osds in self.upmaps.items() if self._is_upmap_kept(osds, raw[pg])
         }
+
+    def _is_upmap_kept(self, upmap: tuple[int, ...], crush_choice: Sequence[int]) -> bool:
+        osds = [osd for osd in upmap if osd != HOLE]
+        if any(osd not in self.osds for osd in osds):
+            return False
+        if self._is_ignored(upmap):
+            return True
+        return upmap != crush_choice and all(self.osds[osd].weight for osd in osds)
 
     def _is_ignored(self, upmap: Collection[int]) -> bool:
         """Return whether an upmap names an OSD that is out. Ceph does not apply such an upmap."""
@@ -107,9 +109,10 @@ class Placement:
 
     def sets(self) -> Iterator[tuple[list[Copy], list[Copy]]]:
         """Yield for each PG the copies that it should have (`up`), and those that serve it."""
-        for pg, (raw, copies) in enumerate(zip(self._raw(), self.copies, strict=False)):
-            pool, named = pool_of(pg), self.upmaps.get(pg, ())
-            places = named if named and not self._is_ignored(named) else raw
+        for pg, (raw, copies) in enumerate(zip(self._crush_places(), self.copies, strict=False)):
+            pool = pool_of(pg)
+            upmap = self.upmaps.get(pg, ())
+            places = upmap if upmap and not self._is_ignored(upmap) else raw
             up = [copy for copy in pool.copies_on(places) if self.osds[copy[0]].up]
             yield up, pool.acting(up, [copy for copy in copies if self.osds[copy[0]].up])
 
@@ -129,14 +132,18 @@ class Placement:
             yield pg, pool_of(pg).count([copy for copy in copies if copy[0] in osds])
 
     def create_pools(self) -> None:
-        self.copies = [set(pool_of(pg).copies_on(osds)) for pg, osds in enumerate(self._raw())]
+        self.copies = [
+            set(pool_of(pg).copies_on(osds)) for pg, osds in enumerate(self._crush_places())
+        ]
 
     def set_running(self, uuids: Collection[str], now: float) -> None:
         """Mark these OSDs up and all others down. One that the mons marked out comes in again."""
         for osd in self.osds.values():
             if osd.up != (osd.uuid in uuids):
                 self.epoch += 1
-                osd.up, osd.up_from, osd.down_at = not osd.up, self.epoch, now
+                osd.up = not osd.up
+                osd.up_from = self.epoch
+                osd.down_at = now
                 if osd.up and osd.out_from:
                     osd.reweight, osd.out_from = osd.out_from, 0.0
                     self.changed()
@@ -148,8 +155,8 @@ class Placement:
     def pass_time(self, seconds: float, now: float) -> None:
         """Mark OSDs out that have been down for long, and let each PG be written and recover."""
         for osd in self.osds.values():
-            is_late = not osd.up and now - osd.down_at >= _OUT_AFTER
-            if is_late and osd.reweight and osd.host not in self.noout:
+            is_down_too_long = not osd.up and now - osd.down_at >= _MARK_OUT_SECONDS
+            if is_down_too_long and osd.reweight and osd.host not in self.noout:
                 osd.reweight, osd.out_from = 0.0, osd.reweight
                 self.changed()
         for pg, (up, acting) in enumerate(self.sets()):
@@ -161,14 +168,18 @@ class Placement:
             missed = {copy for copy in copies if not self.osds[copy[0]].up}
             self._outdated |= {(pg, copy) for copy in missed}
             copies -= missed
-        is_held = "norebalance" in self.flags and len(acting) == pool.size
-        can_recover = len(acting) >= pool.needed and not is_held
-        for pair in ((pg, copy) for copy in up if copy not in copies and can_recover):
+        is_rebalancing_paused = "norebalance" in self.flags and len(acting) == pool.size
+        can_recover = len(acting) >= pool.needed and not is_rebalancing_paused
+        for copy in up:
+            if copy in copies or not can_recover:
+                continue
+            pair = (pg, copy)
             self._copying[pair] = self._copying.get(pair, 0) + seconds
-            if self._copying[pair] >= (_CATCH_UP if pair in self._outdated else _BACKFILL):
+            duration = _CATCH_UP_SECONDS if pair in self._outdated else _BACKFILL_SECONDS
+            if self._copying[pair] >= duration:
                 del self._copying[pair]
                 self._outdated.discard(pair)
-                copies.add(pair[1])
+                copies.add(copy)
         # Once all copies are in their places, the stray ones are deleted.
         if len(up) == pool.size and copies >= set(up):
             copies &= set(up)
@@ -195,9 +206,9 @@ def _copy_name(osd: int, shard: int) -> str:
 def _state(pool: Pool, up: list[Copy], acting: list[Copy]) -> str:
     if len(acting) < pool.needed:
         return "down"
-    words = ["active" if len(acting) >= pool.min_size else "peered"]
+    states = ["active" if len(acting) >= pool.min_size else "peered"]
     if len(acting) < pool.size:
-        words += ["undersized", "degraded"]
+        states += ["undersized", "degraded"]
     if set(up) != set(acting):
-        words += ["remapped", "backfilling" if set(up) - set(acting) else "clean"]
-    return "+".join(words if len(words) > 1 else [*words, "clean"])
+        states += ["remapped", "backfilling" if set(up) - set(acting) else "clean"]
+    return "+".join(states if len(states) > 1 else [*states, "clean"])

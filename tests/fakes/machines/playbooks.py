@@ -1,8 +1,7 @@
 """The simulated playbooks. Each is a list of small operations.
 
 A test can interrupt a run between any two operations. `variables.extra` has the variables of the
-whole play, and `own` those of one host. A daemon's `record` is the hash of the configuration with
-which it was set up.
+whole play. A daemon's `record` is the hash of the configuration with which it was set up.
 """
 
 from collections.abc import Callable, Iterator, Mapping
@@ -22,20 +21,20 @@ def operations(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
     """Yield the operations of a playbook. The caller runs each before it takes the next."""
     fsid = variables.extra["ceph_fsid"]
     ceph.fsids.add(fsid)
-    others = {
+    special_playbooks = {
         "site.yml": _creation,
         "absent.yml": _removals,
         "cleanup.yml": _cleanup,
         "objects.yml": _objects,
     }
-    if variables.playbook in others:
-        yield from others[variables.playbook](ceph, variables)
+    if variables.playbook in special_playbooks:
+        yield from special_playbooks[variables.playbook](ceph, variables)
         return
     yield from _consent(ceph, variables)
     for name in variables.targets:
         if name in ceph.broken:
             continue
-        yield from _host(ceph, ceph.machines[str(name)], variables, fsid)
+        yield from _host_operations(ceph, ceph.machines[str(name)], variables, fsid)
     if variables.extra.get("mon_new_cluster"):
         yield lambda: daemons.enable(ceph)
     for name in variables.extra.get("mon_readdressed", ()):
@@ -53,20 +52,19 @@ def operations(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
 
 def _creation(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
     """Yield the operations of `site.yml`. Each play gets the variables of its own role."""
-    for kind, more in (("mon", ("config_",)), ("mgr", ()), ("osd", ())):
+    for kind, other_prefixes in (("mon", ("config_",)), ("mgr", ()), ("osd", ())):
         assert kind == "mon" or ceph.quorum(), f"{kind}s are made without a quorum"
         hosts = {
-            name: {key: value for key, value in own.items() if key.startswith(f"{kind}_")}
-            for name, own in variables.hosts.items()
+            name: _with_prefix(host_vars, f"{kind}_") for name, host_vars in variables.hosts.items()
         }
-        extra = {
-            key: value
-            for key, value in variables.extra.items()
-            if key.startswith(("ceph_", f"{kind}_", *more))
-        }
+        extra = _with_prefix(variables.extra, "ceph_", f"{kind}_", *other_prefixes)
         targets = tuple(HostName(name) for name in variables.extra[f"{kind}_targets"])
         play = replace(variables, playbook=f"{kind}.yml", targets=targets, hosts=hosts, extra=extra)
         yield from operations(ceph, play)
+
+
+def _with_prefix(values: Mapping[str, Any], *prefixes: str) -> dict[str, Any]:
+    return {key: value for key, value in values.items() if key.startswith(prefixes)}
 
 
 def _removals(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
@@ -86,7 +84,8 @@ def _removals(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
                 )
     for name in variables.targets:
         for daemon in variables.hosts[name].get("daemon_removed", ()):
-            machine, key = ceph.machines[str(name)], f"{daemon['type']}.{daemon['id']}"
+            machine = ceph.machines[str(name)]
+            key = f"{daemon['type']}.{daemon['id']}"
             yield lambda machine=machine, key=key: machine.stop(key)
             yield lambda machine=machine, key=key, entry=daemon: machine.forget(key, entry["data"])
 
@@ -96,21 +95,22 @@ def _cleanup(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
     fsid = variables.extra["ceph_fsid"]
     destroy = variables.extra["cleanup_data"]
     for name in variables.targets:
-        machine, own = ceph.machines[str(name)], variables.hosts[name]
-        for disk in machine.disks if destroy else ():
-            if f"/dev/disk/by-id/wwn-{disk.name}" in own["cleanup_devices"]:
-                yield lambda disk=disk: disk.clear(fsid)
-        for daemon in own["cleanup_daemons"] if destroy else ():
-            key = f"{daemon['type']}.{daemon['id']}"
-            yield lambda machine=machine, key=key: machine.units.pop(key, None)
+        machine, host_vars = ceph.machines[str(name)], variables.hosts[name]
         if destroy:
+            for disk in machine.disks:
+                if f"/dev/disk/by-id/wwn-{disk.name}" in host_vars["cleanup_devices"]:
+                    yield lambda disk=disk: disk.clear(fsid)
+            for daemon in host_vars["cleanup_daemons"]:
+                key = f"{daemon['type']}.{daemon['id']}"
+                yield lambda machine=machine, key=key: machine.units.pop(key, None)
             yield lambda machine=machine: machine.empty(fsid)
         yield lambda machine=machine: machine.bare(fsid)
 
 
 def _objects(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
     """Yield the operations of `objects.yml` for pools, filesystems, MDS and client users."""
-    extra, fsid = variables.extra, variables.extra["ceph_fsid"]
+    extra = variables.extra
+    fsid = variables.extra["ceph_fsid"]
     for pool in extra.get("pools_wanted", ()):
         yield lambda pool=pool: ceph.keep_pool(pool)
     yield from _namespaces(ceph, extra)
@@ -142,7 +142,8 @@ def _objects(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
 def _namespaces(ceph: Ceph, extra: Mapping[str, Any]) -> Iterator[Operation]:
     kind = "CephBlockPoolRadosNamespace"
     for namespace in extra.get("rados_namespaces_wanted", ()):
-        pool, key = namespace["pool"], f"{kind}/{namespace['pool']}/{namespace['name']}"
+        pool = namespace["pool"]
+        key = f"{kind}/{namespace['pool']}/{namespace['name']}"
         yield lambda pool=pool, key=key: ceph.made.update({key: str(ceph.pools[pool]["id"])})
     for namespace in extra.get("rados_namespaces_removed", ()):
         yield lambda namespace=namespace: ceph.made.pop(
@@ -159,7 +160,8 @@ def _clients(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
         yield lambda entity=entity: ceph.clients.discard(entity)
     for name in variables.targets:
         for keyring in variables.hosts[name].get("clients_keyrings", ()):
-            machine, keys = ceph.machines[str(name)], {keyring["entity"]: "sha256:key"}
+            machine = ceph.machines[str(name)]
+            keys = {keyring["entity"]: "sha256:key"}
             yield lambda machine=machine, keyring=keyring, keys=keys: machine.keyrings.update(
                 {keyring["path"]: keys}
             )
@@ -192,7 +194,9 @@ def _settings(ceph: Ceph, extra: Mapping[str, Any]) -> Iterator[Operation]:
 
 def _consent(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
     """Ask Ceph again whether all OSDs of the play may stop together, as the role `osd` does."""
-    batch = [osd for own in variables.hosts.values() for osd in own.get("osd_restarts", ())]
+    batch = [
+        osd for host_vars in variables.hosts.values() for osd in host_vars.get("osd_restarts", ())
+    ]
     if not batch:
         return
     if variables.extra["osd_restarts_need_consent"]:
@@ -200,51 +204,55 @@ def _consent(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
     yield lambda: ceph.restarted.append(tuple(batch))
 
 
-def _host(ceph: Ceph, machine: Machine, variables: Variables, fsid: str) -> Iterator[Operation]:
+def _host_operations(
+    ceph: Ceph, machine: Machine, variables: Variables, fsid: str
+) -> Iterator[Operation]:
     """Yield the operations on one host: its ceph.conf, and then its mons, mgrs and OSDs."""
-    own = variables.hosts[HostName(machine.name)]
-    listed = ",".join(mon["addrs"] for mon in variables.extra["ceph_mons"])
-    yield lambda: machine.conf.update({"fsid": fsid, "mon_host": listed})
+    host_vars = variables.hosts[HostName(machine.name)]
+    mon_host = ",".join(mon["addrs"] for mon in variables.extra["ceph_mons"])
+    yield lambda: machine.conf.update({"fsid": fsid, "mon_host": mon_host})
     enabled = not variables.extra.get("mon_new_cluster")
-    for mon in own.get("mon_daemons", ()):
+    for mon in host_vars.get("mon_daemons", ()):
         yield lambda mon=mon: daemons.mkfs(ceph, machine, mon, variables, fsid)
         yield lambda mon=mon: daemons.start(
             ceph, machine, "mon", mon["id"], mon["record"], enabled=enabled
         )
         yield lambda mon=mon: daemons.join(ceph, mon)
-    for mgr in own.get("mgr_daemons", ()):
+    for mgr in host_vars.get("mgr_daemons", ()):
         yield lambda mgr=mgr: ceph.users.add(f"mgr.{mgr['id']}")
         yield lambda mgr=mgr: machine.daemon("mgr", mgr["id"], fsid)
         yield lambda mgr=mgr: daemons.start(ceph, machine, "mgr", mgr["id"], mgr["record"])
-    for device in own.get("osd_devices", ()):
+    for device in host_vars.get("osd_devices", ()):
         yield lambda device=device: daemons.prepare(ceph, machine, device, fsid)
-    if "osd_record" in own:
-        location = own["osd_crush_location"]
+    if "osd_record" in host_vars:
+        location = host_vars["osd_crush_location"]
         yield lambda: machine.conf.update({"crush_location": location})
-        ignored = own.get("osd_ignored_uuids", ())
+        ignored = host_vars.get("osd_ignored_uuids", ())
         for disk in machine.disks:
             if disk.osd and disk.osd["uuid"] in ignored:
                 continue
-            if _left(machine, disk, own):
+            if _must_keep_running(machine, disk, host_vars):
                 continue
-            yield lambda disk=disk: daemons.activate(ceph, machine, disk, _osd_record(own), fsid)
+            yield lambda disk=disk: daemons.activate(
+                ceph, machine, disk, _osd_record(host_vars), fsid
+            )
 
 
-def _left(machine: Machine, disk: Disk, own: Mapping[str, Any]) -> bool:
+def _must_keep_running(machine: Machine, disk: Disk, host_vars: Mapping[str, Any]) -> bool:
     """Return whether an OSD has an outdated description but must not be restarted now."""
     unit = machine.units.get(f"osd.{disk.osd['id']}") if disk.osd else None
     if unit is None or unit.active != "active" or not unit.record:
         return False
     # Only the part after the dot covers settings that need a restart.
-    if unit.record.partition(".")[2] == _osd_record(own).partition(".")[2]:
+    if unit.record.partition(".")[2] == _osd_record(host_vars).partition(".")[2]:
         return False
-    return int(unit.id) not in own.get("osd_restarts", ())
+    return int(unit.id) not in host_vars.get("osd_restarts", ())
 
 
-def _osd_record(own: Mapping[str, Any]) -> str:
+def _osd_record(host_vars: Mapping[str, Any]) -> str:
     """Return the description of an OSD.
 
     Simulated disks have no device class with its own resource settings.
     """
-    classes = own.get("osd_resources")
-    return str(classes[""]["record"] if classes else own["osd_record"])
+    classes = host_vars.get("osd_resources")
+    return str(classes[""]["record"] if classes else host_vars["osd_record"])

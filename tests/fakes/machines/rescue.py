@@ -1,7 +1,6 @@
 """The steps of `orchestrator recover` on simulated hosts. Stores are never rebuilt from OSDs.
 
-`given` has the host's recovery variables and those of the play. A mon's `store` is the reason why
-its store cannot be opened, so "" means that it is intact.
+A mon's `store` is the reason why its store cannot be opened, so "" means that it is intact.
 """
 
 from functools import partial
@@ -9,19 +8,19 @@ from functools import partial
 
 def play(ceph, variables):
     """Return the answer of each host."""
-    step, answers = variables.extra["recovery_step"], {}
+    step = variables.extra["recovery_step"]
+    answers = {}
     for host in variables.targets:
-        machine, given = ceph.machines[host], variables.hosts[host]["recovery"]
+        machine, step_vars = ceph.machines[host], variables.hosts[host]["recovery"]
         if step != "look":
-            ceph.act(
-                f"{step} on {host}", partial(_ACTS[step], ceph, machine, given | variables.extra)
-            )
-        answers[host] = _look(machine) | {"unserved": not ceph.data.active()}
+            action = partial(_ACTION_BY_STEP[step], ceph, machine, step_vars | variables.extra)
+            ceph.act(f"{step} on {host}", action)
+        answers[host] = _report_stores(machine) | {"unserved": not ceph.data.active()}
     return answers
 
 
-def _look(machine):
-    """All stores that are left were in the last quorum."""
+def _report_stores(machine):
+    """Report the host's OSDs and intact mon stores, all as members of the last quorum."""
     mons = (unit for unit in machine.units.values() if unit.type == "mon" and not unit.store)
     osds = (disk.osd for disk in machine.disks if disk.osd)
     return {
@@ -31,40 +30,43 @@ def _look(machine):
     }
 
 
-def _put_aside(_ceph, machine, given):
+def _put_aside(_ceph, machine, step_vars):
     """Move the stores of these mons away."""
-    for name in given["mons"]:
+    for name in step_vars["mons"]:
         machine.forget(f"mon.{name}", "aside")
 
 
-def _reduce(ceph, machine, given):
+def _reduce_monmap(ceph, machine, step_vars):
     """Give the surviving mon a monmap with only itself, and start it."""
     assert not ceph.quorum(), "a monmap is replaced under a quorum"
-    mon = machine.units[f"mon.{given['recovery_mon']}"]
-    assert not mon.store and mon.id in ceph.members_in_map  # noqa: PT018 - one condition
+    mon = machine.units[f"mon.{step_vars['recovery_mon']}"]
+    assert not mon.store
+    assert mon.id in ceph.members_in_map
     machine.recovering = True
-    ceph.members_in_map = {mon.id: given["recovery_addrs"]}
-    mon.monmap, mon.epoch, mon.active = ceph.monmap(), mon.epoch + 1000, "active"
+    ceph.members_in_map = {mon.id: step_vars["recovery_addrs"]}
+    mon.monmap = ceph.monmap()
+    mon.epoch = mon.epoch + 1000
+    mon.active = "active"
 
 
-def _start(_ceph, machine, _given):
+def _start(_ceph, machine, _step_vars):
     """Start the enabled daemons that are stopped."""
     for unit in machine.units.values():
         if unit.enabled and unit.active == "inactive":
             unit.active = "active"
 
 
-def _end(_ceph, machine, _given):
+def _end(_ceph, machine, _step_vars):
     machine.recovering = False
 
 
-def _nothing(*_given):
-    """The model has no networks, and its PGs are active at once."""
+def _nothing(*_step_vars):
+    """Do nothing, because the model has no networks, and its PGs are active at once."""
 
 
-_ACTS = {
+_ACTION_BY_STEP = {
     "aside": _put_aside,
-    "reduce": _reduce,
+    "reduce": _reduce_monmap,
     "networks": _nothing,
     "start": _start,
     "serve": _nothing,

@@ -56,18 +56,7 @@ class Machines(Ceph):
         With `check`, only report pools and namespaces that cannot be removed.
         """
         if check:
-            self.runs.append(f"{variables.playbook} --check")
-            refusals = tuple(
-                Failure(host=variables.targets[0], task="Keep the pools", message=text)
-                for name, text in self.inside.items()
-                if name in variables.extra.get("pools_removed", ())
-                or any(
-                    name == part["name"]
-                    for part in variables.extra.get("rados_namespaces_removed", ())
-                )
-            )
-            names = [str(name) for name in variables.hosts]
-            return self._outcome(variables.playbook, names, refusals)
+            return self._check_removals(variables)
         self.runs.append(variables.playbook)
         lock_hosts = variables.extra["lock_hosts"]
         if lock_hosts and self.lock and self.lock["id"] != variables.extra["lock_id"]:
@@ -85,20 +74,35 @@ class Machines(Ceph):
             if name in self.broken
         )
         try:
-            for count, operation in enumerate(playbooks.operations(self, variables)):
-                if self.cut_after is not None and count >= self.cut_after:
-                    raise CutError  # noqa: TRY301 - the fake and its interruption are one
-                had_quorum = bool(self.quorum())
-                operation()
-                self.settle()
-                if had_quorum and not self.quorum():
-                    self.lowest_quorum.append("lost")
+            self._run_until_cut(variables)
             if variables.extra["lock_release_hosts"]:
                 self.lock = None
         except CutError:
             self.cut_after = None
             failures = (Failure(host=variables.targets[0], task="cut", message="interrupted"),)
         return self._outcome(variables.playbook, [str(name) for name in variables.hosts], failures)
+
+    def _check_removals(self, variables: Variables) -> Outcome:
+        self.runs.append(f"{variables.playbook} --check")
+        pools = variables.extra.get("pools_removed", ())
+        namespaces = [part["name"] for part in variables.extra.get("rados_namespaces_removed", ())]
+        refusals = tuple(
+            Failure(host=variables.targets[0], task="Keep the pools", message=reason)
+            for name, reason in self.inside.items()
+            if name in pools or name in namespaces
+        )
+        return self._outcome(variables.playbook, [str(name) for name in variables.hosts], refusals)
+
+    def _run_until_cut(self, variables: Variables) -> None:
+        """Run the playbook's operations. Raise CutError after `cut_after` of them."""
+        for count, operation in enumerate(playbooks.operations(self, variables)):
+            if self.cut_after is not None and count >= self.cut_after:
+                raise CutError
+            had_quorum = bool(self.quorum())
+            operation()
+            self.settle()
+            if had_quorum and not self.quorum():
+                self.lowest_quorum.append("lost")
 
     def _outcome(self, playbook: str, names: list[str], failures: tuple[Failure, ...]) -> Outcome:
         """Return the result of a playbook, with new facts of these hosts unless a task failed."""
@@ -117,11 +121,11 @@ class Machines(Ceph):
             for name in names
             if self.machines[name].reachable
         }
-        everything = (*failures, *unreachable)
+        all_failures = (*failures, *unreachable)
         return Outcome(
-            ok=not everything,
+            ok=not all_failures,
             run=f"{len(self.runs)}",
             playbook=playbook,
-            failures=everything,
+            failures=all_failures,
             reports={} if failures else reports,
         )

@@ -28,7 +28,7 @@ FATAL_OPTION = "rgw_thread_pool_size"
 """A simulated gateway that has this option runs, and never serves."""
 
 # The prefix of the cephx user, by daemon type.
-_USERS = {"mds": "mds.", "rgw": "client.rgw.", "nfs": "client.nfs-ganesha."}
+_USER_PREFIXES = {"mds": "mds.", "rgw": "client.rgw.", "nfs": "client.nfs-ganesha."}
 _PROGRAMS = ("radosgw", "radosgw-admin", "ganesha.nfsd")
 _START_SECONDS = 10
 
@@ -44,16 +44,19 @@ class MdsClient(Client):
             raise CephError(errno.EBUSY, "insufficient standby MDS daemons to stop these")
 
     def do_mds_fail(self, role_or_gid):
-        """The MDS starts anew, as a standby."""
-        (mds,) = (
+        """Make the MDS start anew, as a standby."""
+        names_with_gid = [
             name for name, gid in self._cluster.mds_map.gids.items() if str(gid) == role_or_gid
-        )
+        ]
+        (mds,) = names_with_gid
         self._cluster.started.pop(f"mds.{mds}")
 
 
 @dataclass(slots=True)
 class Serving(Living):
-    """`started` has the time at which each running MDS, gateway and NFS server began.
+    """Simulated hosts that also fail the test if an act cuts off a client of CephFS, S3 or NFS.
+
+    `started` has the time at which each running MDS, gateway and NFS server began.
 
     `entries` has the description with which each of them was last set up.
 
@@ -82,7 +85,7 @@ class Serving(Living):
     def _why_not_serving(self, unit):
         """Return why a daemon serves no clients, or "" if it does."""
         name = f"{unit.type}.{unit.id}"
-        if f"{_USERS[unit.type]}{unit.id}" not in self.users:
+        if f"{_USER_PREFIXES[unit.type]}{unit.id}" not in self.users:
             return "Ceph refuses its key"
         is_ready = self.clock - self.started.get(name, self.clock) >= _START_SECONDS
         return "" if is_ready and name not in self.misconfigured else "it does not answer"
@@ -94,7 +97,9 @@ class Serving(Living):
 
     def clients_without(self, hosts):
         """List the clients that would be served if these hosts were switched off."""
-        mds, gateways, servers = (self.serving(kind, hosts) for kind in _USERS)
+        mds = self.serving("mds", without=hosts)
+        gateways = self.serving("rgw", without=hosts)
+        servers = self.serving("nfs", without=hosts)
         has_files = self.mds_map is not None and self.mds_map.can_serve_with(mds)
         served = {"CephFS": has_files, "S3": gateways, "NFS": has_files and servers}
         mons = (mon.id for host, mon in self.units("mon") if host.name in hosts)
@@ -129,7 +134,7 @@ class Serving(Living):
 
     def settle(self):
         Living.settle(self)
-        placed = (pair for kind in _USERS for pair in self.units(kind))
+        placed = (pair for kind in _USER_PREFIXES for pair in self.units(kind))
         running = (
             f"{unit.type}.{unit.id}"
             for host, unit in placed
@@ -144,7 +149,7 @@ class Serving(Living):
     def report(self, machine):
         report = Living.report(self, machine)
         for daemon, unit in zip(report["daemons"], machine.units.values(), strict=True):
-            if unit.type in _USERS and unit.active == "active":
+            if unit.type in _USER_PREFIXES and unit.active == "active":
                 daemon["not_serving"] = self._why_not_serving(unit)
                 daemon["running_seconds"] = self.clock - self.started[f"{unit.type}.{unit.id}"]
         ports = [
@@ -162,11 +167,11 @@ class Serving(Living):
         return {
             **view,
             "pools": [*view["pools"], *map(dict, self.pools.values())],
-            "filesystems": self._filesystems(),
+            "filesystems": self._filesystem_facts(),
             "gateways_with_peers": {},
         }
 
-    def _filesystems(self):
+    def _filesystem_facts(self):
         pools = [{"pool": pool["id"], "pool_name": name} for name, pool in self.pools.items()]
         return filesystems.filesystems(self.client.ask_fs_dump(), {"pools": pools})
 
@@ -176,7 +181,7 @@ class Serving(Living):
         if variables.playbook != "objects.yml":
             yield from Living._operations(self, variables)
             return
-        roles = {"pools": self._pools, "mds": self._mds, "filesystems": self._filesystem}
+        roles = {"pools": self._pools, "mds": self._mds, "filesystems": self._filesystems_role}
         roles |= {"object_stores": lambda _variables: (), "rgw": self._rgw, "nfs": self._nfs}
         for role in variables.extra["object_roles"]:
             yield from roles[role](variables)
@@ -188,8 +193,8 @@ class Serving(Living):
         is_new = wanted["name"] not in self.pools
         Living.keep_pool(self, wanted)
         if is_new:
-            own = {"id": len(POOLS) + len(self.pools), "rule": REPLICATED.rule()["rule_name"]}
-            self.pools[wanted["name"]] |= own | {"min_size": REPLICATED.min_size}
+            identity = {"id": len(POOLS) + len(self.pools), "rule": REPLICATED.rule()["rule_name"]}
+            self.pools[wanted["name"]] |= identity | {"min_size": REPLICATED.min_size}
 
     def _mds(self, variables):
         for setting in variables.extra.get("mds_settings", ()):
@@ -197,7 +202,7 @@ class Serving(Living):
         yield from self._keep_filesystems(variables.extra.get("mds_alone", ()))
         yield from self._set_up("mds", "mds_daemons", variables)
 
-    def _filesystem(self, variables):
+    def _filesystems_role(self, variables):
         yield from self._keep_filesystems(variables.extra["filesystems_wanted"])
         yield from self._remove("mds", variables)
         for option in variables.extra.get("mds_removed_settings", ()):
@@ -207,13 +212,14 @@ class Serving(Living):
         for filesystem in wanted:
             yield partial(self.keep_filesystem, filesystem)
             self._await(
-                lambda own=filesystem: filesystems.not_ready_reason(own, *self._filesystems())
+                lambda spec=filesystem: filesystems.not_ready_reason(
+                    spec, *self._filesystem_facts()
+                )
             )
 
     def keep_filesystem(self, wanted):
-        metadata, *data = (
-            self.pools[name]["id"] for name in (wanted["metadata_pool"], *wanted["data_pools"])
-        )
+        metadata = self.pools[wanted["metadata_pool"]]["id"]
+        data = [self.pools[name]["id"] for name in wanted["data_pools"]]
         self.mds_map = self.mds_map or MdsMap(wanted["name"], metadata, data)
         for setting in ("max_mds", "standby_replay", "standbys_wanted"):
             setattr(self.mds_map, setting, wanted[setting])
@@ -238,7 +244,7 @@ class Serving(Living):
         yield from self._remove("nfs", variables)
         for server in extra.get("nfs_former_servers", ()):
             yield partial(self.made.pop, f"NfsServer/{server}", None)
-            yield partial(self.users.discard, f"{_USERS['nfs']}{server}")
+            yield partial(self.users.discard, f"{_USER_PREFIXES['nfs']}{server}")
 
     def _record(self, name, record):
         """Note an NFS cluster or export as created, with its config hash and its pool's id."""
@@ -251,41 +257,50 @@ class Serving(Living):
                 yield self.machines[host], entry
 
     def _set_up(self, kind, variable, variables):
-        """The hosts work in parallel, so all their daemons are down before the first one serves."""
-        entries, units = list(self._entries(variable, variables)), []
+        """Start daemons. Hosts work in parallel, so all are down before the first one serves."""
+        entries = list(self._entries(variable, variables))
+        units = []
         for machine, entry in entries:
-            yield partial(self.users.add, f"{_USERS[kind]}{entry['id']}")
+            yield partial(self.users.add, f"{_USER_PREFIXES[kind]}{entry['id']}")
             units.append(machine.daemon(kind, entry["id"], variables.extra["ceph_fsid"]))
             yield partial(self._start, machine, units[-1], entry, variables)
         if kind != "mds":  # the role filesystems waits for those
-            self._await(lambda: next(filter(None, map(self._why_not_serving, units)), ""))
+            self._await(partial(self._first_reason_not_serving, units))
+
+    def _first_reason_not_serving(self, units):
+        for unit in units:
+            if reason := self._why_not_serving(unit):
+                return reason
+        return ""
 
     def _start(self, machine, unit, entry, variables):
         name = f"{unit.type}.{unit.id}"
         self.renew(machine, variables, name)
         daemons.start(self, machine, unit.type, unit.id, entry["record"])
         self.entries[name] = entry
-        is_fatal = FATAL_OPTION in entry.get("settings", ())
-        (self.misconfigured.add if is_fatal else self.misconfigured.discard)(name)
+        if FATAL_OPTION in entry.get("settings", ()):
+            self.misconfigured.add(name)
+        else:
+            self.misconfigured.discard(name)
 
     def _remove(self, kind, variables):
         for machine, entry in self._entries(f"{kind}_removed", variables):
             yield partial(machine.stop, f"{kind}.{entry['id']}")
             yield partial(machine.forget, f"{kind}.{entry['id']}", "delete")
-            yield partial(self.users.discard, f"{_USERS[kind]}{entry['id']}")
+            yield partial(self.users.discard, f"{_USER_PREFIXES[kind]}{entry['id']}")
 
     def _await(self, obstacle):
         """Wait once if `obstacle()` returns a reason. Fail the task if it still does."""
         if obstacle():
             self.wait(_START_SECONDS)
-        if why := obstacle():
-            raise TaskError(why)
+        if reason := obstacle():
+            raise TaskError(reason)
 
     def unit_of(self, user):
         """Return the name of the daemon that has this cephx user: `rgw.a` for `client.rgw.a`."""
         names = (
             f"{kind}.{user.removeprefix(prefix)}"
-            for kind, prefix in _USERS.items()
+            for kind, prefix in _USER_PREFIXES.items()
             if user.startswith(prefix)
         )
         return next(names, user)

@@ -80,15 +80,15 @@ class Site:
         )
         return self
 
-    def settings(self, **more: Any) -> operator.Settings:
-        """Return the operator's settings for this namespace, with `more` replacing fields."""
+    def settings(self, **overrides: Any) -> operator.Settings:
+        """Return the operator's settings for this namespace, with `overrides` replacing fields."""
         values = {
             "home": files.Home(self.home),
             "operator_namespace": self.namespace,
             "namespace": self.namespace,
             "environment": self.environment,
             "times": SHORT_LEASE_TIMES,
-            **more,
+            **overrides,
         }
         return operator.Settings(**values)
 
@@ -96,12 +96,12 @@ class Site:
         return Lease(self.connection, self.namespace, identity, times=SHORT_LEASE_TIMES)
 
     @contextmanager
-    def running_operator(self, **more: Any) -> Iterator[Manager]:
+    def running_operator(self, **overrides: Any) -> Iterator[Manager]:
         """Run a manager that holds the Lease during the block, and stop it afterwards."""
         lease = self.lease("the test")
         eventually(lease.confirm)
         inputs = operator.manager_inputs(
-            self.settings(**more), self.connection, lease, self.metrics, self.runners
+            self.settings(**overrides), self.connection, lease, self.metrics, self.runners
         )
         manager = Manager(inputs)
         manager.start()
@@ -115,13 +115,13 @@ class Site:
 
     def apply(self, name: str = "c1", namespace: str = "", **spec: Any) -> Object:
         """Create a CephCluster, or change fields of its spec."""
-        space = namespace or self.namespace
-        if self.connection.get(CEPH_CLUSTER, space, name):
-            return self.connection.patch(CEPH_CLUSTER, space, name, {"spec": spec})
+        target_namespace = namespace or self.namespace
+        if self.connection.get(CEPH_CLUSTER, target_namespace, name):
+            return self.connection.patch(CEPH_CLUSTER, target_namespace, name, {"spec": spec})
         body = {
             "apiVersion": CEPH_CLUSTER.api_version,
             "kind": CEPH_CLUSTER.name,
-            "metadata": {"name": name, "namespace": space},
+            "metadata": {"name": name, "namespace": target_namespace},
             "spec": {**CLUSTER_SPEC, **spec},
         }
         return self.connection.create(CEPH_CLUSTER, body)
@@ -132,12 +132,12 @@ class Site:
         self.connection.patch(CEPH_CLUSTER, self.namespace, name, meta)
 
     def write_status(self, **fields: Any) -> None:
-        """Write again after a conflict, because the health check writes at any time."""
+        """Set fields of the status. Retry on conflict, as the health check writes at any time."""
 
         def write() -> Object:
             cluster = self.get()
-            whole = cluster | {"status": cluster.get("status", {}) | fields}
-            return self.connection.replace(CEPH_CLUSTER, whole, subresource="status")
+            updated = cluster | {"status": cluster.get("status", {}) | fields}
+            return self.connection.replace(CEPH_CLUSTER, updated, subresource="status")
 
         retry_on_conflict(write)
 
@@ -180,14 +180,13 @@ class Site:
 
         An empty `result` counts all reconciles.
         """
-        return int(
-            sum(
-                sample.value
-                for metric in self.metrics.registry.collect()
-                for sample in metric.samples
-                if sample.name == "ceph_orchestrator_passes_total"
-                and sample.labels["name"] == name
-                and sample.labels["namespace"] == (namespace or self.namespace)
-                and result in {"", sample.labels["result"]}
-            )
-        )
+        wanted = {"name": name, "namespace": namespace or self.namespace}
+        if result:
+            wanted["result"] = result
+        total = 0.0
+        for metric in self.metrics.registry.collect():
+            for sample in metric.samples:
+                is_counter = sample.name == "ceph_orchestrator_passes_total"
+                if is_counter and wanted.items() <= sample.labels.items():
+                    total += sample.value
+        return int(total)

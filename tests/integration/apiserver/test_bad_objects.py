@@ -33,7 +33,9 @@ from tests.waiting import eventually
 
 ready_site = pools.ready_site
 KINDS = {kind.name: kind for kind in CHILDREN}
-USER, TOPIC, CLAIM = "CephObjectStoreUser", "CephBucketTopic", "ObjectBucketClaim"
+USER = "CephObjectStoreUser"
+TOPIC = "CephBucketTopic"
+CLAIM = "ObjectBucketClaim"
 TENANTS = [kind.name for kind in CHILDREN if kind.cluster_namespace]
 DEFECT = "the orchestrator has failed on it (ZeroDivisionError in apiserver/test_bad_objects.py"
 
@@ -52,7 +54,8 @@ class Scene:
     """Creates objects for one cluster, and takes them away again."""
 
     def __init__(self, site):
-        self.site, self.made = site, []
+        self.site = site
+        self._created = []
 
     def create(self, kind, name, spec=None, namespace="", **meta):
         namespace = namespace or self.site.namespace
@@ -65,7 +68,7 @@ class Scene:
         }
         body = {"apiVersion": KINDS[kind].api_version, "kind": kind, "metadata": metadata}
         spec = {**valid_spec(self.site, kind), **(spec or {})}
-        self.made.append((kind, namespace, name))
+        self._created.append((kind, namespace, name))
         return self.site.connection.create(api_kind(kind), {**body, "spec": spec})
 
     def get(self, kind, name):
@@ -76,9 +79,9 @@ class Scene:
         ready = condition_times.find_condition(self.get(kind, name).get("status", {}), "Ready")
         return ready["message"] if ready.get("reason") in {"ReconcileFailed", "Deleting"} else ""
 
-    def expect(self, kind, name, words):
-        """Wait until the object's `refusal` contains these words."""
-        eventually(partial(self.refusal, kind, name), until=lambda text: text and words in text)
+    def expect(self, kind, name, phrase):
+        """Wait until the object's `refusal` contains this phrase."""
+        eventually(partial(self.refusal, kind, name), until=lambda text: text and phrase in text)
 
     def serve_a_pool(self, name="good"):
         """Create a valid pool and wait until it is ready, to show that the operator works."""
@@ -87,10 +90,10 @@ class Scene:
 
     def clear(self):
         """Delete all created objects, without waiting for their finalizers."""
-        for kind, namespace, name in self.made:
+        for kind, namespace, name in self._created:
             if self.site.connection.get(api_kind(kind), namespace, name):
-                free = {"metadata": {"finalizers": None}}
-                self.site.connection.patch(api_kind(kind), namespace, name, free)
+                no_finalizers = {"metadata": {"finalizers": None}}
+                self.site.connection.patch(api_kind(kind), namespace, name, no_finalizers)
                 self.site.connection.delete(api_kind(kind), namespace, name)
 
 
@@ -127,20 +130,21 @@ REFERENCES = (
     (CLAIM, lambda name: {"storageClassName": name}),
     ("CephBucketNotification", lambda name: {"topic": name}),
 )
-NO_NAMES = ("a" * 20_000, "a" * 254, "a/b", "..", "%2e%2e", "a?watch=1")
+INVALID_NAMES = ("a" * 20_000, "a" * 254, "a/b", "..", "%2e%2e", "a?watch=1")
 
 
 @pytest.mark.long
 def test_a_reference_that_is_no_name_is_not_followed(scene, request, monkeypatch):
     """A reference with an invalid Kubernetes name causes no request for that name."""
-    requested_names, send = [], Connection._send_request
+    requested_names = []
+    send = Connection._send_request
 
-    def noted(connection, kind, verb, **arguments):
+    def recording_send(connection, kind, verb, **arguments):
         requested_names.append(arguments.get("name") or "")
         return send(connection, kind, verb, **arguments)
 
-    monkeypatch.setattr(Connection, "_send_request", noted)
-    cases = list(enumerate(product(REFERENCES, NO_NAMES)))
+    monkeypatch.setattr(Connection, "_send_request", recording_send)
+    cases = list(enumerate(product(REFERENCES, INVALID_NAMES)))
     for number, ((kind, spec), name) in cases:
         scene.create(kind, f"bad-{number}", spec(name))
     scene.create(TOPIC, "largest", kafka_topic_spec("userSecretRef", "a" * 1_100_000))
@@ -151,10 +155,11 @@ def test_a_reference_that_is_no_name_is_not_followed(scene, request, monkeypatch
     for number, ((kind, _), _) in cases:
         eventually(lambda: scene.get(kind, f"bad-{number}").get("status"))  # noqa: B023
         assert scene.get(kind, f"bad-{number}")["status"]["phase"] not in {"Ready", "Bound"}
-    assert not [name for name in requested_names if any(bad in name for bad in NO_NAMES)]
+    for bad in INVALID_NAMES:
+        assert not [name for name in requested_names if bad in name]
 
 
-@pytest.mark.parametrize("text", [*NO_NAMES, "", "default#", "\0"], ids=lambda text: text[:12])
+@pytest.mark.parametrize("text", [*INVALID_NAMES, "", "default#", "\0"], ids=lambda text: text[:12])
 def test_a_text_that_is_no_name_never_becomes_part_of_a_request(text):
     without_server = Connection(None)
     assert without_server.get(SECRET, "default", text) is None
@@ -202,21 +207,24 @@ def test_a_secret_that_cannot_be_read_fails_only_the_objects_that_name_it(
 def test_pools_are_served_and_stores_stay_while_a_kind_of_tenants_cannot_be_listed(
     trouble, scene, request, monkeypatch
 ):
-    mended, send, failed_lists = threading.Event(), Connection.list, []
+    mended = threading.Event()
+    real_list = Connection.list
+    failed_lists = []
 
-    def troubled(connection, kind, *place, **labels):
+    def failing_list(connection, kind, *place, **labels):
         if kind.name == USER and not mended.is_set():
             failed_lists.append(kind)
             if trouble.startswith("500"):
                 raise StoreError(trouble)
             mended.wait()
-        return send(connection, kind, *place, **labels)
+        return real_list(connection, kind, *place, **labels)
 
     request.addfinalizer(mended.set)
-    monkeypatch.setattr(Connection, "list", troubled)
+    monkeypatch.setattr(Connection, "list", failing_list)
     monkeypatch.setattr(tenant_reads, "PATIENCE_SECONDS", 1.0)
     monkeypatch.setattr(object_passes, "WAITING_SECONDS", 0.5)
-    site, store = scene.site, "CephObjectStore"
+    site = scene.site
+    store = "CephObjectStore"
     scene.create(store, "s3")
     scene.create(USER, "tenant", {"store": "s3"})
     site.connection.delete(api_kind(store), site.namespace, "s3")
@@ -239,13 +247,14 @@ def test_a_status_that_a_tenant_wrote_stops_nobody(scene, request):
         {"conditions": [7, None, {"type": []}, {"type": "Ready", "status": {}}]},
         {"cephx": {"keyGeneration": "x"}, "mine": [{}] * 20_000},
     )
-    site, written = scene.site, []
+    site = scene.site
+    written = []
     for kind, (number, status) in product(TENANTS, enumerate(statuses)):
         raw = scene.create(kind, f"bad-{number}")
         for name, value in status.items():  # the schema of a kind refuses some of them
             try:
-                whole = {**raw, "status": {**raw.get("status", {}), name: value}}
-                raw = site.connection.replace(api_kind(kind), whole, subresource="status")
+                updated = {**raw, "status": {**raw.get("status", {}), name: value}}
+                raw = site.connection.replace(api_kind(kind), updated, subresource="status")
             except StoreError:
                 continue
         written.append((kind, f"bad-{number}"))
@@ -280,36 +289,40 @@ def raising_kinds():
 
     `STAGES` names the functions that the operator calls for each object of a kind.
     """
-    before = [(kind, replace(kind)) for kind in CHILDREN]
+    originals = [(kind, replace(kind)) for kind in CHILDREN]
 
-    def for_one(stage, function):
-        """Wrap `function` so that it divides by zero for the object named after `stage`."""
+    def raising_for_stage(stage, function):
+        """Wrap `function` so that it raises for the object named after `stage`."""
 
         def raising(subject, *more):
             name = subject["metadata"]["name"] if stage == "read_context" else subject.key.name
-            _ = 1 / (name != stage.replace("_", "-"))
+            if name == stage.replace("_", "-"):
+                raise ZeroDivisionError
             return function(subject, *more) if function else None
 
         return raising
 
     def planner(kind, wanted, facts):
-        """Divide by zero if an object is named "plan". Else plan only the pool "good"."""
-        _ = 1 / (not wanted.named(kind.name, "plan"))
+        """Raise if an object is named "plan". Else plan only the pool "good"."""
+        if wanted.named(kind.name, "plan"):
+            raise ZeroDivisionError
         pools_only = replace(wanted, children=tuple(wanted.named(pools.POOL_KIND.name, "good")))
         return kind.plan(pools_only, facts) if pools_only.of(kind.name) else ObjectPlan()
 
-    for kind, sound in before:
-        for stage in (*STAGES, *(("remove",) if kind.remove else ())):
-            object.__setattr__(kind, stage, for_one(stage, getattr(sound, stage)))
-        object.__setattr__(kind, "plan", partial(planner, sound))
+    for kind, original in originals:
+        stages = (*STAGES, "remove") if kind.remove else STAGES
+        for stage in stages:
+            object.__setattr__(kind, stage, raising_for_stage(stage, getattr(original, stage)))
+        object.__setattr__(kind, "plan", partial(planner, original))
     yield
-    for (kind, sound), stage in product(before, (*STAGES, "remove")):
-        object.__setattr__(kind, stage, getattr(sound, stage))
+    for (kind, original), stage in product(originals, (*STAGES, "remove")):
+        object.__setattr__(kind, stage, getattr(original, stage))
 
 
 @pytest.mark.long
 def test_an_exception_for_one_object_of_any_kind_fails_that_object(raising_kinds, scene, request):
-    site, names = scene.site, [stage.replace("_", "-") for stage in STAGES]
+    site = scene.site
+    names = [stage.replace("_", "-") for stage in STAGES]
     cases = list(product(KINDS, names))
     for kind, name in cases:
         scene.create(kind, name)
@@ -322,8 +335,8 @@ def test_an_exception_for_one_object_of_any_kind_fails_that_object(raising_kinds
     scene.serve_a_pool()
 
     for kind, name in (*cases, *product(removable, ("remove",))):
-        words = "" if name == "remove" else DEFECT  # an unknown dependent may block it first
-        scene.expect(kind, name, words)
+        phrase = "" if name == "remove" else DEFECT  # an unknown dependent may block it first
+        scene.expect(kind, name, phrase)
     assert site.is_ready()
     assert list(site.runner().machines.pools) == ["good"]
 

@@ -52,9 +52,9 @@ from tests.waiting import eventually
 
 ROOKS = json.loads(Path(released.__file__).with_name("rook_objects.json").read_text())["csi"]
 MONS = ["192.0.2.1:6789", "192.0.2.2:6789"]
-TENANT = Kind("ceph.rook.io/v1", "CephBlockPoolRadosNamespace")
-STORE = Kind(TENANT.api_version, "CephObjectStore")
-CLEANING = "csi.ceph.com/cleanup"
+RADOS_NAMESPACE = Kind("ceph.rook.io/v1", "CephBlockPoolRadosNamespace")
+STORE = Kind(RADOS_NAMESPACE.api_version, "CephObjectStore")
+CSI_FINALIZER = "csi.ceph.com/cleanup"
 """The finalizer that the CSI operator sets."""
 
 
@@ -77,13 +77,13 @@ def write_csi_objects(
     """Return a function that writes the CSI objects of the whole cluster, as the role does."""
     monkeypatch.setenv("K8S_AUTH_KUBECONFIG", str(control_plane.kubeconfig))
 
-    def kept(mons: list[str] = MONS, **spec: Any) -> list[str]:
+    def write(mons: list[str] = MONS, **spec: Any) -> list[str]:
         raw = {"metadata": {"name": "c1", "namespace": site.namespace}, "spec": spec}
         cluster = kubernetes_cluster.parse(raw)
         api = kubernetes_api.Api(site.namespace)
         return kubernetes_csi_objects.write(api, cluster, mons, check=False)
 
-    return kept
+    return write
 
 
 def get_object(site: Site, kind: Kind, name: str = "") -> dict[str, Any]:
@@ -142,8 +142,10 @@ def test_a_group_is_mounted_like_the_whole_cluster_and_edits_by_others_stay(
     write_csi_objects()
     wanted = group_profile(site)
     profiles.ensure(site.namespace, wanted)
-    more = {"spec": {"cephFs": {"fuseMountOptions": {"debug": "true"}, "radosNamespace": ""}}}
-    site.connection.patch(CLIENT_PROFILE, site.namespace, wanted.cluster_id, more)
+    foreign_edit = {
+        "spec": {"cephFs": {"fuseMountOptions": {"debug": "true"}, "radosNamespace": ""}}
+    }
+    site.connection.patch(CLIENT_PROFILE, site.namespace, wanted.cluster_id, foreign_edit)
 
     write_csi_objects(csi={"cephfs": {"kernelMountOptions": "ms_mode=secure"}})
     profiles.ensure(site.namespace, wanted)
@@ -160,8 +162,9 @@ def test_a_cluster_id_belongs_to_one_part(
     site: Site, profiles: ClientProfiles, write_csi_objects: Any
 ) -> None:
     profiles.ensure(site.namespace, group_profile(site, chosen="team"))
-    both = ids.for_rados_namespace(site.namespace, "images", "team", chosen="team")
-    assert profiles.ensure(site.namespace, both) == ""  # drivers for pools and for filesystems
+    with_same_id = ids.for_rados_namespace(site.namespace, "images", "team", chosen="team")
+    # The drivers for pools and for filesystems may share a clusterID.
+    assert profiles.ensure(site.namespace, with_same_id) == ""
     assert set(get_object(site, CLIENT_PROFILE, "team")["spec"]) == {
         "cephConnectionRef",
         "cephFs",
@@ -169,9 +172,9 @@ def test_a_cluster_id_belongs_to_one_part(
     }
 
     write_csi_objects()
-    for taken in ("team", site.namespace):
-        with pytest.raises(StoreError, match=f'"{taken}": is the clusterID of something else'):
-            profiles.ensure(site.namespace, group_profile(site, "group-b", chosen=taken))
+    for used_id in ("team", site.namespace):
+        with pytest.raises(StoreError, match=f'"{used_id}": is the clusterID of something else'):
+            profiles.ensure(site.namespace, group_profile(site, "group-b", chosen=used_id))
     with pytest.raises(StoreError, match='"Team_A": cannot be the name of a ClientProfile'):
         profiles.ensure(site.namespace, group_profile(site, chosen="Team_A"))
 
@@ -195,7 +198,7 @@ def test_a_profile_that_is_being_cleaned_up_is_waited_for(
 ) -> None:
     wanted = group_profile(site)
     profiles.ensure(site.namespace, wanted)
-    set_finalizers(site, wanted.cluster_id, [CLEANING])
+    set_finalizers(site, wanted.cluster_id, [CSI_FINALIZER])
     profiles.delete(site.namespace, wanted.cluster_id)
     assert profiles.ensure(site.namespace, wanted) == STILL_DELETING_MESSAGE
     set_finalizers(site, wanted.cluster_id, None)
@@ -215,7 +218,7 @@ def test_with_a_deleted_cluster_the_connection_goes_last(
         site.apply()
         eventually(site.is_ready)
         write_csi_objects()
-        set_finalizers(site, site.namespace, [CLEANING])
+        set_finalizers(site, site.namespace, [CSI_FINALIZER])
         site.delete()
         eventually(lambda: "deletionTimestamp" in get_object(site, CLIENT_PROFILE)["metadata"])
         assert get_object(site, CEPH_CONNECTION)  # the drivers' operator needs it to clean up
@@ -228,7 +231,7 @@ def test_a_deleted_cluster_does_not_wait_for_drivers_that_are_gone(
     site: Site, profiles: ClientProfiles, write_csi_objects: Any
 ) -> None:
     write_csi_objects()
-    set_finalizers(site, site.namespace, [CLEANING])
+    set_finalizers(site, site.namespace, [CSI_FINALIZER])
     now = datetime.now(UTC)
     assert not profiles.delete_for_cluster(site.namespace, now)
     assert profiles.delete_for_cluster(site.namespace, now + timedelta(minutes=5))
@@ -275,16 +278,16 @@ def test_the_operator_keeps_the_profile_of_a_part_as_long_as_the_part(site: Site
         eventually(site.is_ready)
         create_resource(site, "CephBlockPool", "images", replicated={"size": 3})
         for name in ("blue", "same"):
-            create_resource(site, TENANT.name, name, name="tenant", blockPoolName="images")
+            create_resource(site, RADOS_NAMESPACE.name, name, name="tenant", blockPoolName="images")
         wanted = ids.for_rados_namespace(site.namespace, "images", "tenant").cluster_id
         eventually(lambda: [cluster_id(site, name) for name in ("blue", "same")] == [wanted] * 2)
         assert get_object(site, CLIENT_PROFILE, wanted)["spec"]["rbd"]["radosNamespace"] == "tenant"
 
-        site.connection.delete(TENANT, site.namespace, "same")
-        eventually(lambda: not get_object(site, TENANT, "same"))
+        site.connection.delete(RADOS_NAMESPACE, site.namespace, "same")
+        eventually(lambda: not get_object(site, RADOS_NAMESPACE, "same"))
         assert get_object(site, CLIENT_PROFILE, wanted)  # the other object stands for the same part
-        site.connection.delete(TENANT, site.namespace, "blue")
-        eventually(lambda: not get_object(site, TENANT, "blue"))
+        site.connection.delete(RADOS_NAMESPACE, site.namespace, "blue")
+        eventually(lambda: not get_object(site, RADOS_NAMESPACE, "blue"))
         assert not get_object(site, CLIENT_PROFILE, wanted)
 
 
@@ -293,12 +296,14 @@ def test_a_part_of_an_external_cluster_is_only_told_to_drivers(site: Site) -> No
     create_imported_objects(site)
     with site.running_operator():
         site.apply(external={"enable": True})
-        create_resource(site, TENANT.name, "blue", blockPoolName="images", clusterID="blue")
+        create_resource(
+            site, RADOS_NAMESPACE.name, "blue", blockPoolName="images", clusterID="blue"
+        )
         eventually(lambda: cluster_id(site, "blue") == "blue")
-        assert get_object(site, TENANT, "blue")["status"]["phase"] == "Ready"
+        assert get_object(site, RADOS_NAMESPACE, "blue")["status"]["phase"] == "Ready"
         assert get_object(site, CLIENT_PROFILE, "blue")["spec"]["rbd"]["radosNamespace"] == "blue"
-        site.connection.delete(TENANT, site.namespace, "blue")
-        eventually(lambda: not get_object(site, TENANT, "blue"))
+        site.connection.delete(RADOS_NAMESPACE, site.namespace, "blue")
+        eventually(lambda: not get_object(site, RADOS_NAMESPACE, "blue"))
         assert not get_object(site, CLIENT_PROFILE, "blue")
         external_gateway = {"port": 80, "externalRgwEndpoints": [{"ip": "192.0.2.7"}]}
         create_resource(site, STORE.name, "far", gateway=external_gateway)
@@ -311,7 +316,7 @@ def test_a_part_of_an_external_cluster_is_only_told_to_drivers(site: Site) -> No
 
 def create_resource(site: Site, kind: str, name: str, /, **spec: Any) -> None:
     """Create an object of one of Rook's kinds in the test's namespace."""
-    api_kind = Kind(TENANT.api_version, kind)
+    api_kind = Kind(RADOS_NAMESPACE.api_version, kind)
     meta = {"name": name, "namespace": site.namespace}
     body = {"apiVersion": api_kind.api_version, "kind": kind, "metadata": meta, "spec": spec}
     site.connection.create(api_kind, body)
@@ -319,5 +324,5 @@ def create_resource(site: Site, kind: str, name: str, /, **spec: Any) -> None:
 
 def cluster_id(site: Site, name: str) -> str:
     """Return the clusterID in the status of a CephBlockPoolRadosNamespace, or ""."""
-    status = get_object(site, TENANT, name).get("status") or {}
+    status = get_object(site, RADOS_NAMESPACE, name).get("status") or {}
     return str((status.get("info") or {}).get("clusterID") or "")

@@ -1,7 +1,7 @@
 """Tests the validation rules and descriptions of the CRDs with a real API server and kubectl.
 
 `site.apply(**spec)` creates or patches the CephCluster `c1` in the test's namespace. `MINOR` is the
-minor version of Kubernetes, and `DEFINED` is our description of the kind CephCluster.
+minor version of Kubernetes.
 """
 
 import json
@@ -17,7 +17,7 @@ from lab.kubernetes import binaries, kubectl
 from lab.kubernetes.plane import ControlPlane
 from lab.proc import LabError
 from orchestrator.model.crd import crd, structural
-from orchestrator.model.crd.cluster import CEPH_CLUSTER as DEFINED
+from orchestrator.model.crd.cluster import CEPH_CLUSTER as CLUSTER_DEFINITION
 from orchestrator.model.manifest.mistakes.problems import SpecError
 from orchestrator.model.manifest.parsing import parse_object
 from orchestrator.stores import StoreError
@@ -32,7 +32,7 @@ pytestmark = pytest.mark.kubernetes
 Spec = dict[str, Any]
 MINOR = int(binaries.version().split(".")[1])
 needs_cel = pytest.mark.skipif(MINOR < 25, reason="this server ignores CEL rules")
-KEYS = ("csi", "daemon", "rbdMirrorPeer")
+KEY_GROUPS = ("csi", "daemon", "rbdMirrorPeer")
 MULTUS = {"provider": "multus", "selectors": {"public": "storage"}}
 
 
@@ -117,15 +117,19 @@ def test_server_and_parser_accept_the_same_specs(site: Site, spec: Spec):
         ({"network": {"provider": "host"}}, {"network": MULTUS}, "cannot switch"),
         *(
             (
-                key_generation_spec(key_name, 3),
-                key_generation_spec(key_name, 2),
+                key_generation_spec(key_group, 3),
+                key_generation_spec(key_group, 2),
                 "cannot be lowered",
             )
-            for key_name in KEYS
+            for key_group in KEY_GROUPS
         ),
         *(
-            (key_generation_spec(key_name, 3), key_generation_spec(key_name, None), "must keep its")
-            for key_name in KEYS
+            (
+                key_generation_spec(key_group, 3),
+                key_generation_spec(key_group, None),
+                "must keep its",
+            )
+            for key_group in KEY_GROUPS
         ),
     ],
 )
@@ -160,10 +164,15 @@ def test_a_stored_cluster_that_breaks_the_rules_can_be_edited_and_deleted(site: 
     This test uses a CRD in another API group, so that the CRD of the other tests stays
     unchanged.
     """
-    api, kind = site.connection, Kind("stored.example.com/v1", "CephCluster")
-    current = json.dumps(crd(DEFINED)).replace("ceph.rook.io", "stored.example.com")
-    earlier = json.loads(current)
-    for _, schema in structural.walk(earlier["spec"]["versions"][0]["schema"]["openAPIV3Schema"]):
+    api = site.connection
+    kind = Kind("stored.example.com/v1", "CephCluster")
+    crd_with_rules = json.dumps(crd(CLUSTER_DEFINITION)).replace(
+        "ceph.rook.io", "stored.example.com"
+    )
+    crd_without_rules = json.loads(crd_with_rules)
+    for _, schema in structural.walk(
+        crd_without_rules["spec"]["versions"][0]["schema"]["openAPIV3Schema"]
+    ):
         schema.pop("x-kubernetes-validations", None)
     broken = {
         **mute_spec("osd_down"),
@@ -180,12 +189,13 @@ def test_a_stored_cluster_that_breaks_the_rules_can_be_edited_and_deleted(site: 
         api.delete(kind, site.namespace, "probe")
         return False
 
-    name = api.create(CRD, earlier)["metadata"]["name"]
+    name = api.create(CRD, crd_without_rules)["metadata"]["name"]
     eventually(lambda: kind in api.served(kind.api_version))
     api.create(
-        kind, manifest(broken, kind, namespace=site.namespace, finalizers=[DEFINED.finalizer])
+        kind,
+        manifest(broken, kind, namespace=site.namespace, finalizers=[CLUSTER_DEFINITION.finalizer]),
     )
-    api.patch(CRD, "", name, json.loads(current))
+    api.patch(CRD, "", name, json.loads(crd_with_rules))
     eventually(rules_apply)
 
     edited = api.patch(kind, site.namespace, "c1", {"spec": {"mgr": {"count": 1}}})
@@ -200,8 +210,12 @@ def test_a_stored_cluster_that_breaks_the_rules_can_be_edited_and_deleted(site: 
 @pytest.mark.empty_strings
 def test_rooks_examples_are_accepted(site: Site, control_plane: ControlPlane):
     examples = [
-        {key: example[key] for key in ("apiVersion", "kind", "spec")}
-        | {"metadata": {"name": example["metadata"]["name"], "namespace": site.namespace}}
+        {
+            "apiVersion": example["apiVersion"],
+            "kind": example["kind"],
+            "metadata": {"name": example["metadata"]["name"], "namespace": site.namespace},
+            "spec": example["spec"],
+        }
         for example in (*rook_examples.clusters_by_shape().values(), *rook_examples.STORED_CHILDREN)
         if example["apiVersion"] == CEPH_CLUSTER.api_version
     ]
@@ -227,9 +241,9 @@ def test_kubectl_validates_and_applies_the_definitions(site: Site, control_plane
 
 def test_kubectl_explains_a_section_and_its_fields(control_plane: ControlPlane):
     def explain() -> str:
-        words = ("explain", "cephcluster.spec.mon", "--api-version", CEPH_CLUSTER.api_version)
+        arguments = ("explain", "cephcluster.spec.mon", "--api-version", CEPH_CLUSTER.api_version)
         with suppress(LabError):  # the server publishes a new schema with a delay
-            return re.sub(r"\s+", " ", kubectl.run(control_plane.kubeconfig, *words))
+            return re.sub(r"\s+", " ", kubectl.run(control_plane.kubeconfig, *arguments))
         return ""
 
     explanation = eventually(explain)

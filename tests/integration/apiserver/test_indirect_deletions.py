@@ -75,7 +75,8 @@ SPECS = {
     "CephBucketNotification": {"topic": "a"},
 }
 NUMBERS = count(1)
-AIMED, INDIRECT = (DeletionIntent.DELETE, ""), (DeletionIntent.WAIT, "IndirectDeletion")
+AIMED = (DeletionIntent.DELETE, "")
+INDIRECT = (DeletionIntent.WAIT, "IndirectDeletion")
 
 
 @dataclass(frozen=True)
@@ -86,16 +87,21 @@ class Scene:
     api: Connection
     namespace: str
 
-    def kubectl(self, *words: str) -> str:
-        return kubectl.run(self.plane.kubeconfig, "--namespace", self.namespace, *words)
+    def kubectl(self, *arguments: str) -> str:
+        return kubectl.run(self.plane.kubeconfig, "--namespace", self.namespace, *arguments)
 
     def create(self, kinds: list[TableKind] = KINDS, **metadata: object) -> None:
         create_or_get(self.api, NAMESPACE, {"metadata": {"name": self.namespace}})
         for kind in kinds:
-            own = {"name": "a", "namespace": self.namespace, "finalizers": [kind.finalizer]}
-            own["annotations"] = {"ceph-orchestrator/cluster-namespace": self.namespace}
-            place = {"objectStoreNamespace": self.namespace} if "Topic" in kind.name else {}
-            body = {"metadata": own | metadata, "spec": SPECS.get(kind.name, {}) | place}
+            defaults = {"name": "a", "namespace": self.namespace, "finalizers": [kind.finalizer]}
+            defaults["annotations"] = {"ceph-orchestrator/cluster-namespace": self.namespace}
+            store_namespace = (
+                {"objectStoreNamespace": self.namespace} if "Topic" in kind.name else {}
+            )
+            body = {
+                "metadata": defaults | metadata,
+                "spec": SPECS.get(kind.name, {}) | store_namespace,
+            }
             self.api.create(
                 api_kind(kind), {"apiVersion": kind.api_version, "kind": kind.name} | body
             )
@@ -112,7 +118,8 @@ class Scene:
 
         `cluster` is the namespace of their CephCluster, if it is not their own.
         """
-        objects, intents = [(kind, self.get(kind)) for kind in KINDS], DeletionIntents(api)
+        objects = [(kind, self.get(kind)) for kind in KINDS]
+        intents = DeletionIntents(api)
         answers = (intents.decide(kind, raw, cluster or self.namespace) for kind, raw in objects)
         return {(answer.intent, answer.code) for answer in answers}
 
@@ -120,7 +127,10 @@ class Scene:
         """Return a connection that has only these verbs on these resources."""
         name = f"user-{next(NUMBERS)}"
         rbac = partial(Kind, "rbac.authorization.k8s.io/v1")
-        rules = [{"apiGroups": ["*"], "resources": [on], "verbs": [verb]} for verb, on in rights]
+        rules = [
+            {"apiGroups": ["*"], "resources": [resource], "verbs": [verb]}
+            for verb, resource in rights
+        ]
         self.api.create(rbac("ClusterRole"), {"metadata": {"name": name}, "rules": rules})
         binding = {
             "metadata": {"name": name},
@@ -210,9 +220,9 @@ def test_without_rights_nothing_is_known_until_a_person_decides(scene):
     wait_for_decisions(scene, nobody, (DeletionIntent.WAIT, "DeletionCauseUnknown"))
 
     for value, answer in (("keep-data", (DeletionIntent.KEEP, "")), ("delete-data", AIMED)):
-        note = {"metadata": {"annotations": {"ceph-orchestrator/deletion": value}}}
+        annotation = {"metadata": {"annotations": {"ceph-orchestrator/deletion": value}}}
         for kind in KINDS:
-            scene.api.patch(api_kind(kind), scene.namespace, "a", note)
+            scene.api.patch(api_kind(kind), scene.namespace, "a", annotation)
         wait_for_decisions(scene, nobody, answer)
 
 
@@ -226,13 +236,14 @@ def test_volumes_and_disk_keys_outlast_only_their_namespace(scene):
         for n, (kind, selector) in enumerate(data_protection.PROTECTED * 2)
     ]
     for kind, name, selector in objects:
-        labels = dict([selector.partition("=")[::2]])
+        label, _, value = selector.partition("=")
+        labels = {label: value}
         body = {"metadata": {"name": name, "namespace": scene.namespace, "labels": labels}}
         scene.api.create(kind, body if kind is SECRET else body | {"spec": claim})
 
-    def delete(some: list[tuple[Kind, str, str]]) -> list[bool]:
+    def delete(chosen: list[tuple[Kind, str, str]]) -> list[bool]:
         """Delete some objects, and return for each of the six whether it has our finalizer."""
-        for kind, name, _ in some:
+        for kind, name, _ in chosen:
             scene.api.delete(kind, scene.namespace, name)
         data_protection.release_deleted(scene.api, scene.namespace)
         left = (scene.api.get(kind, scene.namespace, name) for kind, name, _ in objects)
@@ -266,10 +277,10 @@ def test_a_paused_cluster_gets_no_finalizer_and_a_key_goes_without_a_cluster(sce
         eventually(lambda: not key())
 
 
-def is_deletion_refused(scene: Scene, *words: str) -> bool:
-    """Return whether an admission policy refuses `kubectl delete WORDS`."""
+def is_deletion_refused(scene: Scene, *arguments: str) -> bool:
+    """Return whether an admission policy refuses `kubectl delete ARGUMENTS`."""
     try:
-        scene.kubectl("delete", "--dry-run=server", *words)
+        scene.kubectl("delete", "--dry-run=server", *arguments)
     except LabError as error:
         if "ValidatingAdmissionPolicy" not in str(error):
             raise
@@ -281,7 +292,8 @@ def is_deletion_refused(scene: Scene, *words: str) -> bool:
 @pytest.mark.parametrize("example", ["deploy", "examples/all-namespaces", "examples/from-rook"])
 def test_each_installation_refuses_them_while_there_is_a_cluster(scene, example):
     """The admission policies of each installation refuse indirect deletions."""
-    scene, tenant = replace(scene, namespace="rook-ceph"), scene
+    tenant = scene
+    scene = replace(scene, namespace="rook-ceph")
     if "validatingadmissionpolicies" not in scene.kubectl("api-resources"):
         pytest.skip("admission policies need Kubernetes 1.30")
     scene.kubectl("apply", "--kustomize", str(demo.ROOT / example))
@@ -294,8 +306,8 @@ def test_each_installation_refuses_them_while_there_is_a_cluster(scene, example)
     ]
     foreground = [(kind.crd, "a", "--cascade=foreground") for kind in KINDS]
 
-    for words in (*guarded, *foreground):
-        eventually(partial(is_deletion_refused, scene, *words), 90, pause=1)
+    for arguments in (*guarded, *foreground):
+        eventually(partial(is_deletion_refused, scene, *arguments), 90, pause=1)
     assert not is_deletion_refused(scene, "namespace", tenant.namespace)
     assert not is_deletion_refused(scene, ",".join(kind.crd for kind in KINDS), "a")
 
@@ -344,6 +356,11 @@ def test_any_crd_holds_all_kinds_and_a_forced_one_its_own(scene, accounts):
     assert (answer.intent, answer.code) == INDIRECT
 
 
+def _owner_uids(scene: Scene, secret: str) -> list[str]:
+    metadata = scene.api.get(SECRET, scene.namespace, secret)["metadata"]
+    return [owner["uid"] for owner in metadata.get("ownerReferences", ())]
+
+
 def test_the_operator_keeps_all_kinds_and_their_successors_take_over(scene, tmp_path):
     """After the CRDs are deleted, data and Secrets stay, and new objects adopt the Secrets."""
     site = Site(scene.api, scene.namespace, tmp_path).create_namespace()
@@ -354,10 +371,9 @@ def test_the_operator_keeps_all_kinds_and_their_successors_take_over(scene, tmp_
 
     def owners() -> list[list[str]]:
         """Return the uids of the owners of each Secret."""
-        live = (scene.api.get(SECRET, scene.namespace, secrets[kind.name]) for kind in owning)
-        return [[o["uid"] for o in raw["metadata"].get("ownerReferences", ())] for raw in live]
+        return [_owner_uids(scene, secrets[kind.name]) for kind in owning]
 
-    def is_silent(kind: TableKind) -> bool:
+    def lacks_report(kind: TableKind) -> bool:
         """Return whether the object's status does not yet report the indirect deletion."""
         blocked = find_condition(scene.get(kind).get("status") or {}, DELETION_IS_BLOCKED)
         return blocked.get("reason") != "IndirectDeletion"
@@ -379,7 +395,9 @@ def test_the_operator_keeps_all_kinds_and_their_successors_take_over(scene, tmp_
     scene.delete()  # the API server would take a minute for each five CRDs
     with site.running_operator():
         eventually(
-            lambda: [kind.name for kind in filter(is_silent, KINDS)], until=operator.not_, pause=0.3
+            lambda: [kind.name for kind in filter(lacks_report, KINDS)],
+            until=operator.not_,
+            pause=0.3,
         )
         eventually(lambda: not any(owners()))
     assert "ceph-orchestrator/deletion=keep-data" in site.status("a")["message"]
@@ -387,9 +405,9 @@ def test_the_operator_keeps_all_kinds_and_their_successors_take_over(scene, tmp_
     eventually(lambda: all(map(scene.get, KINDS)))
 
     with site.running_operator():
-        note = {"metadata": {"annotations": {"ceph-orchestrator/deletion": "keep-data"}}}
+        annotation = {"metadata": {"annotations": {"ceph-orchestrator/deletion": "keep-data"}}}
         for kind in reversed(KINDS):
-            scene.api.patch(api_kind(kind), scene.namespace, "a", note)
+            scene.api.patch(api_kind(kind), scene.namespace, "a", annotation)
         eventually(lambda: not any(map(scene.get, KINDS)))
         assert set(machines.runs[runs:]) <= {"facts.yml"}
         scene.create(finalizers=[])

@@ -31,10 +31,11 @@ from tests.integration.apiserver.test_bad_objects import CLAIM, TOPIC, USER, api
 from tests.integration.apiserver.test_process import OperatorProcess
 from tests.waiting import eventually
 
-ready_site, scene = pools.ready_site, bad.scene
+ready_site = pools.ready_site
+scene = bad.scene
 NOTIFICATION = "CephBucketNotification"
 LIMIT_MIB = 1024
-WIDE = "\N{GRINNING FACE}"
+WIDE_CHARACTER = "\N{GRINNING FACE}"
 """With one such character, Python needs four bytes for each of the text."""
 
 
@@ -49,7 +50,7 @@ def large_shapes(share):
     """Return (kind, spec, metadata, status) for each way to fill a share of 1.5 MiB."""
     maps = [{}] * int(450_000 * share)
     labels = {f"{number:063}": "v" * 63 for number in range(int(7_000 * share))}
-    texts = {f"{number}": WIDE + "a" * 16_000 for number in range(int(85 * share))}
+    texts = {f"{number}": WIDE_CHARACTER + "a" * 16_000 for number in range(int(85 * share))}
     documents = {"bucketPolicy": "a" * 250_000, "bucketLifecycle": "a" * 250_000}
     return (
         (CLAIM, {"additionalConfig": {"a": maps}}, {}, None),
@@ -57,13 +58,13 @@ def large_shapes(share):
         (CLAIM, {"additionalConfig": documents}, {}, None),  # the most that is not cut
         (USER, {"keys": [{}] * 2000, "displayName": "a" * int(1_400_000 * share)}, {}, None),
         (USER, {}, {"labels": labels}, None),
-        (TOPIC, {"opaqueData": WIDE + "a" * int(1_400_000 * share)}, {}, None),
+        (TOPIC, {"opaqueData": WIDE_CHARACTER + "a" * int(1_400_000 * share)}, {}, None),
         (TOPIC, {}, {"managedFields": managed_fields(int(20_000 * share))}, None),
         (NOTIFICATION, {}, {}, {"mine": maps}),
     )
 
 
-MIX = (0, 7, 6, 4, *islice(cycle((1, 2, 3, 5)), 196))
+SHAPE_INDEXES = (0, 7, 6, 4, *islice(cycle((1, 2, 3, 5)), 196))
 """The shapes of the long test's 200 objects.
 
 Those with many small values cost the API server up to 100 MB each, so there is one of each. The
@@ -85,7 +86,9 @@ def create_large_object(scene, name, shape):
 
 def create_parts(connection, claim):
     """Create the Secret and the ConfigMap of a bucket claim, with 1 MB of data each."""
-    name, namespace, uid = (claim["metadata"][key] for key in ("name", "namespace", "uid"))
+    name = claim["metadata"]["name"]
+    namespace = claim["metadata"]["namespace"]
+    uid = claim["metadata"]["uid"]
     meta = {
         "name": name,
         "namespace": namespace,
@@ -94,7 +97,7 @@ def create_parts(connection, claim):
             {"apiVersion": claim["apiVersion"], "kind": CLAIM, "name": name, "uid": uid}
         ],
     }
-    text = WIDE + "a" * 1_000_000
+    text = WIDE_CHARACTER + "a" * 1_000_000
     data = {"AWS_SECRET_ACCESS_KEY": base64.b64encode(text.encode()).decode()}
     connection.create(SECRET, {"metadata": meta, "data": data})
     connection.create(CONFIG_MAP, {"metadata": meta, "data": {"BUCKET_NAME": text}})
@@ -102,7 +105,8 @@ def create_parts(connection, claim):
 
 def store_in_etcd(plane, site, name, shape):
     """Store a tenant's object as the server would, which needs seconds to admit each."""
-    kind, spec, meta, status = bad.KINDS[shape[0]], *shape[1:]
+    kind_name, spec, meta, status = shape
+    kind = bad.KINDS[kind_name]
     cluster = {"clusterNamespace": site.namespace} if kind.name == USER else {}
     raw = {
         "apiVersion": kind.api_version,
@@ -130,8 +134,10 @@ def store_in_etcd(plane, site, name, shape):
 
 
 def test_lists_and_watches_keep_only_excerpts_and_no_write_loses_a_field(scene, request):
-    site, cases = scene.site, list(enumerate(large_shapes(0.05)))
-    kinds, event_sizes = {shape[0] for _, shape in cases}, []
+    site = scene.site
+    cases = list(enumerate(large_shapes(0.05)))
+    kinds = {shape[0] for _, shape in cases}
+    event_sizes = []
     informers = [
         Informer(
             site.connection,
@@ -159,13 +165,8 @@ def test_lists_and_watches_keep_only_excerpts_and_no_write_loses_a_field(scene, 
     listed += site.connection.list(SECRET, site.namespace, labels=PROVISIONER_LABEL)
     eventually(lambda: len(event_sizes) >= len(oversized))
     assert len(listed) == len(oversized) + 1
-    assert (
-        max(
-            *event_sizes,
-            *(len(json.dumps(raw)) for raw in listed if "labels" not in raw["metadata"]),
-        )
-        < 2000
-    )
+    listed_sizes = [len(json.dumps(raw)) for raw in listed if "labels" not in raw["metadata"]]
+    assert max(*event_sizes, *listed_sizes) < 2000
 
     request.getfixturevalue("ready_site")
     for number, (kind, _, _, status) in oversized:
@@ -214,8 +215,9 @@ def test_two_hundred_of_the_largest_objects_leave_the_operator_under_its_limit(
         eventually(lambda: pools.is_pool_in_phase(site, name, "Ready"), 300, pause=1)
         print(f"{name}: ready after {time.monotonic() - began:.0f} s")  # noqa: T201
 
-    for number, shape in enumerate(map(large_shapes(1).__getitem__, MIX)):
-        raw = store_in_etcd(plane, site, f"large-{number}", shape)
+    shapes = large_shapes(share=1)
+    for number, shape_index in enumerate(SHAPE_INDEXES):
+        raw = store_in_etcd(plane, site, f"large-{number}", shapes[shape_index])
         if number % 8 == 0:
             create_parts(connection, raw)
     store_in_etcd(plane, site, "small", (USER, {}, {}, None))
@@ -224,13 +226,13 @@ def test_two_hundred_of_the_largest_objects_leave_the_operator_under_its_limit(
     serve_a_pool("second")
 
     # A small object gets its status only from a pass that has read all the large ones.
-    status = partial(connection.get, api_kind(USER), "tenant", "small")
-    eventually(lambda: status().get("status"), 1800, pause=5)
+    get_small_user = partial(connection.get, api_kind(USER), "tenant", "small")
+    eventually(lambda: get_small_user().get("status"), 1800, pause=5)
     peak = peak_mib(Path(f"/proc/{operator.process.pid}/status").read_text())
     print(f"the operator: {peak} MiB at most")  # noqa: T201
     assert peak < LIMIT_MIB / 2  # Ansible runs in the same container
     assert site.is_ready()
-    words = [sys.executable, "-c", READER, plane.kubeconfig]
-    reader = subprocess.run(words, capture_output=True, text=True, check=True)
+    command = [sys.executable, "-c", READER, plane.kubeconfig]
+    reader = subprocess.run(command, capture_output=True, text=True, check=True)
     print(f"the command line: {peak_mib(reader.stdout)} MiB at most")  # noqa: T201
     assert peak_mib(reader.stdout) < LIMIT_MIB / 2

@@ -21,10 +21,10 @@ from tests.laws.rows import ROWS
 def error_of(site, control_plane):
     """Return a function that creates an edited manifest in a dry run, and returns the error."""
 
-    def ask(manifest, spec):
+    def dry_run(manifest, spec):
         is_cluster = manifest["kind"] == "CephCluster"
-        whole = yaml.safe_load(demo.EXAMPLE.read_text()) if is_cluster else manifest
-        edited = merge_patched(whole, {"metadata": {"namespace": site.namespace}, "spec": spec})
+        base = yaml.safe_load(demo.EXAMPLE.read_text()) if is_cluster else manifest
+        edited = merge_patched(base, {"metadata": {"namespace": site.namespace}, "spec": spec})
         text = yaml.safe_dump(edited if is_cluster else guides.with_single_copies(edited))
         try:
             kubectl.run(control_plane.kubeconfig, "create", "--dry-run=server", "-f-", stdin=text)
@@ -32,21 +32,24 @@ def error_of(site, control_plane):
             return str(error)
         return ""
 
-    return ask
+    return dry_run
 
 
 def test_each_mistake_that_the_server_refuses_is_named_by_its_field(error_of):
-    errors = [
-        (error_of(row.manifest, mistake.spec), mistake)
-        for row in ROWS
-        for mistake in row.mistakes.values()
-        if "hosts" not in {row.only, mistake.only}
-    ]
-    assert [error for error, mistake in errors if error and not names_mistake(error, mistake)] == []
+    misnamed = []
+    for row in ROWS:
+        for mistake in row.mistakes.values():
+            if "hosts" in {row.only, mistake.only}:
+                continue
+            error = error_of(row.manifest, mistake.spec)
+            if error and not names_mistake(error, mistake):
+                misnamed.append(error)
+    assert misnamed == []
 
 
 def test_an_error_in_another_field_is_no_refusal(error_of):
-    (pool,) = (row.manifest for row in ROWS if row.kind == "CephBlockPool")
+    pool_manifests = [row.manifest for row in ROWS if row.kind == "CephBlockPool"]
+    (pool,) = pool_manifests
     error = error_of(pool, {"failureDomain": 7})
     assert names_mistake(error, InvalidEdit(spec={"failureDomain": 7}, says=""))
     assert not names_mistake(error, InvalidEdit(spec={"replicated": {"size": 9}}, says=""))

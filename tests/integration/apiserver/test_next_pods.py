@@ -32,9 +32,10 @@ from tests.waiting import eventually
 pytestmark = pytest.mark.long
 
 NUMBERS = count(1)
-NAME, LABELS = "rook-ceph-mon-a", {"app": "mon", "mon": "a"}
+NAME = "rook-ceph-mon-a"
+LABELS = {"app": "mon", "mon": "a"}
 ACCOUNT = "system:serviceaccount:rook-ceph:rook-ceph-system"
-GROUPS = {
+API_VERSIONS = {
     "Deployment": "apps/v1",
     "PriorityClass": "scheduling.k8s.io/v1",
     "ValidatingAdmissionPolicy": "admissionregistration.k8s.io/v1",
@@ -64,7 +65,7 @@ class Scene:
     namespace: str
 
     def create(self, kind, name, /, *, status=None, namespace=None, labels=None, **fields):
-        api_kind = Kind(GROUPS.get(kind, "v1"), kind)
+        api_kind = Kind(API_VERSIONS.get(kind, "v1"), kind)
         metadata = {"name": name, "labels": labels or {}, "namespace": namespace or self.namespace}
         body = self.connection.create(api_kind, {**fields, "metadata": metadata})
         if status:
@@ -122,7 +123,7 @@ class Scene:
         )
 
     def delete(self, kind, name):
-        api_kind = Kind(GROUPS.get(kind, "v1"), kind)
+        api_kind = Kind(API_VERSIONS.get(kind, "v1"), kind)
         self.connection.delete(api_kind, self.namespace, name, gracePeriodSeconds=0)
 
     def obstacle(self):
@@ -144,13 +145,13 @@ class Scene:
             """Return the new pod once the scheduler has placed or refused it."""
             pod = self.connection.get(POD, self.namespace, "new")
             is_refused = pending_pods.why_unscheduled(pod)
-            return (pod["spec"].get("nodeName") or is_refused) and pod
+            return pod if pod["spec"].get("nodeName") or is_refused else None
 
         pod = eventually(decided)
         return bool(pod["spec"].get("nodeName") or pending_pods.is_preempting(pod))
 
     def _await_rivals(self):
-        """If the pending pod `rival` exists, wait until it has got a node."""
+        """Wait until the pending pod `rival`, if there is one, has got a node."""
         if self.connection.get(POD, "default", "rival"):
             eventually(lambda: self.connection.get(POD, "default", "rival")["spec"].get("nodeName"))
 
@@ -216,7 +217,8 @@ def second_mon(scene):
 def bind_claim(scene, zone):
     """Give the daemon a PVC that is bound to a local volume in this zone."""
     rule = {"matchExpressions": [{"key": "zone", "operator": "In", "values": [zone]}]}
-    size, name = {"storage": "1Gi"}, scene.namespace
+    size = {"storage": "1Gi"}
+    name = scene.namespace
     volume = {
         "capacity": size,
         "accessModes": ["ReadWriteOnce"],
@@ -244,7 +246,7 @@ def enforce_baseline(scene):
     )
 
 
-def pods_of(scene):
+def admission_scope(scene):
     """Return an admission rule and a namespace selector for new pods in the scene."""
     rule = {
         "apiGroups": [""],
@@ -257,7 +259,7 @@ def pods_of(scene):
 
 def add_policy(scene, expression="false"):
     """Add an admission policy that refuses new pods for which `expression` is false."""
-    rule, selector = pods_of(scene)
+    rule, selector = admission_scope(scene)
     policy = {
         "matchConstraints": {"resourceRules": [rule], "namespaceSelector": selector},
         "validations": [{"expression": expression, "message": "pods are frozen"}],
@@ -268,7 +270,7 @@ def add_policy(scene, expression="false"):
 
 
 def add_webhook_without_service(scene):
-    rule, selector = pods_of(scene)
+    rule, selector = admission_scope(scene)
     webhook = {
         "name": "gone.example.com",
         "clientConfig": {"service": {"namespace": scene.namespace, "name": "gone"}},
@@ -426,6 +428,13 @@ CASES = {
 }
 
 
+def assert_obstacle(obstacle, expected):
+    if expected:
+        assert expected in obstacle.message
+    else:
+        assert obstacle is None
+
+
 @pytest.mark.parametrize(("pod", "event", "expected"), CASES.values(), ids=CASES)
 def test_the_prediction_is_what_kubernetes_does(scene, pod, event, expected):
     scene.run_daemon(**pod)
@@ -434,7 +443,7 @@ def test_the_prediction_is_what_kubernetes_does(scene, pod, event, expected):
     # The API server learns of new policies and limits with a short delay.
     obstacle = eventually(scene.obstacle, 15) if expected else scene.obstacle()
 
-    assert expected in obstacle.message if expected else obstacle is None
+    assert_obstacle(obstacle, expected)
     assert scene.is_next_pod_scheduled() == (not expected)
 
 
@@ -510,7 +519,7 @@ def test_causes_that_only_a_kubelet_or_a_controller_could_confirm(scene, pod, ev
     scene.run_daemon(**pod)
     event(scene)
     obstacle = eventually(scene.obstacle, 15) if expected else scene.obstacle()
-    assert expected in obstacle.message if expected else obstacle is None
+    assert_obstacle(obstacle, expected)
 
 
 def test_a_cordon_keeps_its_code_and_the_dry_run_creates_nothing(scene):
@@ -522,7 +531,7 @@ def test_a_cordon_keeps_its_code_and_the_dry_run_creates_nothing(scene):
 
 def test_an_account_that_may_not_create_pods_still_sees_the_scheduling(scene):
     scene.run_daemon()
-    role = Kind(GROUPS["Role"], "Role")
+    role = Kind(API_VERSIONS["Role"], "Role")
     rules = [{"apiGroups": [""], "resources": ["pods"], "verbs": ["list"]}]
     scene.connection.patch(role, scene.namespace, "rook-ceph-system", {"rules": rules})
     assert scene.obstacle() is None
@@ -533,13 +542,14 @@ def test_an_account_that_may_not_create_pods_still_sees_the_scheduling(scene):
 def test_an_edit_that_tolerates_the_taint_may_replace_the_pod(scene):
     scene.run_daemon()
     scene.taint()
-    client, live = api.Api(scene.namespace), scene.deployment
-    wanted = copy.deepcopy(live)
+    client = api.Api(scene.namespace)
+    current = scene.deployment
+    wanted = copy.deepcopy(current)
     wanted["spec"]["template"]["metadata"]["labels"] |= {"team": "storage"}
     with pytest.raises(next_pod.CannotStartError, match=r"mon-a keeps its pod.*has the taint"):
-        next_pod.require_update(client, live, wanted)
+        next_pod.require_update(client, current, wanted)
     wanted["spec"]["template"]["spec"] |= TOLERANT
-    next_pod.require_update(client, live, wanted)
+    next_pod.require_update(client, current, wanted)
 
 
 def obstacles_to_edit(scene, *edited):
@@ -564,7 +574,7 @@ def test_the_plan_is_not_held_by_what_its_edit_may_cure(scene):
 
 
 @pytest.mark.parametrize(
-    ("ready", "phase", "edited", "is_held"),
+    ("ready", "phase", "edited", "must_wait"),
     [
         ("Unknown", "Running", ["labels.team"], True),
         ("Unknown", "Running", ["image.0"], True),
@@ -574,7 +584,7 @@ def test_the_plan_is_not_held_by_what_its_edit_may_cure(scene):
         ("True", "Running", ["image.0"], False),
     ],
 )
-def test_an_edit_waits_while_a_former_pod_cannot_end(scene, ready, phase, edited, is_held):
+def test_an_edit_waits_while_a_former_pod_cannot_end(scene, ready, phase, edited, must_wait):
     """The daemon has moved from n2 to n1, and its former pod is still terminating."""
     scene.run_daemon(pinned=False)
     former = pod_spec("", nodeName="n2")
@@ -586,7 +596,10 @@ def test_an_edit_waits_while_a_former_pod_cannot_end(scene, ready, phase, edited
 
     obstacles = obstacles_to_edit(scene, *edited)
 
-    assert ("delete pod former --force" in str(obstacles)) if is_held else not obstacles
+    if must_wait:
+        assert "delete pod former --force" in str(obstacles)
+    else:
+        assert not obstacles
 
 
 def test_a_wait_for_a_pending_pod_ends_with_the_schedulers_reason(scene, monkeypatch):

@@ -81,12 +81,12 @@ def test_the_operators_own_writes_start_no_pass(site: Site) -> None:
 
 
 def test_missing_service_monitors_give_an_event_and_no_failure(site: Site) -> None:
-    def room(runner: ScriptedRunner) -> None:
+    def without_crd(runner: ScriptedRunner) -> None:
         """Make each host report that the ServiceMonitor CRD is not installed."""
         for machine in runner.machines.machines.values():
             machine.services.append({"name": "monitors", "installed": False})
 
-    site.runners.prepare = room
+    site.runners.prepare = without_crd
     with site.running_operator():
         site.apply(monitoring={"enabled": True})
         eventually(site.is_ready)
@@ -133,24 +133,25 @@ def test_an_edit_in_mid_run_cancels_that_clusters_run_and_no_other(site: Site) -
     with site.running_operator(namespace=""):
         site.apply()
         other.apply()
-        mine, theirs = site.runner(), other.runner()
-        eventually(mine.busy.is_set)
-        eventually(theirs.busy.is_set)
+        edited_runner = site.runner()
+        other_runner = other.runner()
+        eventually(edited_runner.busy.is_set)
+        eventually(other_runner.busy.is_set)
 
         site.apply(mgr={"count": 1})
-        eventually(lambda: mine.canceled)
-        mine.held.clear()
+        eventually(lambda: edited_runner.canceled)
+        edited_runner.held.clear()
         eventually(lambda: site.is_ready(generation=2))
 
         assert site.status()["observedGeneration"] == 2
-        assert len([unit for _, unit in mine.machines.units("mgr")]) == 1
-        assert theirs.busy.is_set()
-        assert theirs.canceled == 0
+        assert len([unit for _, unit in edited_runner.machines.units("mgr")]) == 1
+        assert other_runner.busy.is_set()
+        assert other_runner.canceled == 0
         assert other.status()["phase"] == "Progressing"
 
-        theirs.held.clear()
+        other_runner.held.clear()
         eventually(other.is_ready)
-        assert theirs.machines.runs == CREATION
+        assert other_runner.machines.runs == CREATION
 
 
 def test_a_cancelled_run_is_no_error_of_the_cluster(site: Site) -> None:
@@ -203,7 +204,8 @@ def test_a_field_without_effect_gives_an_event(site: Site) -> None:
         site.apply(security={"keyRotation": {"enabled": True}})
         eventually(lambda: site.count_passes("converged"))
 
-        (text,) = (text for _, reason, text in site.events() if reason == "FieldWithoutEffect")
+        messages = [text for _, reason, text in site.events() if reason == "FieldWithoutEffect"]
+        (text,) = messages
         assert "spec.security.keyRotation: is only for device sets" in text
 
 
@@ -265,7 +267,7 @@ POD = {
     "containers": [{"name": "prune", "image": "localhost/none"}],
 }
 DAILY = {"schedule": "0 0 * * *", "jobTemplate": {"spec": {"template": {"spec": POD}}}}
-BESIDE: dict[Kind, dict[str, Any]] = {
+BODY_BY_KIND: dict[Kind, dict[str, Any]] = {
     CRON_JOB: {"spec": DAILY},
     ENDPOINT_SLICE: {"addressType": "IPv4", "endpoints": []},
     SERVICE_MONITOR: {"spec": {"selector": {}, "endpoints": []}},
@@ -273,7 +275,7 @@ BESIDE: dict[Kind, dict[str, Any]] = {
 
 
 @pytest.fixture
-def _served(control_plane: ControlPlane, connection: Connection) -> Iterator[None]:
+def _service_monitor_served(control_plane: ControlPlane, connection: Connection) -> Iterator[None]:
     """Install the ServiceMonitor CRD for one test. Other tests need a server without this CRD."""
     install_service_monitor_crd(control_plane.kubeconfig)
     yield
@@ -281,8 +283,8 @@ def _served(control_plane: ControlPlane, connection: Connection) -> Iterator[Non
     eventually(lambda: not connection.served(SERVICE_MONITOR.api_version))
 
 
-@pytest.mark.usefixtures("_served")
-@pytest.mark.parametrize("kind", BESIDE, ids=lambda kind: kind.name)
+@pytest.mark.usefixtures("_service_monitor_served")
+@pytest.mark.parametrize("kind", BODY_BY_KIND, ids=lambda kind: kind.name)
 def test_a_deleted_object_of_the_cluster_starts_a_pass(site: Site, kind: Kind) -> None:
     with site.running_operator():
         site.apply()
@@ -295,7 +297,7 @@ def test_a_deleted_object_of_the_cluster_starts_a_pass(site: Site, kind: Kind) -
             "ownerReferences": [ownership.reference(cluster_metadata)],
         }
         version = site.connection.resource(kind).group_version
-        body = {"apiVersion": version, "kind": kind.name, "metadata": meta, **BESIDE[kind]}
+        body = {"apiVersion": version, "kind": kind.name, "metadata": meta, **BODY_BY_KIND[kind]}
         site.connection.create(kind, body)
         before = site.count_passes("converged")
         site.connection.delete(kind, site.namespace, "beside")
@@ -415,11 +417,11 @@ def delete_owned_objects(site: Site) -> None:
     for machine in simulation.machines.values():
         machine.units.clear()
         machine.conf.clear()
-    for kept in (simulation.fsids, simulation.members_in_map, simulation.osds):
-        kept.clear()
+    for collection in (simulation.fsids, simulation.members_in_map, simulation.osds):
+        collection.clear()
     for name, kind in (("rook-ceph-mon", SECRET), ("rook-ceph-mon-endpoints", CONFIG_MAP)):
-        nothing: dict[str, Any] = {"metadata": {"finalizers": None}}
-        site.connection.patch(kind, site.namespace, name, nothing)
+        no_finalizers: dict[str, Any] = {"metadata": {"finalizers": None}}
+        site.connection.patch(kind, site.namespace, name, no_finalizers)
         site.connection.delete(kind, site.namespace, name)
 
 
@@ -472,17 +474,17 @@ def test_a_bug_in_one_cluster_does_not_affect_others(site: Site) -> None:
 def test_a_status_that_somebody_else_writes_too_is_written_all_the_same(
     site: Site, monkeypatch: pytest.MonkeyPatch, conflicts: int
 ) -> None:
-    left = threading.Semaphore(conflicts)
+    conflicts_left = threading.Semaphore(conflicts)
     replace = Connection.replace
 
-    def crowded(self: Connection, kind, body, *, subresource=""):
+    def replace_with_conflict(self: Connection, kind, body, *, subresource=""):
         """Change the object just before a status write, so that the write has a conflict."""
-        if subresource == "status" and left.acquire(blocking=False):
+        if subresource == "status" and conflicts_left.acquire(blocking=False):
             note = {"metadata": {"annotations": {f"n{id(body)}": "another writer"}}}
             self.patch(kind, body["metadata"]["namespace"], body["metadata"]["name"], note)
         return replace(self, kind, body, subresource=subresource)
 
-    monkeypatch.setattr(Connection, "replace", crowded)
+    monkeypatch.setattr(Connection, "replace", replace_with_conflict)
     with site.running_operator():
         site.apply()
         eventually(site.is_ready)

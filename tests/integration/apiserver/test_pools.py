@@ -18,7 +18,7 @@ from tests.integration.apiserver.site import Site
 from tests.waiting import eventually
 
 POOL_KIND = Kind("ceph.rook.io/v1", "CephBlockPool")
-TENANT = Kind("ceph.rook.io/v1", "CephBlockPoolRadosNamespace")
+RADOS_NAMESPACE = Kind("ceph.rook.io/v1", "CephBlockPoolRadosNamespace")
 HASH_DIGITS = 32
 FINALIZER = "cephblockpool.ceph.rook.io"
 
@@ -40,7 +40,7 @@ def pool_status(site: Site, name: str) -> dict[str, Any]:
 
 def rados_namespace_status(site: Site) -> dict[str, Any]:
     """Return the status of the CephBlockPoolRadosNamespace `blue`, or {}."""
-    rados_namespace = site.connection.get(TENANT, site.namespace, "blue") or {}
+    rados_namespace = site.connection.get(RADOS_NAMESPACE, site.namespace, "blue") or {}
     return rados_namespace.get("status") or {}
 
 
@@ -82,9 +82,8 @@ def test_a_pool_is_made_and_reported_and_an_invalid_one_harms_nobody(ready_site:
     assert "requireSafeReplicaSize is true" in condition["message"]
     assert "observedGeneration" not in pool_status(ready_site, "bad")
     assert ready_site.is_ready()
-    eventually(
-        lambda: ready_site.events("bad") and ready_site.events("good")
-    )  # they follow the status
+    # Events follow the status.
+    eventually(lambda: ready_site.events("bad") and ready_site.events("good"))
     assert [event[:2] for event in ready_site.events("bad")] == [("Warning", "ReconcileFailed")]
     assert [event[:2] for event in ready_site.events("good")] == [("Normal", "ReconcileSucceeded")]
 
@@ -105,21 +104,24 @@ def test_a_pool_stays_while_it_has_a_rados_namespace(ready_site: Site) -> None:
     create_pool(ready_site, "images", replicated={"size": 3})
     eventually(lambda: is_pool_in_phase(ready_site, "images", "Ready"))
     meta = {"name": "blue", "namespace": ready_site.namespace}
-    body = {"apiVersion": TENANT.api_version, "kind": TENANT.name, "metadata": meta}
-    ready_site.connection.create(TENANT, {**body, "spec": {"blockPoolName": "images"}})
+    body = {
+        "apiVersion": RADOS_NAMESPACE.api_version,
+        "kind": RADOS_NAMESPACE.name,
+        "metadata": meta,
+    }
+    ready_site.connection.create(RADOS_NAMESPACE, {**body, "spec": {"blockPoolName": "images"}})
     eventually(lambda: rados_namespace_status(ready_site).get("phase") == "Ready")
     assert len(rados_namespace_status(ready_site)["info"]["clusterID"]) == HASH_DIGITS
     ready_site.connection.delete(POOL_KIND, ready_site.namespace, "images")
     eventually(lambda: is_pool_in_phase(ready_site, "images", "Deleting"))
 
-    blocked = {
-        condition["type"]: condition
-        for condition in pool_status(ready_site, "images")["conditions"]
-    }["DeletionIsBlocked"]
+    conditions = pool_status(ready_site, "images")["conditions"]
+    by_type = {condition["type"]: condition for condition in conditions}
+    blocked = by_type["DeletionIsBlocked"]
     assert (blocked["status"], blocked["reason"]) == ("True", "ObjectHasDependents")
     assert blocked["message"].endswith("CephBlockPoolRadosNamespaces: [blue]")
     assert list(ready_site.runner().machines.pools) == ["images"]
-    ready_site.connection.delete(TENANT, ready_site.namespace, "blue")
+    ready_site.connection.delete(RADOS_NAMESPACE, ready_site.namespace, "blue")
     eventually(lambda: not get_pool(ready_site, "images"))
 
 
@@ -167,15 +169,20 @@ def test_images_hold_a_namespace_that_was_never_taken_over(ready_site: Site) -> 
     create_pool(ready_site, "rooks", replicated={"size": 3})
     eventually(lambda: is_pool_in_phase(ready_site, "rooks", "Failure"))
     meta = {"name": "blue", "namespace": ready_site.namespace}
-    body = {"apiVersion": TENANT.api_version, "kind": TENANT.name, "metadata": meta}
+    body = {
+        "apiVersion": RADOS_NAMESPACE.api_version,
+        "kind": RADOS_NAMESPACE.name,
+        "metadata": meta,
+    }
     body["metadata"] = {**meta, "finalizers": ["cephblockpoolradosnamespace.ceph.rook.io"]}
-    refused = {"mode": "image", "snapshotSchedules": [{"startTime": "14:00:00"}]}
+    invalid_mirroring = {"mode": "image", "snapshotSchedules": [{"startTime": "14:00:00"}]}
     ready_site.connection.create(
-        TENANT, {**body, "spec": {"blockPoolName": "rooks", "mirroring": refused}}
+        RADOS_NAMESPACE,
+        {**body, "spec": {"blockPoolName": "rooks", "mirroring": invalid_mirroring}},
     )
     eventually(lambda: rados_namespace_status(ready_site))
 
-    ready_site.connection.delete(TENANT, ready_site.namespace, "blue")
+    ready_site.connection.delete(RADOS_NAMESPACE, ready_site.namespace, "blue")
     eventually(lambda: "images: disk" in str(rados_namespace_status(ready_site)))
     machines.inside.clear()
     eventually(lambda: not rados_namespace_status(ready_site))
@@ -191,15 +198,21 @@ def test_a_note_is_an_event_of_its_own_object(ready_site: Site) -> None:
     create_pool(ready_site, "wide", replicated={"size": 3})
     eventually(lambda: is_pool_in_phase(ready_site, "fits", "Ready") and ready_site.events("wide"))
 
-    reasons = ([event[1] for event in ready_site.events(name)] for name in ("wide", "fits", "c1"))
-    assert [event_reasons.count("PoolDiffers") for event_reasons in reasons] == [1, 0, 0]
+    for name, count in (("wide", 1), ("fits", 0), ("c1", 0)):
+        reasons = [reason for _, reason, _ in ready_site.events(name)]
+        assert reasons.count("PoolDiffers") == count
 
 
 def test_less_safety_gets_a_warning_and_a_condition(ready_site: Site) -> None:
     """Lowering a pool that has data from three replicas to one is reported as a risk."""
     pools = ready_site.runner().machines.pools
-    own = {"name": "images", "size": 3, "application": "rbd", "owner": "CephBlockPool=images"}
-    ready_site.runner().machines.keep_pool(own)
+    existing_pool = {
+        "name": "images",
+        "size": 3,
+        "application": "rbd",
+        "owner": "CephBlockPool=images",
+    }
+    ready_site.runner().machines.keep_pool(existing_pool)
     pools["images"]["stored"] = 4096
     create_pool(ready_site, "images", replicated={"size": 1})
     eventually(lambda: is_pool_in_phase(ready_site, "images", "Ready"))

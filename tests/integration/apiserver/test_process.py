@@ -25,7 +25,7 @@ from tests.contract.paths import ROOT
 from tests.integration.apiserver.site import Site
 from tests.waiting import eventually
 
-SECONDS = 30
+EXIT_TIMEOUT = 30
 
 
 @dataclass
@@ -89,7 +89,7 @@ def start_replica(site: Site, control_plane: ControlPlane, tmp_path: Path) -> It
     """Yield a function that starts a replica. With `holding`, its playbooks pause."""
     started: list[OperatorProcess] = []
 
-    def one(name: str, *, holding: bool = False) -> OperatorProcess:
+    def start(name: str, *, holding: bool = False) -> OperatorProcess:
         replica = OperatorProcess(name, tmp_path / name, site, control_plane.kubeconfig)
         started.append(replica)
         replica.start()
@@ -97,11 +97,11 @@ def start_replica(site: Site, control_plane: ControlPlane, tmp_path: Path) -> It
             replica.hold.touch()
         return replica
 
-    yield one
+    yield start
     for replica in started:
         replica.send(signal.SIGCONT)
         replica.process.kill()
-        replica.process.wait(SECONDS)
+        replica.process.wait(EXIT_TIMEOUT)
 
 
 def lease_holder(site: Site) -> str:
@@ -148,8 +148,9 @@ def test_sigterm_cancels_ends_in_order_and_hands_the_lease_over(
     eventually(operator.busy.exists)
     operator.send(signal.SIGTERM)
 
-    assert operator.process.wait(SECONDS) == 0
-    (run,) = [entry for entry in operator.logged("run ended") if entry["phase"] == "site"]
+    assert operator.process.wait(EXIT_TIMEOUT) == 0
+    site_runs = [entry for entry in operator.logged("run ended") if entry["phase"] == "site"]
+    (run,) = site_runs
     assert run["canceled"] is True
     assert operator.logged("the operator has ended")
     assert lease_holder(site) == ""
@@ -193,7 +194,7 @@ def test_changed_settings_end_it_in_order_so_that_its_pod_starts_it_with_them(
 
     changed = {"data": {"ROOK_LOG_LEVEL": "DEBUG"}}
     site.connection.patch(CONFIG_MAP, site.namespace, meta["name"], changed)
-    assert operator.process.wait(SECONDS) == 0
+    assert operator.process.wait(EXIT_TIMEOUT) == 0
     assert lease_holder(site) == ""
 
 
@@ -208,7 +209,7 @@ def test_the_second_replica_waits_and_takes_over_at_once(
     assert second.logged("the Lease is held") == []
 
     first.send(signal.SIGTERM)
-    assert first.process.wait(SECONDS) == 0
+    assert first.process.wait(EXIT_TIMEOUT) == 0
     eventually(lambda: lease_holder(site) == "pod-b")
     site.apply()
     eventually(site.is_ready)

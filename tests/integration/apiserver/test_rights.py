@@ -30,14 +30,17 @@ def test_the_operators_account_makes_tells_and_deletes_a_cluster(
     admin = Site(connection, "rook-ceph", tmp_path).create_namespace()
     kubectl.run(control_plane.kubeconfig, "apply", "--filename", str(ROOT / "deploy" / "rbac"))
     groups = ("system:serviceaccounts", "system:authenticated")
-    own = connect(control_plane.user(ACCOUNT, groups))
-    site = Site(own, "rook-ceph", tmp_path, environment={"ROOK_MON_HEALTHCHECK_INTERVAL": "1s"})
+    as_account = connect(control_plane.user(ACCOUNT, groups))
+    site = Site(
+        as_account, "rook-ceph", tmp_path, environment={"ROOK_MON_HEALTHCHECK_INTERVAL": "1s"}
+    )
     with site.running_operator():
         admin.apply()
         eventually(admin.is_ready)
         eventually(lambda: site.count_passes("converged"))
         eventually(lambda: (admin.status().get("ceph") or {}).get("health"))
-        next(site.runner().machines.units("mon"))[1].active = "failed"
+        _host, mon = next(site.runner().machines.units("mon"))
+        mon.active = "failed"
         eventually(lambda: len(site.runner().machines.quorum()) == 3)
         assert {event[1] for event in admin.events()} == {
             "ReconcileSucceeded",
@@ -62,7 +65,7 @@ def test_the_admission_policy_keeps_daemons_to_their_own_objects(
 
     def may_change(account, kind, name, image="a"):
         """Create an object, and return whether the policy lets the account update it."""
-        own = connect(control_plane.user(f"system:serviceaccount:rook-ceph:{account}", ()))
+        as_account = connect(control_plane.user(f"system:serviceaccount:rook-ceph:{account}", ()))
         spec = {"spec": pod} if kind.name == "Pod" else {}
         body = connection.create(
             kind, {"metadata": {"name": name, "namespace": "rook-ceph"}} | spec
@@ -71,7 +74,7 @@ def test_the_admission_policy_keeps_daemons_to_their_own_objects(
         if spec:
             body["spec"]["containers"][0]["image"] = image
         try:
-            return bool(own.replace(kind, body))
+            return bool(as_account.replace(kind, body))
         except StoreError as error:
             if policy.name not in str(error):
                 raise
@@ -79,12 +82,12 @@ def test_the_admission_policy_keeps_daemons_to_their_own_objects(
         finally:
             connection.delete(kind, "rook-ceph", name)
 
-    wide = ("rolebinding", "too-wide", "--namespace=rook-ceph")
-    granted = ("--role=rook-ceph-system", "--serviceaccount=rook-ceph:rook-discover")
-    kubectl.run(control_plane.kubeconfig, "create", *wide, *granted)
+    binding = ("rolebinding", "too-wide", "--namespace=rook-ceph")
+    role_and_account = ("--role=rook-ceph-system", "--serviceaccount=rook-ceph:rook-discover")
+    kubectl.run(control_plane.kubeconfig, "create", *binding, *role_and_account)
     eventually(lambda: not may_change("rook-discover", CONFIG_MAP, "rook-ceph-osd-env-override"))
     assert may_change("rook-discover", CONFIG_MAP, "local-device-node-1")
-    kubectl.run(control_plane.kubeconfig, "delete", *wide)
+    kubectl.run(control_plane.kubeconfig, "delete", *binding)
     assert may_change("rook-ceph-osd", SECRET, "rook-ceph-osd-encryption-key-set-0")
     assert not may_change("rook-ceph-osd", SECRET, "rook-ceph-admin-keyring")
     assert may_change("rook-ceph-mgr", Kind("v1", "Pod"), "rook-ceph-mgr-a-1")
@@ -99,14 +102,14 @@ def test_the_admission_policy_refuses_only_a_foreground_deletion(
     if policy not in connection.served(policy.api_version):
         pytest.skip("admission policies need Kubernetes 1.30")
     site = Site(connection, "pruned", tmp_path).create_namespace()
-    call = partial(kubectl.run, control_plane.kubeconfig, "--namespace=pruned")
-    call("apply", "--filename", str(ROOT / "deploy" / "admission.yaml"))
+    run_kubectl = partial(kubectl.run, control_plane.kubeconfig, "--namespace=pruned")
+    run_kubectl("apply", "--filename", str(ROOT / "deploy" / "admission.yaml"))
     site.apply()
     cluster = f"cephcluster/{site.get()['metadata']['name']}"
 
     def refusal(*finalizers, cascade):
         """Set these finalizers, and return the error of a deletion in a dry run, or ""."""
-        call(
+        run_kubectl(
             "patch",
             cluster,
             "--type=merge",
@@ -114,14 +117,17 @@ def test_the_admission_policy_refuses_only_a_foreground_deletion(
             json.dumps({"metadata": {"finalizers": finalizers}}),
         )
         try:
-            call("delete", cluster, f"--cascade={cascade}", "--dry-run=server")
+            run_kubectl("delete", cluster, f"--cascade={cascade}", "--dry-run=server")
         except LabError as error:
             return str(error)
         return ""
 
-    ours = "cephcluster.ceph.rook.io"
-    assert "--cascade=background" in eventually(lambda: refusal(ours, cascade="foreground"))
-    assert (refusal(ours, cascade="background"), refusal(ours, cascade="orphan")) == ("", "")
+    finalizer = "cephcluster.ceph.rook.io"
+    assert "--cascade=background" in eventually(lambda: refusal(finalizer, cascade="foreground"))
+    assert (refusal(finalizer, cascade="background"), refusal(finalizer, cascade="orphan")) == (
+        "",
+        "",
+    )
     assert refusal(cascade="foreground") == ""
     site.delete()
     assert not site.get()

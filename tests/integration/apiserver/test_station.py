@@ -36,13 +36,13 @@ def orchestrator(
     """Return a function that runs `orchestrator`, with simulated hosts instead of nodes."""
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
     monkeypatch.setattr(composition, "runner_for", lambda *_arguments: site.runners)
-    always = ["--kubeconfig", str(control_plane.kubeconfig), "--namespace", site.namespace]
-    always += ["--operator-namespace", site.namespace]
+    common_options = ["--kubeconfig", str(control_plane.kubeconfig), "--namespace", site.namespace]
+    operator_option = ["--operator-namespace", site.namespace]
 
-    def call(command: str, *words: str, operator: bool = True):
+    def call(command: str, *arguments: str, operator: bool = True):
         """Run a command. `operator=False` leaves out `--operator-namespace`."""
-        given = always if operator else always[:4]
-        return CliRunner().invoke(cli.cli, [command, *given, *words])
+        options = common_options + operator_option if operator else common_options
+        return CliRunner().invoke(cli.cli, [command, *options, *arguments])
 
     return call
 
@@ -73,10 +73,10 @@ def test_a_run_does_what_the_operator_does_and_hands_the_lease_back(
     site: Site, orchestrator
 ) -> None:
     site.apply()
-    done = orchestrator("run", "--output", "plain")
+    result = orchestrator("run", "--output", "plain")
 
-    assert done.exit_code == 0, done.output
-    assert "converged, HEALTH_OK" in done.output
+    assert result.exit_code == 0, result.output
+    assert "converged, HEALTH_OK" in result.output
     assert site.runner().machines.runs[:2] == CREATION
     assert site.is_ready()
     assert site.get()["metadata"]["finalizers"] == ["cephcluster.ceph.rook.io"]
@@ -108,7 +108,8 @@ def test_a_plan_of_an_edited_manifest_shows_its_changes_and_makes_none(
 ) -> None:
     site.apply()
     assert orchestrator("run").exit_code == 0
-    before, runs = site.get(), list(site.runner().machines.runs)
+    before = site.get()
+    runs = list(site.runner().machines.runs)
     edited = write_manifest(tmp_path, site, mgr={"count": 1})
     planned = orchestrator("plan", "-f", edited)
 
@@ -129,10 +130,10 @@ def test_a_run_makes_the_pools_of_kubernetes_and_names_one_that_is_not_ready(
         meta = {"name": name, "namespace": site.namespace}
         body = {"apiVersion": POOL.api_version, "kind": POOL.name, "metadata": meta}
         site.connection.create(POOL, {**body, "spec": {"replicated": {"size": 3}, **more}})
-    done = orchestrator("run", "--output", "plain")
+    result = orchestrator("run", "--output", "plain")
 
-    assert "CephBlockPool" in done.output
-    assert "cannot stand beside replicated" in done.output
+    assert "CephBlockPool" in result.output
+    assert "cannot stand beside replicated" in result.output
     assert list(site.runner().machines.pools) == ["images"]
     assert site.is_ready()
     shown = " ".join(orchestrator("status", operator=False).output.split())
@@ -156,11 +157,11 @@ def test_a_plan_names_the_pools_of_kubernetes_and_of_the_manifest(
     path = Path(write_manifest(tmp_path, site))
     path.write_text(f"{path.read_text()}---\n{yaml.safe_dump(pool('new'))}")
 
-    stored, given = orchestrator("plan"), orchestrator("plan", "-f", str(path))
-    assert (stored.exit_code, given.exit_code) == (10, 10), given.output
+    stored, with_file = orchestrator("plan"), orchestrator("plan", "-f", str(path))
+    assert (stored.exit_code, with_file.exit_code) == (10, 10), with_file.output
     assert "create   pool stored" in stored.output
     assert "create   pool new" not in stored.output
-    assert "create   pool new" in given.output
+    assert "create   pool new" in with_file.output
     assert "objects of other kinds are ignored: CephBlockPool" in (
         orchestrator("run", "-f", str(path)).output
     )
@@ -215,7 +216,7 @@ def test_a_run_removes_a_deleted_cluster(site: Site, orchestrator) -> None:
 
 def test_hosts_and_kubernetes_are_not_mixed(orchestrator, tmp_path: Path) -> None:
     (tmp_path / "hosts.yml").write_text("")
-    done = orchestrator("plan", "-i", str(tmp_path / "hosts.yml"))
+    result = orchestrator("plan", "-i", str(tmp_path / "hosts.yml"))
 
-    assert done.exit_code == 2
-    assert "use only one" in done.output
+    assert result.exit_code == 2
+    assert "use only one" in result.output

@@ -83,35 +83,36 @@ def test_oversized_claims_are_refused_and_hold_up_no_pool(ready_site, control_pl
     kubectl.run(control_plane.kubeconfig, "create", "--filename", str(tmp_path / "deep.json"))
     pools.create_pool(ready_site, "good", replicated={"size": 3})
     eventually(lambda: pools.is_pool_in_phase(ready_site, "good", "Ready"))
-    for name, words in (("long", "has 1,000,000 characters"), ("deep", "more than 32 levels")):
+    for name, message in (("long", "has 1,000,000 characters"), ("deep", "more than 32 levels")):
         # Each kind has its own watch, so the pool's pass may come before that of the claims.
         read = partial(ready_site.connection.get, CLAIM, ready_site.namespace, name)
-        assert words in str(
-            eventually(read, until=lambda raw: "status" in raw, describe=list)["status"]
-        )
+        claim = eventually(read, until=lambda raw: "status" in raw, describe=list)
+        assert message in str(claim["status"])
         ready_site.connection.delete(CLAIM, ready_site.namespace, name)
 
 
 def test_an_annotation_does_not_get_a_claim_past_the_switch(site):
     """If the operator is set to ignore new claims, it also ignores an annotated one."""
     site.connection.create(CLAIM, claim_manifest(site, "new", storageClassName="buckets"))
-    (kind,) = (kind for kind in CHILDREN if kind.name == CLAIM.name)
-    closed = OperatorSettings(serves_claims=False)
+    claim_kinds = [kind for kind in CHILDREN if kind.name == CLAIM.name]
+    (kind,) = claim_kinds
+    without_claims = OperatorSettings(serves_claims=False)
     assert Finder(site.connection, site.namespace).objects(kind)
-    assert Finder(site.connection, site.namespace, closed).objects(kind) == []
+    assert Finder(site.connection, site.namespace, without_claims).objects(kind) == []
     site.connection.delete(CLAIM, site.namespace, "new")
 
 
 def test_a_status_write_keeps_what_another_wrote_meanwhile(site, monkeypatch):
-    build, theirs = status.build_status, [{"storage": {"deprecatedOSDs": {"other": [7]}}}]
+    build = status.build_status
+    pending_writes = [{"storage": {"deprecatedOSDs": {"other": [7]}}}]
 
-    def overtaken(*arguments):
+    def build_after_other_write(*arguments):
         """Build the status. The first time, let another writer change the stored one before."""
-        if theirs:
-            site.write_status(**theirs.pop())
+        if pending_writes:
+            site.write_status(**pending_writes.pop())
         return build(*arguments)
 
-    monkeypatch.setattr(status, "build_status", overtaken)
+    monkeypatch.setattr(status, "build_status", build_after_other_write)
     site.apply()
     with site.running_operator():
         eventually(site.is_ready)

@@ -20,7 +20,7 @@ from tests.fakes.refused_in_kubernetes import (
 from tests.integration.apiserver.test_definitions import needs_cel
 from tests.laws.rows import ROWS
 
-OTHERS = "which has no CephCluster"
+NO_CLUSTER_WARNING = "which has no CephCluster"
 """The warning for an object that names the namespace of another cluster."""
 
 
@@ -29,8 +29,9 @@ def error_of(site, control_plane):
     """Yield a function that creates a manifest in a dry run, and returns the error or ""."""
     with config.new_client_from_config(str(control_plane.kubeconfig)) as connection:
 
-        def ask(manifest):
-            (kind,) = (kind for kind in KINDS if kind.name == manifest["kind"])
+        def dry_run(manifest):
+            matching_kinds = [kind for kind in KINDS if kind.name == manifest["kind"]]
+            (kind,) = matching_kinds
             placed = manifest | {"metadata": manifest["metadata"] | {"namespace": site.namespace}}
             try:
                 client.CustomObjectsApi(connection).create_namespaced_custom_object(
@@ -40,14 +41,14 @@ def error_of(site, control_plane):
                 return error.body
             return ""
 
-        yield ask
+        yield dry_run
 
 
 @needs_cel
 def test_the_server_refuses_each_object_of_the_table(error_of):
-    errors = {words: error_of(manifest) for words, manifest in REFUSED_BY_API_SERVER.items()}
+    errors = {message: error_of(manifest) for message, manifest in REFUSED_BY_API_SERVER.items()}
     assert error_of(cluster_with_image()) == ""
-    assert [words for words, error in errors.items() if not error] == []
+    assert [message for message, error in errors.items() if not error] == []
     of_new_objects = (rule for rule in BY_KIND["CephCluster"] if "oldSelf" not in rule.rule)
     assert [rule for rule in of_new_objects if rule.message[:30] not in str(errors)] == []
 
@@ -62,8 +63,8 @@ def minimal_value(schema):
         }
     if schema.get("type") == "array":
         return [minimal_value(schema["items"])] * schema.get("minItems", 0)
-    plain = {"string": "a", "number": 0.5, "boolean": True}
-    return plain.get(schema.get("type"), max(1, schema.get("minimum", 1)))
+    value_by_type = {"string": "a", "number": 0.5, "boolean": True}
+    return value_by_type.get(schema.get("type"), max(1, schema.get("minimum", 1)))
 
 
 def beyond_limits(schema):
@@ -99,10 +100,7 @@ def variants(schema, value, tried):
 
 
 def is_parsed(manifest):
-    """Sort out cheaply what each command refuses.
-
-    Return whether our parser accepts the manifest.
-    """
+    """Return whether our parser accepts the manifest. This is cheaper than a whole command."""
     documents = (
         [manifest] if manifest["kind"] == "CephCluster" else [cluster_with_image(), manifest]
     )
@@ -117,16 +115,24 @@ def is_parsed(manifest):
 @pytest.mark.long
 def test_the_server_takes_each_variant_that_is_valid(error_of, tmp_path):
     """If the server refuses a variant, `validate` refuses it or warns of a missing cluster."""
-    sound = {row.kind: row.manifest for row in ROWS} | {"CephCluster": cluster_with_image()}
+    valid_manifests = {row.kind: row.manifest for row in ROWS} | {
+        "CephCluster": cluster_with_image()
+    }
     tried = set()
     edited = (
-        sound[kind.name] | {"spec": spec}
+        valid_manifests[kind.name] | {"spec": spec}
         for kind in KINDS
         for spec in variants(
-            structural.schema(kind.spec, kind.open_spec_paths), sound[kind.name]["spec"], tried
+            structural.schema(kind.spec, kind.open_spec_paths),
+            valid_manifests[kind.name]["spec"],
+            tried,
         )
     )
     refused = [manifest for manifest in edited if is_parsed(manifest) and error_of(manifest)]
     results = ((manifest, run_validate(tmp_path, manifest)) for manifest in refused)
     assert refused
-    assert [doc for doc, done in results if done.exit_code != 2 and OTHERS not in done.stderr] == []
+    assert [
+        doc
+        for doc, result in results
+        if result.exit_code != 2 and NO_CLUSTER_WARNING not in result.stderr
+    ] == []

@@ -24,12 +24,15 @@ from tests.laws.cases import (
 )
 from tests.waiting import eventually
 
-SOURCE, COPY = "laws-source", "laws-copy"
-MIRROR = "ceph fs snapshot mirror"
-LIMIT = Edit(spec={"resources": {"limits": {"memory": "1Gi"}}})
+SOURCE = "laws-source"
+COPY = "laws-copy"
+MIRROR_COMMAND = "ceph fs snapshot mirror"
+MEMORY_LIMIT_EDIT = Edit(spec={"resources": {"limits": {"memory": "1Gi"}}})
 _NO_HOST = {"matchExpressions": [{"key": "nobody-has-this", "operator": "Exists"}]}
 _AFFINITY = {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [_NO_HOST]}}
-NOWHERE = InvalidEdit(spec={"placement": {"nodeAffinity": _AFFINITY}}, says="no host", only="hosts")
+IMPOSSIBLE_PLACEMENT = InvalidEdit(
+    spec={"placement": {"nodeAffinity": _AFFINITY}}, says="no host", only="hosts"
+)
 
 
 @dataclass(frozen=True)
@@ -38,8 +41,8 @@ class _Shell:
 
     client: Client
 
-    def ssh(self, *words: str) -> str:
-        return self.client.sh(" ".join(words))
+    def ssh(self, *command: str) -> str:
+        return self.client.sh(" ".join(command))
 
 
 def _caps(user: str, client: Client) -> Any:
@@ -56,7 +59,7 @@ def _by_hand(user: str, stop: str) -> dict[str, ManualChange]:
 
 
 def _rbd_mirror_reports(client: Client) -> bool:
-    """Images cannot be mirrored within one cluster, so this waits for a new sign of life."""
+    """Wait for a new beacon of the daemon, as images cannot be mirrored within one cluster."""
 
     def beacons() -> set[str]:
         daemons = json.loads(client.sh("ceph service status --format json")).get("rbd-mirror", {})
@@ -69,23 +72,23 @@ def _rbd_mirror_reports(client: Client) -> bool:
 def _connect(client: Client) -> None:
     """Mirror the test directory from the filesystem `SOURCE` to `COPY` in the same cluster."""
     MirroredData(_Shell(client), SOURCE).write_file("note", "first")
-    if COPY not in client.sh(f"{MIRROR} peer_list {SOURCE}"):
-        token = json.loads(client.sh(f"{MIRROR} peer_bootstrap create {COPY} client.mirror copy"))
-        client.sh(f"{MIRROR} peer_bootstrap import {SOURCE} {token['token']}")
-        client.sh(f"{MIRROR} add {SOURCE} {DIRECTORY}")
+    if COPY not in client.sh(f"{MIRROR_COMMAND} peer_list {SOURCE}"):
+        token = json.loads(
+            client.sh(f"{MIRROR_COMMAND} peer_bootstrap create {COPY} client.mirror copy")
+        )
+        client.sh(f"{MIRROR_COMMAND} peer_bootstrap import {SOURCE} {token['token']}")
+        client.sh(f"{MIRROR_COMMAND} add {SOURCE} {DIRECTORY}")
 
 
 def _a_file_arrives(client: Client) -> bool:
     """Write a file and take a snapshot. Return whether the file reaches the copy."""
-    source, copy, word = (
-        MirroredData(_Shell(client), SOURCE),
-        MirroredData(_Shell(client), COPY),
-        uuid4().hex,
-    )
-    source.write_file("note", word)
-    source.snapshot(word)
-    retry_until(lambda: word in copy.snapshots())
-    return copy.files() == {"note": word}
+    source = MirroredData(_Shell(client), SOURCE)
+    copy = MirroredData(_Shell(client), COPY)
+    unique_text = uuid4().hex
+    source.write_file("note", unique_text)
+    source.snapshot(unique_text)
+    retry_until(lambda: unique_text in copy.snapshots())
+    return copy.files() == {"note": unique_text}
 
 
 ROWS = [
@@ -96,9 +99,9 @@ ROWS = [
         shape=partial(_caps, "client.rbd-mirror.a"),
         daemons=["rbd-mirror"],
         held_back={"memory": DeferredRestart(spec={"resources": MORE_MEMORY}, daemon="rbd-mirror")},
-        edits={"memory limit": LIMIT},
+        edits={"memory limit": MEMORY_LIMIT_EDIT},
         mistakes={
-            "no such host": NOWHERE,
+            "no such host": IMPOSSIBLE_PLACEMENT,
             "no such Secret": InvalidEdit(
                 spec={"peers": {"secretNames": ["typo"]}}, says="no Secret"
             ),
@@ -116,8 +119,8 @@ ROWS = [
         shape=partial(_caps, "client.fs-mirror"),
         daemons=["fs-mirror"],
         held_back={"memory": DeferredRestart(spec={"resources": MORE_MEMORY}, daemon="fs-mirror")},
-        edits={"memory limit": LIMIT},
-        mistakes={"no such host": NOWHERE},
+        edits={"memory limit": MEMORY_LIMIT_EDIT},
+        mistakes={"no such host": IMPOSSIBLE_PLACEMENT},
         by_hand=_by_hand(
             "client.fs-mirror",
             "systemctl stop cephfs-mirror@fs-mirror; rm /var/lib/ceph/fs-mirror/*/keyring",

@@ -48,9 +48,9 @@ def put(bucket, key, body):
 """
 
 
-def radosgw_admin(client: Client, words: str) -> Any:
+def radosgw_admin(client: Client, arguments: str) -> Any:
     """Run `radosgw-admin` in the store's zone, and return the parsed JSON."""
-    return json.loads(client.sh(f"{RADOSGW_ADMIN} {words}"))
+    return json.loads(client.sh(f"{RADOSGW_ADMIN} {arguments}"))
 
 
 @dataclass(frozen=True)
@@ -69,9 +69,9 @@ class BucketClient:
         if self.user:
             key = radosgw_admin(client, f"user info --uid={self.user}")["keys"][0]
             return [key["access_key"], key["secret_key"]]
-        given = client.credentials(self.resource, self.secret)
+        credentials = client.credentials(self.resource, self.secret)
         names = ("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AccessKey", "SecretKey")
-        return [given[name] for name in names if name in given]
+        return [credentials[name] for name in names if name in credentials]
 
     def does(self, program: str) -> Callable[[Client], str]:
         """Return an action that runs the Python program and returns what it prints.
@@ -91,8 +91,8 @@ class BucketClient:
         return f"{RADOSGW_ADMIN} bucket rm --bucket={self.bucket} --purge-objects"
 
 
-KEEP = "assert put(bucket, 'kept', b'kept') == 'stored'"
-FILL = f"s3.create_bucket(Bucket=bucket); {KEEP}"
+STORE_OBJECT = "assert put(bucket, 'kept', b'kept') == 'stored'"
+FILL = f"s3.create_bucket(Bucket=bucket); {STORE_OBJECT}"
 USE = """
 kept = s3.get_object(Bucket=bucket, Key="kept")["Body"].read().decode()
 print(kept, put(bucket, "large", bytes(200_000)))
@@ -101,15 +101,16 @@ print(kept, put(bucket, "large", bytes(200_000)))
 SERVED = "kept stored"
 
 
-def fields(found: dict[str, Any], *names: str) -> list[Any]:
+def fields(document: dict[str, Any], *names: str) -> list[Any]:
     """Return the values of these fields, with False for a quota that is off.
 
     Ceph keeps the numbers of a quota that is off, and they mean nothing.
     """
-    return [
-        found[name]["enabled"] and found[name] if name.endswith("quota") else found[name]
-        for name in names
-    ]
+    values = []
+    for name in names:
+        is_disabled_quota = name.endswith("quota") and not document[name]["enabled"]
+        values.append(False if is_disabled_quota else document[name])
+    return values
 
 
 def user_shape(client: Client, name: str) -> list[Any]:
@@ -222,12 +223,12 @@ USERS = KindCases(
 )
 
 SALES = BucketClient("of-sales", "CephObjectStoreAccount/sales", "rook-ceph-object-root-user-sales")
-OF_SALES = f"--account-id={ACCOUNT_ID}"
+SALES_OPTION = f"--account-id={ACCOUNT_ID}"
 
 
 def root_user(client: Client) -> str:
     """Return the id of the root user of the account `sales`."""
-    names = radosgw_admin(client, f"user list {OF_SALES}")
+    names = radosgw_admin(client, f"user list {SALES_OPTION}")
     assert names, "the account has no user"
     return str(names[0])
 
@@ -238,7 +239,7 @@ def remove_root_user(client: Client) -> None:
 
 def remove_account(client: Client) -> None:
     user = f"{RADOSGW_ADMIN} user rm --uid={root_user(client)}"
-    client.sh(f"{SALES.purge}; {user}; {RADOSGW_ADMIN} account rm {OF_SALES}")
+    client.sh(f"{SALES.purge}; {user}; {RADOSGW_ADMIN} account rm {SALES_OPTION}")
 
 
 ACCOUNTS = KindCases(
@@ -249,7 +250,7 @@ ACCOUNTS = KindCases(
     use=SALES.does(USE),
     sees=SERVED,
     shape=lambda client: [
-        radosgw_admin(client, f"account get {OF_SALES}"),
+        radosgw_admin(client, f"account get {SALES_OPTION}"),
         user_shape(client, root_user(client)),
     ],
     daemons=["rgw"],
@@ -264,7 +265,8 @@ ACCOUNTS = KindCases(
         "Secret deleted": delete_objects(f"secret/{SALES.secret}"),
         "root user removed": ManualChange(do=remove_root_user, says="its root user is gone"),
         "renamed": ManualChange(
-            do=f"{RADOSGW_ADMIN} account modify {OF_SALES} --account-name=x", says="differs in name"
+            do=f"{RADOSGW_ADMIN} account modify {SALES_OPTION} --account-name=x",
+            says="differs in name",
         ),
     },
 )
@@ -303,7 +305,7 @@ CONFIG = {
 }
 
 
-def claimed(client: Client) -> Any:
+def claimed_bucket_stats(client: Client) -> Any:
     """Return the stats of the bucket `claimed`."""
     return radosgw_admin(client, "bucket stats --bucket=claimed")
 
@@ -314,7 +316,7 @@ def claim_shape(client: Client) -> list[Any]:
 print(s3.get_bucket_policy(Bucket=bucket)["Policy"])
 print(s3.get_bucket_lifecycle_configuration(Bucket=bucket)["Rules"])
 """
-    bucket = claimed(client)
+    bucket = claimed_bucket_stats(client)
     of_user = user_shape(client, bucket["owner"])[1:]  # its name has the claim's uid
     return [CLAIMED.does(read)(client), fields(bucket, "bucket_quota"), of_user]
 
@@ -329,7 +331,7 @@ s3.put_bucket_lifecycle_configuration(Bucket=bucket, LifecycleConfiguration={exp
 
 
 def remove_claims_user(client: Client) -> None:
-    client.sh(f"{RADOSGW_ADMIN} user rm --uid={claimed(client)['owner']} --purge-data")
+    client.sh(f"{RADOSGW_ADMIN} user rm --uid={claimed_bucket_stats(client)['owner']} --purge-data")
 
 
 CLAIMS = KindCases(
@@ -337,7 +339,7 @@ CLAIMS = KindCases(
         "claimed", "laws", "rook-ceph", bucketName="claimed", additionalConfig=CONFIG
     ),
     needs=[STORE, CLASS],
-    fill=CLAIMED.does(KEEP),
+    fill=CLAIMED.does(STORE_OBJECT),
     use=CLAIMED.does(USE),
     sees=SERVED,
     shape=claim_shape,
@@ -373,7 +375,8 @@ CLAIMS = KindCases(
             do=change_bucket, says="bucketMaxSize, bucketPolicy, bucketLifecycle"
         ),
         "key revoked": ManualChange(
-            do=lambda client: revoke_key(client, claimed(client)["owner"]), says="differs in keys"
+            do=lambda client: revoke_key(client, claimed_bucket_stats(client)["owner"]),
+            says="differs in keys",
         ),
     },
 )
@@ -382,7 +385,7 @@ CLAIMS_OF_TENANTS = replace(
     CLAIMS,
     only="kubernetes",
     manifest=claim_manifest("claimed", "laws", "rook-ceph", bucketName="claimed"),
-    shape=lambda client: user_shape(client, claimed(client)["owner"])[1:],
+    shape=lambda client: user_shape(client, claimed_bucket_stats(client)["owner"])[1:],
     edits={"quota": CLAIMS.edits["quota"]},
     mistakes={"other bucket": InvalidEdit(spec={"bucketName": "other"}, says="cannot change")},
     by_hand={name: case for name, case in CLAIMS.by_hand.items() if name != "settings"},
@@ -416,9 +419,9 @@ def events(client: Client, *topics: str) -> list[str]:
 
 def subscription(name: str, event: str) -> Callable[[Client], str]:
     """Return an action that subscribes the bucket `watched` to the topic `first` through S3."""
-    own = {"Id": name, "TopicArn": "arn:aws:sns:laws::first", "Events": [event]}
+    configuration = {"Id": name, "TopicArn": "arn:aws:sns:laws::first", "Events": [event]}
     return WATCHED.does(f"""s3.put_bucket_notification_configuration(
-    Bucket=bucket, NotificationConfiguration={{"TopicConfigurations": [{own}]}})""")
+    Bucket=bucket, NotificationConfiguration={{"TopicConfigurations": [{configuration}]}})""")
 
 
 WATCHED = BucketClient("watched", "ObjectBucketClaim/watched", "watched")

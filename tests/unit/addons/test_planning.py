@@ -1,6 +1,6 @@
 """What hosts get beside Ceph, and what keeps them from it.
 
-These add-ons are programs such as haproxy, keepalived and Prometheus. `seen` and `state` are facts.
+These add-ons are programs such as haproxy, keepalived and Prometheus.
 The healthy cluster has store-a to store-c, at 192.0.2.1 to 192.0.2.3. A plan has `steps`, of which
 `first` runs next, the `postponed` changes, and the reasons why something is `blocked`. `step.hosts`
 has each host's role variables.
@@ -39,8 +39,9 @@ def make_objects(address=VIRTUAL_IP, port=8080, **annotations):
 
 def with_gateways(cluster_facts, letters):
     """Return the facts with an RGW on each of these hosts: "ab" means store-a and store-b."""
-    for host in (cluster_facts.hosts[f"store-{letter}"] for letter in letters):
-        daemons = (*host.daemons, facts.daemon(DaemonType.RGW, f"s3.{host.name[-1]}"))
+    for letter in letters:
+        host = cluster_facts.hosts[f"store-{letter}"]
+        daemons = (*host.daemons, facts.daemon(DaemonType.RGW, f"s3.{letter}"))
         cluster_facts = facts.with_changes(
             cluster_facts, replace(host, daemons=daemons, interfaces={host.addresses[0]: "eth0"})
         )
@@ -55,22 +56,27 @@ def plan_addons(objects, cluster_facts):
 
 def converged_facts(objects):
     """Return the facts of a cluster with two RGWs, after all planned add-ons are installed."""
-    state = with_gateways(facts.healthy_cluster(), "ab")
-    while step := plan_addons(objects, state).first:
+    cluster_facts = with_gateways(facts.healthy_cluster(), "ab")
+    while step := plan_addons(objects, cluster_facts).first:
         for name, host_variables in step.hosts.items():
             new = (
                 FoundAddon(
                     active="active",
                     enabled=True,
                     described=addon["record"].settings,
-                    **{key: addon[key] for key in ("name", "record", "peers")},
+                    name=addon["name"],
+                    record=addon["record"],
+                    peers=addon["peers"],
                 )
                 for addon in host_variables["addons_wanted"]
             )
-            state = facts.with_changes(
-                state, replace(state.hosts[name], addons=(*state.hosts[name].addons, *new))
+            cluster_facts = facts.with_changes(
+                cluster_facts,
+                replace(
+                    cluster_facts.hosts[name], addons=(*cluster_facts.hosts[name].addons, *new)
+                ),
             )
-    return state
+    return cluster_facts
 
 
 def test_nothing_comes_unasked():
@@ -91,16 +97,19 @@ def test_the_others_learn_of_a_new_host_before_it_starts():
 
 def objects_with_ip_on(names):
     """Return the objects of `make_objects()`, with the virtual IP restricted to these hosts."""
-    (store,) = (objects := make_objects()).children
+    objects = make_objects()
+    (store,) = objects.children
     store = replace(store, annotations={**store.annotations, addon_requests.HOSTS: names})
     return replace(objects, children=(store,))
 
 
 def test_a_host_without_a_gateway_can_have_the_address():
-    state = with_gateways(facts.healthy_cluster(), "ab")
-    front = state.hosts["store-c"]
-    state = facts.with_changes(state, replace(front, interfaces={front.addresses[0]: "eth0"}))
-    (group,) = virtual_addresses.groups(objects_with_ip_on("store-c"), state)
+    cluster_facts = with_gateways(facts.healthy_cluster(), "ab")
+    front = cluster_facts.hosts["store-c"]
+    cluster_facts = facts.with_changes(
+        cluster_facts, replace(front, interfaces={front.addresses[0]: "eth0"})
+    )
+    (group,) = virtual_addresses.groups(objects_with_ip_on("store-c"), cluster_facts)
     assert [f"{addon.name.partition('.')[0]} {addon.host.name[-1]}" for addon in group.addons] == [
         *("haproxy c", "keepalived c", "haproxy a", "drain a", "haproxy b", "drain b")
     ]
@@ -118,9 +127,9 @@ def test_keepalived_obeys_only_its_peers_and_never_uses_multicast(hosts, peer):
     )
     keepalived = next(addon for addon in group.addons if addon.protocol)
     (conf,) = keepalived.files.values()
-    words = re.sub(r"#.*", "", conf).split()
+    tokens = re.sub(r"#.*", "", conf).split()
     rules = f"check_unicast_src lower_prio_no_advert true unicast_peer {{ {peer} }}"
-    assert rules in " ".join(words)
+    assert rules in " ".join(tokens)
 
 
 @pytest.mark.parametrize(
@@ -128,30 +137,34 @@ def test_keepalived_obeys_only_its_peers_and_never_uses_multicast(hosts, peer):
     [("a", {}, False), ("ab", {}, True), ("a", {"VRRP from": "peers"}, True)],
 )
 def test_a_lone_keepalived_of_an_earlier_release_keeps_its_address(hosts, described, is_unicast):
-    state = with_gateways(facts.healthy_cluster(), hosts)
+    cluster_facts = with_gateways(facts.healthy_cluster(), hosts)
     lone = FoundAddon(name="keepalived.rgw.s3", peers={"store-a": "192.0.2.1"}, described=described)
-    state = facts.with_changes(state, replace(state.hosts["store-a"], addons=(lone,)))
-    (group,) = virtual_addresses.groups(make_objects(), state)
+    cluster_facts = facts.with_changes(
+        cluster_facts, replace(cluster_facts.hosts["store-a"], addons=(lone,))
+    )
+    (group,) = virtual_addresses.groups(make_objects(), cluster_facts)
     (conf,) = next(addon for addon in group.addons if addon.protocol).files.values()
     assert ("unicast_peer" in conf) == is_unicast
 
 
 def test_a_silent_host_stays_a_peer():
-    state = facts.with_changes(
+    cluster_facts = facts.with_changes(
         converged_facts(make_objects()), facts.host("store-b", reachable=False)
     )
-    assert plan_addons(make_objects(), state).steps == ()
+    assert plan_addons(make_objects(), cluster_facts).steps == ()
 
 
 @pytest.mark.parametrize("silent", ["store-b", "store-c"], ids=["with a mgr", "without one"])
 def test_a_silent_host_changes_no_target(silent):
     objects = make_objects("", **{addon_requests.PROMETHEUS_HOSTS: "store-a"})
-    state = facts.with_changes(converged_facts(objects), facts.host(silent, reachable=False))
-    assert plan_addons(objects, state).steps == ()
+    cluster_facts = facts.with_changes(
+        converged_facts(objects), facts.host(silent, reachable=False)
+    )
+    assert plan_addons(objects, cluster_facts).steps == ()
 
 
 @pytest.mark.parametrize(
-    ("objects", "words"),
+    ("objects", "message"),
     [
         (make_objects("198.51.100.7"), "in no network of store-a"),
         (make_objects("192.0.2.3"), "store-c has it already"),
@@ -159,9 +172,9 @@ def test_a_silent_host_changes_no_target(silent):
         (make_objects(port=80), "both want port 80"),
     ],
 )
-def test_a_wrong_edit_leaves_the_address(objects, words):
+def test_a_wrong_edit_leaves_the_address(objects, message):
     planned = plan_addons(objects, converged_facts(make_objects()))
-    assert (planned.steps, words in planned.blocked[0].message) == ((), True)
+    assert (planned.steps, message in planned.blocked[0].message) == ((), True)
 
 
 def test_a_mistyped_host_leaves_the_address():
@@ -170,19 +183,19 @@ def test_a_mistyped_host_leaves_the_address():
 
 
 def test_the_port_of_another_program_is_not_taken():
-    state = with_gateways(facts.healthy_cluster(), "ab")
-    busy = replace(state.hosts["store-b"], held_ports=(HeldPort(port=80, program="nginx"),))
-    planned = plan_addons(make_objects(), facts.with_changes(state, busy))
+    cluster_facts = with_gateways(facts.healthy_cluster(), "ab")
+    busy = replace(cluster_facts.hosts["store-b"], held_ports=(HeldPort(port=80, program="nginx"),))
+    planned = plan_addons(make_objects(), facts.with_changes(cluster_facts, busy))
     assert (planned.steps, planned.blocked[0].code) == ((), "PortInUse")
 
 
 def test_it_goes_with_its_annotation_and_stays_with_an_unlisted_store():
     """Dropping the annotation removes three add-ons from two hosts. Omitting the store does not."""
-    state = converged_facts(make_objects())
-    assert [change.action for change in plan_addons(make_objects(""), state).changes] == [
+    cluster_facts = converged_facts(make_objects())
+    assert [change.action for change in plan_addons(make_objects(""), cluster_facts).changes] == [
         "remove"
     ] * 6
-    assert plan_addons(replace(make_objects(), children=()), state).converged
+    assert plan_addons(replace(make_objects(), children=()), cluster_facts).converged
 
 
 @pytest.mark.parametrize(
@@ -200,17 +213,20 @@ def test_mistakes_in_annotations(name, value):
 
 def test_a_muted_check_gives_no_alert():
     policies = {"OSD_DOWN": {"policy": "unmute"}, "MON_DISK_LOW": {"policy": "mute"}}
-    asked = replace(
+    cluster = replace(
         make_ceph_cluster(healthCheck={"muteHealthWarning": policies}),
         annotations={addon_requests.PROMETHEUS_HOSTS: "store-a"},
     )
     text = str(
-        [step.hosts for step in plan_addons(Objects(cluster=asked), facts.healthy_cluster()).steps]
+        [
+            step.hosts
+            for step in plan_addons(Objects(cluster=cluster), facts.healthy_cluster()).steps
+        ]
     )
     assert ("ceph_health_detail;MON_DISK_LOW" in text, "OSD_DOWN" in text) == (True, False)
 
 
-def on_all(cluster_facts, **values):
+def with_fields_on_all_hosts(cluster_facts, **values):
     """Return the facts with these values set on every host."""
     return facts.with_changes(
         cluster_facts, *(replace(host, **values) for host in cluster_facts.hosts.values())
@@ -218,15 +234,17 @@ def on_all(cluster_facts, **values):
 
 
 def test_needrestart_is_told_to_leave_packaged_daemons_alone():
-    state = on_all(facts.healthy_cluster(), system=System(needrestart=True))
+    cluster_facts = with_fields_on_all_hosts(
+        facts.healthy_cluster(), system=System(needrestart=True)
+    )
     container = facts.daemon(DaemonType.MON, "b", unit=f"ceph-{facts.OUR_FSID}@mon.b.service")
-    state = facts.with_changes(
-        state,
-        replace(state.hosts["store-b"], daemons=(container,)),
-        replace(state.hosts["store-c"], daemons=()),
+    cluster_facts = facts.with_changes(
+        cluster_facts,
+        replace(cluster_facts.hosts["store-b"], daemons=(container,)),
+        replace(cluster_facts.hosts["store-c"], daemons=()),
     )
 
-    (step,) = plan_addons(make_objects(""), state).steps
+    (step,) = plan_addons(make_objects(""), cluster_facts).steps
 
     assert (list(step.hosts), list(step.roles)) == (["store-a"], ["addons"])
     (entry,) = step.hosts["store-a"]["addons_wanted"]
@@ -237,16 +255,17 @@ def test_needrestart_is_told_to_leave_packaged_daemons_alone():
 SELINUX = System(selinux=True, limits_haproxy=True)
 
 
-def addons_on_store_a(objects, seen):
+def addons_on_store_a(objects, cluster_facts):
     """Return the add-ons that the first step gives store-a, by the name of their program."""
-    wanted = plan_addons(objects, seen).first.hosts["store-a"]["addons_wanted"]
+    wanted = plan_addons(objects, cluster_facts).first.hosts["store-a"]["addons_wanted"]
     return {addon["name"].partition(".")[0]: addon for addon in wanted}
 
 
 @pytest.mark.parametrize(("system", "is_there"), [(System(), True), (SELINUX, False)])
 def test_selinux_may_move_haproxy_and_keepalived_into_their_domains(system, is_there):
     addons = addons_on_store_a(
-        make_objects(), on_all(with_gateways(facts.healthy_cluster(), "ab"), system=system)
+        make_objects(),
+        with_fields_on_all_hosts(with_gateways(facts.healthy_cluster(), "ab"), system=system),
     )
     units = [addons[name]["unit"] for name in ("haproxy", "keepalived")]
     assert ["NoNewPrivileges=true" in unit for unit in units] == [is_there] * 2
@@ -256,22 +275,27 @@ def test_an_address_that_is_set_up_does_not_restart_for_selinux():
     assert (
         plan_addons(
             make_objects(port=7480),
-            on_all(converged_facts(make_objects(port=7480)), system=SELINUX),
+            with_fields_on_all_hosts(converged_facts(make_objects(port=7480)), system=SELINUX),
         ).steps
         == ()
     )
 
 
 def test_a_port_that_selinux_refuses_is_named():
-    state = with_gateways(facts.healthy_cluster(), "a")
-    planned = plan_addons(make_objects(port=7480), on_all(state, system=SELINUX))
+    cluster_facts = with_gateways(facts.healthy_cluster(), "a")
+    planned = plan_addons(
+        make_objects(port=7480), with_fields_on_all_hosts(cluster_facts, system=SELINUX)
+    )
     assert planned.steps == ()
     assert planned.blocked[0].message.endswith(
         "SELinux keeps haproxy on store-a from port 7480; run `setsebool -P haproxy_connect_any "
         "on` there, or use only 80, 443, 8080 and 8443"
     )
     assert (
-        plan_addons(make_objects(port=7480), on_all(state, system=System(selinux=True))).blocked
+        plan_addons(
+            make_objects(port=7480),
+            with_fields_on_all_hosts(cluster_facts, system=System(selinux=True)),
+        ).blocked
         == ()
     )
 
@@ -289,13 +313,15 @@ def test_keepalived_calls_a_script_that_may_use_systemctl(system, command, first
         spec=NfsSpec.model_validate({"server": {"active": 1}}),
         annotations={addon_requests.ADDRESS: VIRTUAL_IP},
     )
-    state = with_gateways(facts.healthy_cluster(), "a")
+    cluster_facts = with_gateways(facts.healthy_cluster(), "a")
     host = replace(
-        state.hosts["store-a"], system=system, daemons=(facts.daemon(DaemonType.NFS, "n.a"),)
+        cluster_facts.hosts["store-a"],
+        system=system,
+        daemons=(facts.daemon(DaemonType.NFS, "n.a"),),
     )
 
     files = addons_on_store_a(
-        replace(make_objects(), children=(nfs,)), facts.with_changes(state, host)
+        replace(make_objects(), children=(nfs,)), facts.with_changes(cluster_facts, host)
     )["keepalived"]["files"]
 
     assert files[command.split()[-1]].startswith(first_line)
@@ -307,9 +333,11 @@ MONITORED = make_objects("", **{addon_requests.PROMETHEUS_HOSTS: "store-a"})
 
 
 def test_only_hosts_with_dnf_are_asked_for_the_packages_of_monitoring():
-    def queries(seen, manager):
-        seen = on_all(seen, packages=Packages(manager=manager), ceph_version="20.2.4")
-        return plan_addons(MONITORED, seen).package_queries
+    def queries(cluster_facts, manager):
+        cluster_facts = with_fields_on_all_hosts(
+            cluster_facts, packages=Packages(manager=manager), ceph_version="20.2.4"
+        )
+        return plan_addons(MONITORED, cluster_facts).package_queries
 
     others = ("alertmanager", "ceph-prometheus-alerts", "node-exporter", "prometheus")
     assert queries(facts.healthy_cluster(), "dnf")["store-a"] == PackageRequest(
@@ -323,14 +351,21 @@ def test_only_hosts_with_dnf_are_asked_for_the_packages_of_monitoring():
 def test_both_repositories_that_prometheus_lacks_are_named():
     offers = Offers(missing=("ceph-prometheus-alerts", "prometheus"))
     planned = plan_addons(
-        MONITORED, on_all(facts.healthy_cluster(), packages=Packages(manager="dnf", offers=offers))
+        MONITORED,
+        with_fields_on_all_hosts(
+            facts.healthy_cluster(), packages=Packages(manager="dnf", offers=offers)
+        ),
     )
 
     installed = {change.subject.name for change in planned.changes}
     assert installed == {"node-exporter", "alertmanager", "probe"}
-    (why,) = planned.blocked
-    assert (why.code, why.host, planned.package_queries) == ("PackageUnavailable", "store-a", {})
-    assert why.message == (
+    (reason,) = planned.blocked
+    assert (reason.code, reason.host, planned.package_queries) == (
+        "PackageUnavailable",
+        "store-a",
+        {},
+    )
+    assert reason.message == (
         "no repository has prometheus, ceph-prometheus-alerts for prometheus; enable EPEL on the "
         "host, and set ceph_package_repository in the inventory (such as: upstream)"
     )

@@ -1,8 +1,8 @@
 """`adopt` must describe a cluster exactly, or say why it cannot.
 
-A description has `manifests`, `notes` for the admin, and the reasons why it was `blockers`.
-`facts_before_adoption()` returns the facts (`seen`, `state`) of a healthy cluster that we do not
-manage yet. `with_host_fields(state, "ab", ...)` sets fields of store-a and store-b, and
+A description has `manifests`, `notes` for the admin, and the `blockers` that prevent it.
+`facts_before_adoption()` returns the facts of a healthy cluster that we do not
+manage yet. `with_host_fields(facts, "ab", ...)` sets fields of store-a and store-b, and
 `with_conf_line` gives them a line in ceph.conf. `facts.unreachable_host` is an unreachable host,
 and `facts.empty_hosts` has hosts without Ceph.
 """
@@ -21,7 +21,6 @@ from orchestrator.model.manifest import SpecError, parse_manifest
 from orchestrator.model.platform import Platform
 from orchestrator.planning.handover import file_options
 from tests.fakes import facts
-from tests.fakes import facts as fake
 from tests.fakes.foreign import ADMIN_USER, facts_before_adoption, with_conf_line, with_host_fields
 from tests.fakes.plans import plan_for
 
@@ -31,16 +30,16 @@ RULES = (
 )
 
 
-def describe_cluster(seen, **options):
+def describe_cluster(cluster_facts, **options):
     """Return the description of a cluster, and assert that it is not refused."""
-    description = adoption.describe(seen, name="ceph", **options)
+    description = adoption.describe(cluster_facts, name="ceph", **options)
     assert description.blockers == ()
     return description
 
 
-def specs_by_name(seen, **options):
+def specs_by_name(cluster_facts, **options):
     """Return the spec of each generated manifest, by the resource's name."""
-    documents = yaml.safe_load_all(describe_cluster(seen, **options).manifests)
+    documents = yaml.safe_load_all(describe_cluster(cluster_facts, **options).manifests)
     return {document["metadata"]["name"]: document["spec"] for document in documents}
 
 
@@ -109,7 +108,7 @@ def test_an_osd_on_lvm_is_named_by_its_disk_unless_an_admin_made_the_volume(
 @pytest.mark.parametrize("port", ["", "9443", "443"])
 def test_a_dashboard_keeps_tls_port_and_users_and_the_admin_keeps_its_caps(port):
     setting = model.Setting(section="mgr", name="mgr/dashboard/ssl_server_port", value=port)
-    state = facts_before_adoption(
+    cluster_facts = facts_before_adoption(
         config=(setting,) if port else (),
         mgr=replace(
             facts.ceph_state().mgr, services={"dashboard": f"https://192.0.2.1:{port or 8443}/"}
@@ -117,52 +116,59 @@ def test_a_dashboard_keeps_tls_port_and_users_and_the_admin_keeps_its_caps(port)
         mgr_modules=model.MgrModules(enabled=("dashboard",), always_on=("balancer",)),
         dashboard=model.Dashboard(certificate=True, users=("boss",)),
     )
-    assert specs_by_name(state)["ceph"]["dashboard"] == {
+    assert specs_by_name(cluster_facts)["ceph"]["dashboard"] == {
         "enabled": True,
         "ssl": True,
         "port": int(port or 8443),
     }
-    _record, *steps = first_plan(state).steps
+    _record, *steps = first_plan(cluster_facts).steps
     reasons = {change.reason for step in steps for change in step.changes}
     assert reasons == {"it was not set up by this manifest yet"}
 
 
 def test_networks_keep_their_spelling_so_that_the_file_does_not_block_the_plan():
-    state = with_conf_line(
+    cluster_facts = with_conf_line(
         facts_before_adoption(), "abc", "global", "public_network", "192.0.2.0/24, 10.0.0.0/8"
     )
-    assert specs_by_name(state)["ceph"]["network"] == {
+    assert specs_by_name(cluster_facts)["ceph"]["network"] == {
         "addressRanges": {"public": ["192.0.2.0/24", "10.0.0.0/8"]}
     }
 
 
 def test_mons_with_only_v2_give_clients_no_new_option():
-    state = facts_before_adoption(
+    cluster_facts = facts_before_adoption(
         mons=tuple(replace(mon, addrs=mon.addrs[:1]) for mon in facts.ceph_state().mons)
     )
-    assert specs_by_name(state)["ceph"]["network"] == {"connections": {"requireMsgr2": True}}
-    assert "set" not in {change.action for change in first_plan(state).changes}
+    assert specs_by_name(cluster_facts)["ceph"]["network"] == {
+        "connections": {"requireMsgr2": True}
+    }
+    assert "set" not in {change.action for change in first_plan(cluster_facts).changes}
 
 
 def test_pools_that_a_manifest_would_change_are_left_out_and_named():
     coded = make_pool("cold", erasure_coded=True, data_chunks=2)
-    state = facts_before_adoption(
+    cluster_facts = facts_before_adoption(
         crush_rules=RULES, pools=(coded, make_pool("own", rule="odd"), make_pool("Big 1"))
     )
-    assert list(specs_by_name(state)) == ["ceph", "cold"]
-    assert specs_by_name(state)["cold"]["erasureCoded"] == {"dataChunks": 2, "codingChunks": 1}
-    assert "- CephBlockPool own: " in describe_cluster(state).notes
-    assert "- CephBlockPool Big 1: metadata.name must be" in describe_cluster(state).notes
+    assert list(specs_by_name(cluster_facts)) == ["ceph", "cold"]
+    assert specs_by_name(cluster_facts)["cold"]["erasureCoded"] == {
+        "dataChunks": 2,
+        "codingChunks": 1,
+    }
+    assert "- CephBlockPool own: " in describe_cluster(cluster_facts).notes
+    assert "- CephBlockPool Big 1: metadata.name must be" in describe_cluster(cluster_facts).notes
 
 
 def test_a_name_that_kubernetes_refuses_is_kept_on_hosts_with_an_annotation():
-    state = facts_before_adoption(crush_rules=RULES, pools=(make_pool("My_pool"),))
-    assert [change.subject for change in first_plan(state).steps[-1].changes] == ["pool My_pool"]
+    cluster_facts = facts_before_adoption(crush_rules=RULES, pools=(make_pool("My_pool"),))
+    assert [change.subject for change in first_plan(cluster_facts).steps[-1].changes] == [
+        "pool My_pool"
+    ]
     with pytest.raises(SpecError, match="must be a DNS name"):
-        first_plan(state, lambda text: text.replace("keep-name", "other"))
+        first_plan(cluster_facts, lambda text: text.replace("keep-name", "other"))
     with pytest.raises(SpecError, match="must be a DNS name"):
         parse_manifest(
-            describe_cluster(state).manifests,
+            describe_cluster(cluster_facts).manifests,
             source="",
             kinds=CHILDREN,
             platform=Platform.KUBERNETES,
@@ -183,15 +189,19 @@ def with_services():
         make_pool("default.rgw.meta", "rgw"),
     )
     files = model.Filesystem(name="cephfs", metadata_pool="fs_meta", data_pools=("fs_data",))
-    state = facts_before_adoption(crush_rules=RULES, pools=pools, filesystems=(files,))
+    cluster_facts = facts_before_adoption(crush_rules=RULES, pools=pools, filesystems=(files,))
     for letter in "ab":
         servers = (
             facts.daemon(model.DaemonType(kind), f"store-{letter}") for kind in ("mds", "rgw")
         )
-        state = with_host_fields(
-            state, letter, daemons=(*state.hosts[f"store-{letter}"].daemons, *servers)
+        cluster_facts = with_host_fields(
+            cluster_facts,
+            letter,
+            daemons=(*cluster_facts.hosts[f"store-{letter}"].daemons, *servers),
         )
-    return with_host_fields(state, "abc", binaries=(*facts.CEPH_PROGRAMS, "ceph-mds", "radosgw"))
+    return with_host_fields(
+        cluster_facts, "abc", binaries=(*facts.CEPH_PROGRAMS, "ceph-mds", "radosgw")
+    )
 
 
 def test_no_second_mds_gateway_zone_or_pool_is_made():
@@ -202,7 +212,7 @@ def test_no_second_mds_gateway_zone_or_pool_is_made():
 
 
 def test_mds_and_gateways_can_be_added():
-    def more(text):
+    def add_daemons(text):
         return (
             text.replace("activeCount: 1", "activeCount: 3")
             .replace("instances: 2", "instances: 3")
@@ -212,7 +222,7 @@ def test_mds_and_gateways_can_be_added():
             )
         )
 
-    plan = first_plan(with_services(), more)
+    plan = first_plan(with_services(), add_daemons)
     assert [change.subject for change in plan.steps[-1].changes if change.action == "create"] == [
         "mds.cephfs-a",
         "rgw.default.a",
@@ -220,17 +230,17 @@ def test_mds_and_gateways_can_be_added():
 
 
 def test_options_are_taken_only_on_request():
-    state = with_conf_line(facts_before_adoption(), "abc", "osd", "osd_max_scrubs", "2")
-    assert "cephConfig" not in specs_by_name(state)["ceph"]
-    assert specs_by_name(state, take_options=True)["ceph"]["cephConfig"] == {
+    cluster_facts = with_conf_line(facts_before_adoption(), "abc", "osd", "osd_max_scrubs", "2")
+    assert "cephConfig" not in specs_by_name(cluster_facts)["ceph"]
+    assert specs_by_name(cluster_facts, take_options=True)["ceph"]["cephConfig"] == {
         "osd": {"osd_max_scrubs": "2"}
     }
-    unused = with_host_fields(state, "abc", running_options={})
+    unused = with_host_fields(cluster_facts, "abc", running_options={})
     assert "may be obsolete): osd_max_scrubs" in describe_cluster(unused, take_options=True).notes
 
 
 @pytest.mark.parametrize(
-    ("line", "why"),
+    ("line", "reason"),
     [
         (("ab", "osd", "osd_max_scrubs", "2"), "a daemon would get another value"),
         (("abc", "global", "rgw_keystone_admin_password", "sha256:12"), "it is a secret"),
@@ -243,12 +253,12 @@ def test_options_are_taken_only_on_request():
         (("abc", "osd", "osd_max_backfills", "2"), "OSDs with mClock remove it from the mons"),
     ],
 )
-def test_an_option_that_cannot_move_is_named_with_the_reason(line, why):
+def test_an_option_that_cannot_move_is_named_with_the_reason(line, reason):
     description = describe_cluster(
         with_conf_line(facts_before_adoption(), *line), take_options=True
     )
     assert line[2] not in description.manifests
-    assert f"({why}): {line[2]}" in description.notes
+    assert f"({reason}): {line[2]}" in description.notes
 
 
 def test_variables_of_ceph_ansible_are_named_once_and_others_not_at_all():
@@ -266,10 +276,10 @@ def kept_by(keeper):
 
 
 PORT = model.Listener(address="192.0.2.1", port=3300, program="ceph-mon")
-V1 = tuple(replace(mon, addrs=mon.addrs[1:]) for mon in facts.ceph_state().mons)
+V1_ONLY_MONS = tuple(replace(mon, addrs=mon.addrs[1:]) for mon in facts.ceph_state().mons)
 TWO_VERSIONS = {"overall": {"ceph version 18.2.7 (a)": 1, "ceph version 20.2.4 (b)": 1}}
 # A part of each refusal's message, with the facts that cause it.
-REFUSED = {
+FACTS_BY_REFUSAL = {
     "stopped or not the only one": kept_by("cephadm"),
     "are stopped": kept_by("ceph-ansible"),
     "is not called ceph": kept_by("another name"),
@@ -282,7 +292,7 @@ REFUSED = {
     ),
     "mon.c, osd.2: part of the cluster": with_host_fields(facts_before_adoption(), "c", daemons=()),
     "mon.c is out of quorum": facts_before_adoption(quorum_names=("a", "b")),
-    "enable-msgr2": facts_before_adoption(mons=V1),
+    "enable-msgr2": facts_before_adoption(mons=V1_ONLY_MONS),
     "finish the upgrade": facts_before_adoption(versions=TWO_VERSIONS),
     "did not answer": facts_before_adoption(pools=None),
     "FileStore": with_host_fields(facts_before_adoption(), "a", devices=()),
@@ -298,15 +308,16 @@ REFUSED = {
 }
 
 
-@pytest.mark.parametrize("words", REFUSED)
-def test_what_is_not_understood_is_refused_with_the_reason(words):
-    description = adoption.describe(REFUSED[words], name="ceph")
-    assert words in description.blockers[0].message
+@pytest.mark.parametrize("message", FACTS_BY_REFUSAL)
+def test_what_is_not_understood_is_refused_with_the_reason(message):
+    description = adoption.describe(FACTS_BY_REFUSAL[message], name="ceph")
+    assert message in description.blockers[0].message
     assert not description.manifests
 
 
 def test_only_the_mons_apply_the_section_of_a_service():
-    _, mgr = fake.healthy_cluster().daemons(DaemonType.MGR)[0]
-    mds, values = replace(mgr, type=DaemonType.MDS, id="files.a"), {"mds.files": "1", "mds": "2"}
+    _, mgr = facts.healthy_cluster().daemons(DaemonType.MGR)[0]
+    mds = replace(mgr, type=DaemonType.MDS, id="files.a")
+    values = {"mds.files": "1", "mds": "2"}
     assert file_options.value_for(mds, values, {}) == "2"
     assert file_options.value_for(mds, {}, values) == "1"

@@ -15,11 +15,11 @@ def load_settings(tmp_path, monkeypatch):
     """
     monkeypatch.chdir(tmp_path)
 
-    def found(text="", **environment):
+    def load(text="", **environment):
         (tmp_path / "ansible.cfg").write_text(text)
         return ansible_environment.load_environment(environment)
 
-    return found
+    return load
 
 
 def test_ssh_gives_up_a_silent_connection_and_the_users_own_limit_comes_first(load_settings):
@@ -67,8 +67,8 @@ def test_a_look_has_its_own_limits(load_settings, text, expected):
 def test_ssh_does_not_compress_unless_the_user_has_own_arguments(load_settings):
     usual = load_settings().environment(1)["ANSIBLE_SSH_ARGS"]
     assert usual == "-o ControlMaster=auto -o ControlPersist=60s"
-    for given in ("-C", ""):
-        settings = load_settings(f"[ssh_connection]\nssh_args = {given}\n")
+    for ssh_args in ("-C", ""):
+        settings = load_settings(f"[ssh_connection]\nssh_args = {ssh_args}\n")
         assert "ANSIBLE_SSH_ARGS" not in settings.environment(1)
 
 
@@ -87,13 +87,13 @@ def test_ansible_asks_nobody_and_large_results_are_not_cut(load_settings, tmp_pa
 
 def test_collections_of_the_user_follow_ours(load_settings, tmp_path, monkeypatch):
     monkeypatch.setenv("HOME", "/home/me")
-    ours = tmp_path / "ours"
+    our_path = tmp_path / "ours"
 
     usual = "~/.ansible/collections:/usr/share/ansible/collections"
-    assert load_settings().collections(ours) == f"{ours}:{usual}"
+    assert load_settings().collections(our_path) == f"{our_path}:{usual}"
     settings = load_settings("[defaults]\ncollections_path = ./theirs:~/more\n")
-    assert settings.collections(ours) == f"{ours}:{tmp_path}/theirs:/home/me/more"
-    assert load_settings(ANSIBLE_COLLECTIONS_PATH="/a").collections(ours) == f"{ours}:/a"
+    assert settings.collections(our_path) == f"{our_path}:{tmp_path}/theirs:/home/me/more"
+    assert load_settings(ANSIBLE_COLLECTIONS_PATH="/a").collections(our_path) == f"{our_path}:/a"
 
 
 def test_an_inventory_of_ours_is_read_whatever_plugins_are_chosen(load_settings):

@@ -9,21 +9,23 @@ from orchestrator.ansible.passwords import Passwords
 def test_typed_passwords_are_in_the_private_directory(tmp_path):
     typed = Passwords(connection="first", become="two", vault="three")
 
-    words = typed.for_playbook(tmp_path)
+    arguments = typed.for_playbook(tmp_path)
 
     names = ["--connection-password-file", "--become-password-file", "--vault-password-file"]
-    assert words[::2] == names
-    assert [Path(path).read_text() for path in words[1::2]] == ["first\n", "two\n", "three\n"]
-    assert {stat.S_IMODE(Path(path).stat().st_mode) for path in words[1::2]} == {0o600}
-    assert all(Path(path).parent == tmp_path for path in words[1::2])
+    assert arguments[::2] == names
+    assert [Path(path).read_text() for path in arguments[1::2]] == ["first\n", "two\n", "three\n"]
+    assert {stat.S_IMODE(Path(path).stat().st_mode) for path in arguments[1::2]} == {0o600}
+    assert all(Path(path).parent == tmp_path for path in arguments[1::2])
     assert "first" not in repr(typed)
 
 
 def test_files_of_the_user_are_only_named(tmp_path):
-    mine = Passwords(connection_file=Path("/a"), become_file=Path("/b"), vault_files=(Path("/c"),))
+    from_files = Passwords(
+        connection_file=Path("/a"), become_file=Path("/b"), vault_files=(Path("/c"),)
+    )
 
-    assert mine.for_inventory(tmp_path) == ["--vault-password-file", "/c"]
-    assert mine.for_playbook(tmp_path) == [
+    assert from_files.for_inventory(tmp_path) == ["--vault-password-file", "/c"]
+    assert from_files.for_playbook(tmp_path) == [
         "--connection-password-file",
         "/a",
         "--become-password-file",

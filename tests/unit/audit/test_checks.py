@@ -53,7 +53,11 @@ def with_class_rule():
     report = synthetic_report(pools={"data": 32, "fast": 32})
     crush = report["crushmap"]
     for bucket in list(crush["buckets"]):
-        items = [item | {"id": item["id"] - 100 * (item["id"] < 0)} for item in bucket["items"]]
+        # Buckets have negative ids, and each one's shadow has an id that is lower by 100.
+        items = [
+            item | {"id": item["id"] - 100} if item["id"] < 0 else dict(item)
+            for item in bucket["items"]
+        ]
         shadow = {"id": bucket["id"] - 100, "name": f"{bucket['name']}~hdd", "items": items}
         crush["buckets"].append(bucket | shadow)
     crush["rules"][1]["steps"] = [
@@ -378,7 +382,7 @@ def test_what_is_harmless_is_no_finding(report):
 def test_a_real_sound_cluster_has_only_hints():
     """It has three hosts, of which one has a single OSD."""
     severities = {
-        code: found.severity for code, found in findings_by_check(real_healthy_report()).items()
+        code: finding.severity for code, finding in findings_by_check(real_healthy_report()).items()
     }
     assert severities == {"NoSpareFailureDomain": HINT, "FailureDomainsUnequal": HINT}
 
@@ -422,7 +426,7 @@ def test_a_renamed_zone_is_served_from_its_old_pools():
 def test_a_worn_disk_is_found_through_a_host(disk, severity):
     listed = [{"devid": "SSD_1", "daemons": ["osd.1"], **disk}]
     finding = findings_by_check(synthetic_report(), device_ls=listed).get("DiskWorn")
-    assert (finding and finding.severity) == severity
+    assert (finding.severity if finding else None) == severity
 
 
 @pytest.mark.parametrize(
@@ -450,12 +454,13 @@ def test_a_store_whose_rgws_have_failed_on_the_hosts_is_stopped(is_of_store, sta
     assert severities.get("ObjectStoreStopped") == severity
 
 
-STOPPED, HUNG = {"active": "inactive"}, {"not_serving": "it does not answer"}
+STOPPED = {"active": "inactive"}
+HUNG = {"not_serving": "it does not answer"}
 
 
 @pytest.mark.parametrize("foreign_id", ["gw1.rgw0", "gw1", "s3.gw1.kxqzpt"])
 @pytest.mark.parametrize(
-    ("own", "foreign", "severity"),
+    ("our_state", "foreign_state", "severity"),
     [
         (STOPPED, {}, None),
         (STOPPED, None, None),  # the foreign RGW runs on a host that the inventory lacks
@@ -464,12 +469,15 @@ STOPPED, HUNG = {"active": "inactive"}, {"not_serving": "it does not answer"}
         ({}, HUNG, None),
     ],
 )
-def test_an_rgw_counts_for_its_zone_whatever_its_name(foreign_id, own, foreign, severity):
+def test_an_rgw_counts_for_its_zone_whatever_its_name(
+    foreign_id, our_state, foreign_state, severity
+):
     report = real_healthy_report()
     for gateway in report_hosts.gateways(report):
-        gateway["metadata"]["id"], zone = foreign_id, gateway["metadata"]["zone_name"]
+        gateway["metadata"]["id"] = foreign_id
+        zone = gateway["metadata"]["zone_name"]
     source = source_of(report)
-    states = {f"{zone}.a": own, foreign_id: foreign}
+    states = {f"{zone}.a": our_state, foreign_id: foreign_state}
     daemons = [
         facts.daemon(DaemonType.RGW, name, **state)
         for name, state in states.items()

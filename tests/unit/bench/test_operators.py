@@ -18,13 +18,16 @@ def test_memory_and_time_are_those_of_the_process():
 
 @pytest.mark.parametrize(("jobs", "expected"), [([], False), ([{"kind": "Job"}], True)])
 def test_the_first_task_is_the_first_job_of_the_last_cluster(monkeypatch, tmp_path, jobs, expected):
-    asked = []
-    monkeypatch.setattr(
-        operators.kubectl, "get", lambda _config, *words: asked.append(words) or {"items": jobs}
-    )
+    kubectl_calls = []
+
+    def get(_config, *arguments):
+        kubectl_calls.append(arguments)
+        return {"items": jobs}
+
+    monkeypatch.setattr(operators.kubectl, "get", get)
 
     assert operators._has_first_task(tmp_path) is expected
-    assert asked == [("jobs", "--namespace", "bench-10")]
+    assert kubectl_calls == [("jobs", "--namespace", "bench-10")]
 
 
 def test_passes_are_counted_in_the_log(tmp_path):
@@ -34,6 +37,8 @@ def test_passes_are_counted_in_the_log(tmp_path):
     assert operators._logged(tmp_path, "pass ended") == 2
 
 
-@pytest.mark.parametrize(("labels", "expected"), [({}, {}), (operators.HANDS_OFF,) * 2])
+@pytest.mark.parametrize(
+    ("labels", "expected"), [({}, {}), (operators.HANDS_OFF, operators.HANDS_OFF)]
+)
 def test_a_cluster_may_have_the_label_do_not_reconcile(labels, expected):
     assert operators._cluster(3, labels)["metadata"]["labels"] == expected

@@ -26,9 +26,9 @@ def _no_crushtool(monkeypatch):
     monkeypatch.setattr(content.module_util("common.program"), "_PATH", "")
 
 
-def run_cli(given, *words, command="audit"):
-    given = json.dumps(given, indent=4) if isinstance(given, dict) else given
-    return CliRunner().invoke(cli, [command, "-", *words], input=given, catch_exceptions=False)
+def run_cli(stdin, *arguments, command="audit"):
+    stdin = json.dumps(stdin, indent=4) if isinstance(stdin, dict) else stdin
+    return CliRunner().invoke(cli, [command, "-", *arguments], input=stdin, catch_exceptions=False)
 
 
 def changed_report(shape=SHAPE, **pool):
@@ -45,8 +45,8 @@ def with_map(**fields):
 
 def with_versions(*versions):
     report = changed_report() | {"version": versions[0]}
-    for about, version in zip(report["osd_metadata"], versions * 8, strict=False):
-        about["ceph_version"] = reports.VERSION.replace("20.2.5", version)
+    for metadata, version in zip(report["osd_metadata"], versions * 8, strict=False):
+        metadata["ceph_version"] = reports.VERSION.replace("20.2.5", version)
     return report
 
 
@@ -57,8 +57,8 @@ def with_mons_on_one_host():
 
 
 def with_one_gateway():
-    about = {"id": "s3.h0.abcdef", "hostname": "h0", "zone_name": "default"}
-    gateway = {"addr": "10.0.0.0:0/1", "metadata": about | {"ceph_version": reports.VERSION}}
+    metadata = {"id": "s3.h0.abcdef", "hostname": "h0", "zone_name": "default"}
+    gateway = {"addr": "10.0.0.0:0/1", "metadata": metadata | {"ceph_version": reports.VERSION}}
     return changed_report() | {"servicemap": {"services": {"rgw": {"daemons": {"7": gateway}}}}}
 
 
@@ -68,17 +68,17 @@ def with_muted_check():
     return changed_report() | {"health": {"status": "HEALTH_OK", "checks": checks}}
 
 
-def findings_by_code(done):
-    return {one["code"]: one for one in json.loads(done.stdout)["findings"]}
+def findings_by_code(result):
+    return {finding["code"]: finding for finding in json.loads(result.stdout)["findings"]}
 
 
 def test_a_sound_cluster_has_no_finding():
-    done = run_cli(changed_report())
-    assert (done.exit_code, done.stdout.splitlines()[0]) == (
+    result = run_cli(changed_report())
+    assert (result.exit_code, result.stdout.splitlines()[0]) == (
         0,
         "Ceph 20.2.5, 8 OSDs on 4 hosts, HEALTH_OK. Audit: no finding",
     )
-    assert "not known: the size of each PG" in done.stdout
+    assert "not known: the size of each PG" in result.stdout
 
 
 CASES = [
@@ -136,11 +136,13 @@ CASES = [
 
 
 @pytest.mark.parametrize(
-    ("report", "code", "severity", "command"), CASES, ids=[x[1] for x in CASES]
+    ("report", "code", "severity", "command"), CASES, ids=[case[1] for case in CASES]
 )
 def test_a_risk_is_found_with_its_remedy(report, code, severity, command):
-    found = findings_by_code(run_cli(report, "-o", "json"))[code]
-    assert (found["severity"], found["commands"][-1].endswith(command)) == (severity, True), found
+    finding = findings_by_code(run_cli(report, "-o", "json"))[code]
+    assert (finding["severity"], finding["commands"][-1].endswith(command)) == (severity, True), (
+        finding
+    )
 
 
 def test_a_standby_that_replays_stands_in_for_its_rank():
@@ -165,27 +167,29 @@ def test_the_weight_set_of_the_balancer_is_written_as_crushtool_reads_it():
 
 
 def from_host(monkeypatch, **answers):
-    given = {"report": changed_report()} | {
-        name.replace("_", " "): one for name, one in answers.items()
+    answer_by_command = {"report": changed_report()} | {
+        name.replace("_", " "): answer for name, answer in answers.items()
     }
-    monkeypatch.setattr(sources, "_run_and_parse", lambda *_: given)
+    monkeypatch.setattr(sources, "_run_and_parse", lambda *_: answer_by_command)
     return CliRunner().invoke(cli, ["audit", "root@h0", "-o", "json"], catch_exceptions=False)
 
 
 @pytest.mark.parametrize(("mask", "hosts"), [("", 4), ("host:h1", 1)])
 def test_memory_is_counted_for_each_host(monkeypatch, mask, hosts):
     target = {"section": "osd", "mask": mask, "name": "osd_memory_target", "value": str(40 << 30)}
-    found = findings_by_code(from_host(monkeypatch, config_dump=[target]))["MemoryOverpromised"]
-    assert (found["severity"], len(found["evidence"])) == ("warning", hosts)
-    assert "h1 has 64.0 GiB of memory, and promises 80.0 GiB to 2 OSDs" in found["evidence"]
+    finding = findings_by_code(from_host(monkeypatch, config_dump=[target]))["MemoryOverpromised"]
+    assert (finding["severity"], len(finding["evidence"])) == ("warning", hosts)
+    assert "h1 has 64.0 GiB of memory, and promises 80.0 GiB to 2 OSDs" in finding["evidence"]
 
 
 def test_the_capacity_that_imbalance_costs_is_told_in_bytes(monkeypatch):
-    nodes = [{"id": x, "kb": 1 << 30, "kb_used": (800 if x == 5 else 400) << 20} for x in range(8)]
-    found = findings_by_code(from_host(monkeypatch, osd_df={"nodes": nodes}))[
+    nodes = [
+        {"id": osd, "kb": 1 << 30, "kb_used": (800 if osd == 5 else 400) << 20} for osd in range(8)
+    ]
+    finding = findings_by_code(from_host(monkeypatch, osd_df={"nodes": nodes}))[
         "CapacityLostToImbalance"
     ]
-    assert found["evidence"] == [
+    assert finding["evidence"] == [
         "osd.5 is 78% full, the hdd OSDs 44% on average: 3.3 TiB of raw capacity cannot be used"
     ]
 
@@ -198,8 +202,9 @@ def test_no_secret_of_the_options_is_shown(monkeypatch):
 def test_the_exit_code_follows_the_worst_finding_that_is_not_accepted():
     report = changed_report(size=1, min_size=1)
     accepted = ("--accept", "OneLossLosesData,TooFewCopies")
-    words = ((), accepted, (*accepted, "--accept", "OneLossStopsPool"))
-    assert [run_cli(report, *own).exit_code for own in words] == [4, 3, 0]
+    assert run_cli(report).exit_code == 4
+    assert run_cli(report, *accepted).exit_code == 3
+    assert run_cli(report, *accepted, "--accept", "OneLossStopsPool").exit_code == 0
     assert "write one of TooFewCopies" in run_cli(report, "--accept", "TooFewCopys").stderr
 
 
@@ -251,8 +256,8 @@ def test_a_report_is_read_however_it_was_saved(saved):
     ids=range(8),
 )
 def test_what_is_no_report_gets_its_cause(saved, cause):
-    done = run_cli(saved)
-    assert (done.exit_code, cause in done.stderr) == (2, True), done.output
+    result = run_cli(saved)
+    assert (result.exit_code, cause in result.stderr) == (2, True), result.output
 
 
 def test_a_report_that_unpacks_past_the_limit_is_refused(monkeypatch):
@@ -261,37 +266,38 @@ def test_a_report_that_unpacks_past_the_limit_is_refused(monkeypatch):
 
 
 def test_names_from_the_cluster_stay_text(tmp_path):
-    name, page = "<script>\x1b[2J; rm x", tmp_path / "audit.html"
-    done = run_cli(changed_report(pool_name=name, size=2), "--all", "--report", str(page))
-    assert "ceph osd pool set '<script>\\x1b[2J; rm x' size 3" in done.stdout
+    name = "<script>\x1b[2J; rm x"
+    page = tmp_path / "audit.html"
+    result = run_cli(changed_report(pool_name=name, size=2), "--all", "--report", str(page))
+    assert "ceph osd pool set '<script>\\x1b[2J; rm x' size 3" in result.stdout
     assert ("<script>" in page.read_text(), "host h3" in page.read_text()) == (False, True)
 
 
 @pytest.mark.parametrize(
-    ("report", "code", "said"),
+    ("report", "code", "output"),
     [
         (changed_report(), 0, "healing      by itself"),
         (changed_report(crush_rule=1), 3, "STOP: data (12 PGs)"),
         (with_mons_on_one_host(), 3, "NO QUORUM"),
     ],
 )
-def test_what_if_answers_without_crushtool(report, code, said):
-    done = run_cli(report, "--lose", "h0", command="what-if")
-    assert (done.exit_code, said in done.stdout) == (code, True), done.output
+def test_what_if_answers_without_crushtool(report, code, output):
+    result = run_cli(report, "--lose", "h0", command="what-if")
+    assert (result.exit_code, output in result.stdout) == (code, True), result.output
 
 
 @pytest.mark.parametrize(
-    ("said", "words"),
+    ("output", "message"),
     [
         ("Not using image x\ntimed out", "they may have no quorum"),
         ("[errno 13] RADOS permission denied (error connecting)", "no admin's key is accepted"),
     ],
 )
-def test_a_lost_quorum_is_told_from_a_missing_key(monkeypatch, said, words):
+def test_a_lost_quorum_is_told_from_a_missing_key(monkeypatch, output, message):
     monkeypatch.setattr(
-        any_cluster, "_run", lambda *_: subprocess.CompletedProcess([], 1, "", said)
+        any_cluster, "_run", lambda *_: subprocess.CompletedProcess([], 1, "", output)
     )
-    assert words in CliRunner().invoke(cli, ["audit", "root@store-a"]).stderr
+    assert message in CliRunner().invoke(cli, ["audit", "root@store-a"]).stderr
 
 
 def test_a_missing_folder_for_the_page_is_a_mistake_of_usage(tmp_path):
@@ -307,24 +313,25 @@ def test_copies_without_a_place_are_named_as_such():
 
 def test_json_has_all_names_of_a_long_list():
     report = changed_report(replace(SHAPE, hosts=6), min_size=3)
-    found = findings_by_code(run_cli(report, "-o", "json"))["OneLossStopsPool"]
-    assert {*found["affected"]} == {"data", *(f"osd.{number}" for number in range(12))}
+    finding = findings_by_code(run_cli(report, "-o", "json"))["OneLossStopsPool"]
+    assert {*finding["affected"]} == {"data", *(f"osd.{number}" for number in range(12))}
 
 
 def test_a_mistyped_file_is_not_tried_as_a_host(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     monkeypatch.delattr(any_cluster, "from_host")
     (tmp_path / "report.json").touch()
-    done = CliRunner().invoke(cli, ["audit", "report.jsno"], catch_exceptions=False)
-    assert done.exit_code == 2
-    assert "there is no file report.jsno; write report.json, or USER@" in done.stderr
+    result = CliRunner().invoke(cli, ["audit", "report.jsno"], catch_exceptions=False)
+    assert result.exit_code == 2
+    assert "there is no file report.jsno; write report.json, or USER@" in result.stderr
 
 
 def test_a_cluster_of_ours_gets_no_command_of_cephadm():
     source = sources._of_answers("", {"report": with_one_gateway()})
-    hosts = {
-        name: replace(host, daemons=tuple(replace(one, record="1") for one in host.daemons))
-        for name, host in source.facts.hosts.items()
-    }
-    found = audit(replace(source.facts, hosts=hosts), source.cluster).findings
-    assert [one.commands for one in found if one.check.name == "OneLossStopsService"] == [()]
+    hosts = {}
+    for name, host in source.facts.hosts.items():
+        managed = tuple(replace(daemon, record="1") for daemon in host.daemons)
+        hosts[name] = replace(host, daemons=managed)
+    findings = audit(replace(source.facts, hosts=hosts), source.cluster).findings
+    stops = [finding for finding in findings if finding.check.name == "OneLossStopsService"]
+    assert [finding.commands for finding in stops] == [()]

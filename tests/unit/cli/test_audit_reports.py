@@ -47,13 +47,13 @@ def with_pg_counts(report):
     }
 
 
-def run_cli(command, given, *words):
-    given = json.dumps(given, indent=4) if isinstance(given, dict) else given
-    return CliRunner().invoke(cli, [command, "-", *words], input=given, catch_exceptions=False)
+def run_cli(command, stdin, *arguments):
+    stdin = json.dumps(stdin, indent=4) if isinstance(stdin, dict) else stdin
+    return CliRunner().invoke(cli, [command, "-", *arguments], input=stdin, catch_exceptions=False)
 
 
-def audit_json(report, *words):
-    return json.loads(run_cli("audit", report, "-o", "json", *words).stdout)
+def audit_json(report, *arguments):
+    return json.loads(run_cli("audit", report, "-o", "json", *arguments).stdout)
 
 
 def findings_with_code(report, code):
@@ -94,8 +94,8 @@ def test_a_placement_that_the_report_contradicts_is_an_estimate_and_not_safe():
     assert "an estimate" not in run_cli("audit", report).output
     report["num_pg_by_osd"][0]["num_acting_pg"] += 1
     assert "the PGs are an estimate" in run_cli("audit", report).stdout
-    for words in (("--lose", "osd.0"), ("--move", "osd.0 host=h1")):
-        result = run_cli("what-if", report, *words)
+    for arguments in (("--lose", "osd.0"), ("--move", "osd.0 host=h1")):
+        result = run_cli("what-if", report, *arguments)
         assert (result.exit_code, "the PGs are an estimate" in result.stdout) == (1, True)
 
 
@@ -103,8 +103,9 @@ def test_a_placement_that_the_report_contradicts_is_an_estimate_and_not_safe():
 def test_a_missing_size_comes_from_the_crush_weight(described, weight):
     report = report_of()
     del report["osd_metadata"][described:]
-    for item in (item for bucket in report["crushmap"]["buckets"] for item in bucket["items"]):
-        item["weight"] *= weight
+    for bucket in report["crushmap"]["buckets"]:
+        for item in bucket["items"]:
+            item["weight"] *= weight
     assert computed_maps(report).sizes == dict.fromkeys(range(8), TIB)
     assert run_cli("what-if", report, "--lose", "h3", "--must-heal").exit_code == 0
 
@@ -145,7 +146,8 @@ def with_two_buckets_on_each_machine(report):
 def test_the_losses_beyond_the_budget_are_named_and_not_called_safe(
     monkeypatch, has_split_machines
 ):
-    losses, tried = content.module_util("placement.losses"), []
+    losses = content.module_util("placement.losses")
+    tried = []
     forecast_recovery = losses.Losses._forecast_recovery
     monkeypatch.setattr(losses, "_BUDGET", 0)
     monkeypatch.setattr(
@@ -156,7 +158,10 @@ def test_the_losses_beyond_the_budget_are_named_and_not_called_safe(
     report = report_of(shape=replace(SHAPE, hosts=8, fill=0.8))
     if has_split_machines:
         with_two_buckets_on_each_machine(report)
-    (line,) = [line for line in audit_json(report)["unknown"] if "too large to try each" in line]
+    budget_lines = [
+        line for line in audit_json(report)["unknown"] if "too large to try each" in line
+    ]
+    (line,) = budget_lines
     assert list(map(len, tried)) == [1, 4 if has_split_machines else 2]
     assert "(not tried: host/h" in line
     assert line.endswith(f" and {15 + 7 - 3} more)")
@@ -164,7 +169,8 @@ def test_the_losses_beyond_the_budget_are_named_and_not_called_safe(
 
 @pytest.mark.parametrize("failure_domain", ["host", "osd"])
 def test_a_machine_with_two_buckets_is_lost_as_a_whole(failure_domain):
-    shape, rule = replace(SHAPE, hosts=8, fill=0.7), reports.RULES.index(failure_domain)
+    shape = replace(SHAPE, hosts=8, fill=0.7)
+    rule = reports.RULES.index(failure_domain)
     report = with_two_buckets_on_each_machine(report_of(shape=shape, crush_rule=rule))
     source = sources.of_report("", report)
     evaluator = LossEvaluator(source.facts, source.cluster)
@@ -180,8 +186,10 @@ def test_a_machine_with_two_buckets_is_lost_as_a_whole(failure_domain):
 
 
 def test_a_pool_is_mapped_once_for_each_rule_that_remedies_try(monkeypatch):
-    mapper, mapped = content.module_util("placement.crush_mapper").Mapper, []
-    source, map_pgs = sources.of_report("", report_of()), mapper.map_pgs
+    mapper = content.module_util("placement.crush_mapper").Mapper
+    mapped = []
+    source = sources.of_report("", report_of())
+    map_pgs = mapper.map_pgs
     monkeypatch.setattr(
         mapper, "map_pgs", lambda self, pgs, out: mapped.extend(pgs) or map_pgs(self, pgs, out)
     )
@@ -231,16 +239,15 @@ def test_the_report_of_an_old_release_gets_the_same_answer(major):
     report = report_of(crush_rule=1, size=2)
     old = as_of_ceph(major, report)
     assert severities(old, "OneLossLosesData") == ["critical"]
-    of_old, of_new = (
-        run_cli("what-if", given, "--lose", "osd.1").stdout for given in (old, report)
-    )
+    of_old = run_cli("what-if", old, "--lose", "osd.1").stdout
+    of_new = run_cli("what-if", report, "--lose", "osd.1").stdout
     assert of_old == of_new
 
 
 def test_the_gateways_of_an_old_release_stand_in_for_each_other():
-    about = {"zone_name": "default", "ceph_version": reports.VERSION}
+    metadata = {"zone_name": "default", "ceph_version": reports.VERSION}
     gateways = {
-        f"h{n}.rgw0": {"addr": f"10.0.0.{n}:0/1", "metadata": about | {"hostname": f"h{n}"}}
+        f"h{n}.rgw0": {"addr": f"10.0.0.{n}:0/1", "metadata": metadata | {"hostname": f"h{n}"}}
         for n in range(2)
     }
     services = {"rgw": {"daemons": {"summary": "", **gateways}}}
@@ -261,7 +268,8 @@ def test_a_refusal_names_the_release(fields, message):
     assert (result.exit_code, message in result.stderr) == (2, True), result.stderr
 
 
-SOUND, BAD = (json.dumps(report_of(day, size=size)).encode() for day, size in ((1, 3), (2, 1)))
+SOUND = json.dumps(report_of(day=1, size=3)).encode()
+BAD = json.dumps(report_of(day=2, size=1)).encode()
 LOG = b"a line of a log\n" * 9000
 
 
@@ -331,8 +339,8 @@ def test_an_unpacked_bundle_is_searched():
 
 def test_hosts_are_counted_as_machines():
     report = report_of()
-    for about in report["osd_metadata"]:
-        about["hostname"] = about["hostname"].replace("h3", "h2")
+    for metadata in report["osd_metadata"]:
+        metadata["hostname"] = metadata["hostname"].replace("h3", "h2")
     assert "8 OSDs on 3 hosts" in run_cli("audit", report).stdout
 
 
@@ -360,10 +368,8 @@ def test_findings_are_new_or_gone_by_what_they_concern():
 
 
 def test_a_finding_whose_figures_change_is_not_new():
-    earlier, today = (
-        report_of(day, replace(SHAPE, fill=fill), pg_num=16, pg_placement_num=16)
-        for day, fill in ((1, 0.51), (2, 0.52))
-    )
+    earlier = report_of(1, replace(SHAPE, fill=0.51), pg_num=16, pg_placement_num=16)
+    today = report_of(2, replace(SHAPE, fill=0.52), pg_num=16, pg_placement_num=16)
     result = audit_json(today, *since_options(earlier))
     assert "TooFewPGs" in change_codes(result["findings"])
     assert "TooFewPGs" not in change_codes([*result["since"]["new"], *result["since"]["gone"]])
@@ -377,20 +383,21 @@ def test_a_finding_that_gets_worse_is_named():
 
 
 def test_the_day_on_which_the_cluster_and_its_fullest_osd_are_full():
-    today, words = report_of(11, replace(SHAPE, fill=0.4)), since_options(report_of())
-    growth = audit_json(today, *words)["since"]
+    today = report_of(11, replace(SHAPE, fill=0.4))
+    arguments = since_options(report_of())
+    growth = audit_json(today, *arguments)["since"]
     assert (growth["cluster"]["days_left"], growth["cluster"]["full_on"]) == (55, "2026-05-05")
     fill = max(computed_maps(today).used.values()) / TIB
     days_left = (0.95 - fill) / (fill / 40)  # it has gained a quarter of its data in ten days
     assert growth["fullest_osd"]["days_left"] == pytest.approx(days_left, abs=0.1)
-    text = run_cli("audit", today, *words, "--report", "audit.html").stdout
+    text = run_cli("audit", today, *arguments, "--report", "audit.html").stdout
     line = "the cluster is at 40% and grows by 81.9 GiB a day: full (95%) in 55 days, on 2026-05-05"
     page = Path("audit.html").read_text()
     assert (line in text, line in page, "2026-03-11" in page) == (True, True, True)
 
 
 @pytest.mark.parametrize(
-    ("fill", "words"),
+    ("fill", "message"),
     [
         (0.3, "is at 30% and does not grow"),
         (0.2, "is at 20% and shrinks by 81.9 GiB a day"),
@@ -398,9 +405,9 @@ def test_the_day_on_which_the_cluster_and_its_fullest_osd_are_full():
         (0.96, "it is full (95%) already"),
     ],
 )
-def test_a_cluster_without_a_day_on_which_it_fills(fill, words):
+def test_a_cluster_without_a_day_on_which_it_fills(fill, message):
     today = report_of(11, replace(SHAPE, fill=fill))
-    assert words in run_cli("audit", today, *since_options(report_of())).stdout
+    assert message in run_cli("audit", today, *since_options(report_of())).stdout
 
 
 @pytest.mark.parametrize(

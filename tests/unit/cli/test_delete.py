@@ -22,7 +22,7 @@ from orchestrator.stores import files
 from tests.fakes.commands import CLUSTER_KEY, CLUSTER_MANIFEST, state_home
 
 # The lines of the spec that allow a deletion to destroy the data.
-WORDS = "  cleanupPolicy: {confirmation: yes-really-destroy-data}\n"
+CLEANUP_POLICY = "  cleanupPolicy: {confirmation: yes-really-destroy-data}\n"
 
 
 @pytest.fixture
@@ -30,7 +30,7 @@ def terminal_answers(monkeypatch):
     """Simulate a person at a terminal, and return the list to which a test adds answers."""
     answers = []
     monkeypatch.setattr(delete, "_has_terminal", lambda: True)
-    monkeypatch.setattr(delete.click, "prompt", lambda *_words, **_options: answers.pop())
+    monkeypatch.setattr(delete.click, "prompt", lambda *_arguments, **_options: answers.pop())
     return answers
 
 
@@ -72,17 +72,15 @@ def test_any_other_answer_than_yes_changes_nothing(
 def test_an_obstacle_that_ends_by_itself_does_not_skip_the_question(
     orchestrator_with_cluster, fake_runner, tmp_path, monkeypatch
 ):
-    (tmp_path / "cluster.yaml").write_text(CLUSTER_MANIFEST + WORDS)
+    (tmp_path / "cluster.yaml").write_text(CLUSTER_MANIFEST + CLEANUP_POLICY)
     runs_before = len(fake_runner.machines.runs)
     unknown = Plan(blocked=(Reason(code="VolumesUnknown", message="no quorum", transient=True),))
     plan = planner.plan
 
     def blocked_at_the_first_look(*arguments, **options):
-        return (
-            unknown
-            if len(fake_runner.machines.runs) <= runs_before + 1
-            else plan(*arguments, **options)
-        )
+        if len(fake_runner.machines.runs) <= runs_before + 1:
+            return unknown
+        return plan(*arguments, **options)
 
     monkeypatch.setattr(planner, "plan", blocked_at_the_first_look)
 
@@ -117,7 +115,7 @@ def test_a_deleted_cluster_comes_back_as_it_was(orchestrator_with_cluster, fake_
 def test_a_deletion_with_data_says_that_it_is_final(
     orchestrator_with_cluster, fake_runner, tmp_path
 ):
-    (tmp_path / "cluster.yaml").write_text(CLUSTER_MANIFEST + WORDS)
+    (tmp_path / "cluster.yaml").write_text(CLUSTER_MANIFEST + CLEANUP_POLICY)
 
     result = orchestrator_with_cluster("delete", "-f", "F", "-i", "I", "-y")
 
@@ -148,8 +146,8 @@ def test_a_silent_host_is_named_and_the_identity_stays(
 
 
 def test_a_reason_that_blocks_everything_is_shown_once(orchestrator, fake_runner):
-    for one in fake_runner.machines.machines.values():
-        one.reachable = False
+    for machine in fake_runner.machines.machines.values():
+        machine.reachable = False
 
     result = orchestrator("delete", "-f", "F", "-i", "I", "--yes")
 
@@ -201,10 +199,8 @@ def test_a_manifest_that_is_being_deleted_is_planned_as_such_and_not_run(
     text = CLUSTER_MANIFEST.replace("namespace: rook-ceph}", f"namespace: rook-ceph, {stamp}}}")
     (tmp_path / "cluster.yaml").write_text(text)
 
-    planned, ran = (
-        orchestrator_with_cluster("plan", "-f", "F", "-i", "I"),
-        orchestrator_with_cluster("run", "-f", "F", "-i", "I"),
-    )
+    planned = orchestrator_with_cluster("plan", "-f", "F", "-i", "I")
+    ran = orchestrator_with_cluster("run", "-f", "F", "-i", "I")
 
     assert (planned.exit_code, "step 3: removal" in planned.stdout) == (10, True)
     assert ran.exit_code == 2

@@ -21,8 +21,8 @@ def operator_settings(monkeypatch):
     return served_settings
 
 
-def run_operator(*words, **environment):
-    return CliRunner().invoke(cli.cli, ["operator", *words], env=environment)
+def run_operator(*arguments, **environment):
+    return CliRunner().invoke(cli.cli, ["operator", *arguments], env=environment)
 
 
 def test_by_default_all_namespaces_are_managed(operator_settings):
@@ -48,8 +48,8 @@ def test_rooks_environment_variables_are_used(operator_settings):
 
 
 def test_options_win_over_the_environment(operator_settings):
-    words = ("--namespace", "one", "--operator-namespace", "two", "--listen", "[::1]:9000")
-    assert run_operator(*words, POD_NAMESPACE="storage").exit_code == 0
+    arguments = ("--namespace", "one", "--operator-namespace", "two", "--listen", "[::1]:9000")
+    assert run_operator(*arguments, POD_NAMESPACE="storage").exit_code == 0
 
     (settings,) = operator_settings
     assert (settings.namespace, settings.operator_namespace) == ("one", "two")
@@ -58,25 +58,24 @@ def test_options_win_over_the_environment(operator_settings):
 
 @pytest.mark.parametrize("text", ["8080x", "", ":", "localhost", ":70000"])
 def test_an_invalid_address_is_refused(operator_settings, text):
-    done = run_operator("--listen", text)
+    result = run_operator("--listen", text)
 
-    assert done.exit_code == 2
-    assert "is no [ADDRESS]:PORT" in done.output
+    assert result.exit_code == 2
+    assert "is no [ADDRESS]:PORT" in result.output
     assert operator_settings == []
 
 
 def test_missing_packages_are_named(monkeypatch):
-    real = builtins.__import__
+    real_import = builtins.__import__
 
-    def lacking(name, *rest):
-        # `rest[2]` is the `fromlist` of `__import__`.
-        if name == "orchestrator.controller" and rest[2] == ("operator",):
+    def import_without_kubernetes(name, global_names=None, local_names=None, fromlist=(), level=0):
+        if name == "orchestrator.controller" and fromlist == ("operator",):
             raise ModuleNotFoundError("no kubernetes", name="kubernetes")
-        return real(name, *rest)
+        return real_import(name, global_names, local_names, fromlist, level)
 
-    monkeypatch.setattr(builtins, "__import__", lacking)
-    done = run_operator()
+    monkeypatch.setattr(builtins, "__import__", import_without_kubernetes)
+    result = run_operator()
 
-    assert done.exit_code == 1
-    assert "kubernetes is missing" in done.output
-    assert "pip install 'ceph-orchestrator[kubernetes]'" in done.output
+    assert result.exit_code == 1
+    assert "kubernetes is missing" in result.output
+    assert "pip install 'ceph-orchestrator[kubernetes]'" in result.output

@@ -8,7 +8,7 @@ from click.testing import CliRunner
 
 from orchestrator.cli import rook
 
-DUMP = {"osds": [{"osd": 0, "up": 1}, {"osd": 1, "up": 0}, {"osd": 2, "up": 0}]}
+OSD_DUMP = {"osds": [{"osd": 0, "up": 1}, {"osd": 1, "up": 0}, {"osd": 2, "up": 0}]}
 
 
 @pytest.fixture
@@ -23,17 +23,19 @@ def run_osd_remove(tmp_path, monkeypatch):
         (tmp_path / namespace / "client.admin.keyring").write_text(f"[client.admin]\nkey = {key}\n")
     calls = []
 
-    def orchestrator(words, **_options):
+    def orchestrator(arguments, **_options):
         assert "ROOK_CEPH_SECRET" not in os.environ
-        calls.append(" ".join(words))
+        calls.append(" ".join(arguments))
 
     monkeypatch.setattr(rook, "cli", orchestrator)
-    monkeypatch.setattr("subprocess.check_output", lambda *_words, **_options: json.dumps(DUMP))
+    monkeypatch.setattr(
+        "subprocess.check_output", lambda *_arguments, **_options: json.dumps(OSD_DUMP)
+    )
 
     def call(ids, key="K2", force="false"):
-        words = f"ceph osd remove --osd-ids={ids} --force-osd-removal={force}"
+        arguments = f"ceph osd remove --osd-ids={ids} --force-osd-removal={force}"
         environment = {"ROOK_CONFIG_DIR": str(tmp_path), "ROOK_CEPH_SECRET": key}
-        return CliRunner().invoke(rook.rook, words, env=environment), calls
+        return CliRunner().invoke(rook.rook, arguments, env=environment), calls
 
     return call
 
@@ -46,7 +48,7 @@ def test_the_key_chooses_the_cluster(run_osd_remove, force, flag):
 
 
 @pytest.mark.parametrize(
-    ("ids", "key", "says"),
+    ("ids", "key", "message"),
     [
         ("1,0", "K2", "osd.0 is up"),
         ("00", "K2", "osd.0 is up"),
@@ -55,9 +57,9 @@ def test_the_key_chooses_the_cluster(run_osd_remove, force, flag):
         ("1", "K3", "2 clusters"),
     ],
 )
-def test_a_doubtful_purge_is_refused_even_with_force(run_osd_remove, ids, key, says):
+def test_a_doubtful_purge_is_refused_even_with_force(run_osd_remove, ids, key, message):
     result, calls = run_osd_remove(ids, key, force="true")
 
     assert result.exit_code != 0
-    assert says in result.output
+    assert message in result.output
     assert calls == []

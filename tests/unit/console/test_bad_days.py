@@ -27,16 +27,18 @@ HEALTHY = retirement.with_ceph_state(
 )
 
 
-def stored_status(seen, before=(), *, blocked=(), hours_ago=0, gateways=0):
-    """Return the status that is stored after the facts `seen` were gathered.
+def stored_status(cluster_facts, before=(), *, blocked=(), hours_ago=0, gateways=0):
+    """Return the status that is stored after these facts were gathered.
 
     `before` is the earlier status, and `gateways` the number of RGWs that the manifest wants.
     """
     now = datetime.now(UTC) - timedelta(hours=hours_ago)
     condition = status.end_of_pass_condition(Plan(blocked=blocked), None)
-    wanted_counts = overview.wanted_by_cluster(CLUSTER.spec, seen, ()) | {DaemonType.RGW: gateways}
-    new_status = status.build_status(CLUSTER, seen, condition, dict(before), now)
-    return overview.after_gathering_facts(new_status, seen, wanted_counts, timestamp(now))
+    wanted_counts = overview.wanted_by_cluster(CLUSTER.spec, cluster_facts, ()) | {
+        DaemonType.RGW: gateways
+    }
+    new_status = status.build_status(CLUSTER, cluster_facts, condition, dict(before), now)
+    return overview.after_gathering_facts(new_status, cluster_facts, wanted_counts, timestamp(now))
 
 
 def printed_lines(stored):
@@ -155,7 +157,8 @@ def test_daemons_that_no_host_reports_may_be_on_a_silent_one():
 
 def test_daemons_beyond_the_list_of_those_that_are_down_are_not_called_unseen():
     stored = stored_status(facts.with_changes(HEALTHY, facts.unreachable_host("store-d")))
-    (osds,) = (row for row in stored[overview.FIELD]["daemons"] if row["type"] == "osd")
+    osd_rows = [row for row in stored[overview.FIELD]["daemons"] if row["type"] == "osd"]
+    (osds,) = osd_rows
     osds.update(wanted=100, running=40, down=list(map(str, range(overview.MOST_NAMES))))
 
     text = " ".join(printed_lines(stored))

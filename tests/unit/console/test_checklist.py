@@ -29,7 +29,8 @@ def make_change(action, noun, name, **values):
 
 
 MON = make_change(Action.CREATE, DaemonType.MON, "a", host="store-a")
-POOL, OTHER = (make_change(Action.CREATE, Noun.POOL, name) for name in ("images", "other"))
+POOL = make_change(Action.CREATE, Noun.POOL, "images")
+OTHER_POOL = make_change(Action.CREATE, Noun.POOL, "other")
 
 
 def make_step(*changes):
@@ -40,18 +41,19 @@ def make_step(*changes):
 
 def checklist_after_playbook(*changes, ok=True):
     """Return the checklist after a playbook of four seconds, before new facts are gathered."""
-    clock, ran = SimpleNamespace(now=0), make_step(*changes)
+    clock = SimpleNamespace(now=0)
+    step = make_step(*changes)
     checklist = Checklist(lambda: clock.now)
-    checklist.begin(Plan(steps=(ran,)), ran)
+    checklist.begin(Plan(steps=(step,)), step)
     clock.now = 4
     outcome = Outcome(ok=ok, run="1", playbook="")
-    assert not list(checklist.after_round(Result(plan=Plan(), step=ran, outcome=outcome)))
+    assert not list(checklist.after_round(Result(plan=Plan(), step=step, outcome=outcome)))
     return checklist
 
 
-def feed_facts_and_plan(lines, seen=HEALTHY, **plan):
+def feed_facts_and_plan(checklist, cluster_facts=HEALTHY, **plan):
     """Give the checklist new facts and the next plan. Return the lines that it ticks off."""
-    return list(lines.after_round(Result(plan=Plan(**plan), facts=seen)))
+    return list(checklist.after_round(Result(plan=Plan(**plan), facts=cluster_facts)))
 
 
 def test_a_mon_is_done_when_it_is_in_quorum():
@@ -98,8 +100,8 @@ def test_a_new_rgw_is_ticked_when_it_serves_and_a_restart_is_not():
 
 
 def test_a_gateway_is_done_when_it_answers():
-    def with_gateway(why):
-        gateway = facts.daemon(DaemonType.RGW, "s3.a", running_seconds=1, not_serving=why)
+    def with_gateway(problem):
+        gateway = facts.daemon(DaemonType.RGW, "s3.a", running_seconds=1, not_serving=problem)
         return facts.with_changes(HEALTHY, facts.host("store-d", daemons=(gateway,)))
 
     checklist = checklist_after_playbook(
@@ -115,31 +117,29 @@ def test_a_gateway_is_done_when_it_answers():
 def test_an_mds_that_runs_is_not_done_while_the_mons_do_not_list_it():
     mds = facts.daemon(DaemonType.MDS, "files-a", running_seconds=1)
     host = facts.host("store-d", daemons=(mds,))
-    checklist, seen = (
-        checklist_after_playbook(make_change(Action.CREATE, mds.type, mds.id)),
-        facts.with_changes(HEALTHY, host),
-    )
+    checklist = checklist_after_playbook(make_change(Action.CREATE, mds.type, mds.id))
+    cluster_facts = facts.with_changes(HEALTHY, host)
 
     assert (
         feed_facts_and_plan(
-            checklist, seen, blocked=(rollout.outage(host, mds, "not listed", "ceph"),)
+            checklist, cluster_facts, blocked=(rollout.outage(host, mds, "not listed", "ceph"),)
         )
         == []
     )
-    assert feed_facts_and_plan(checklist, seen) == ["[1/1] mds.files-a: serves, 4 s"]
+    assert feed_facts_and_plan(checklist, cluster_facts) == ["[1/1] mds.files-a: serves, 4 s"]
 
 
 def test_what_the_next_plan_still_has_is_not_done():
     assert feed_facts_and_plan(
-        checklist_after_playbook(POOL, OTHER), steps=(make_step(OTHER),)
+        checklist_after_playbook(POOL, OTHER_POOL), steps=(make_step(OTHER_POOL),)
     ) == ["[1/2] pool images: created"]
 
 
 @pytest.mark.parametrize(
     ("code", "subject", "expected"),
     [
-        ("StepFailed", OTHER.subject, ["[1/2] pool images: created"]),
-        ("StepFailed", OTHER.subject.part("quota"), ["[1/2] pool images: created"]),
+        ("StepFailed", OTHER_POOL.subject, ["[1/2] pool images: created"]),
+        ("StepFailed", OTHER_POOL.subject.part("quota"), ["[1/2] pool images: created"]),
         ("HostUnreachable", None, []),
     ],
 )
@@ -148,7 +148,7 @@ def test_after_a_failure_only_what_was_compared_again_is_done(code, subject, exp
     reason = Reason(code=code, message="", subject=subject)
 
     assert (
-        feed_facts_and_plan(checklist_after_playbook(POOL, OTHER, ok=False), blocked=(reason,))
+        feed_facts_and_plan(checklist_after_playbook(POOL, OTHER_POOL, ok=False), blocked=(reason,))
         == expected
     )
 
@@ -168,7 +168,8 @@ def test_an_osd_that_still_awaits_its_restart_is_not_done():
 
 def test_a_rolling_restart_counts_all_osds_and_learns_its_pace():
     clock = SimpleNamespace(now=0)
-    checklist, estimates = Checklist(lambda: clock.now), []
+    checklist = Checklist(lambda: clock.now)
+    estimates = []
     for osd in (0, 1):
         batch = make_step(make_change(Action.RESTART, DaemonType.OSD, osd))
         checklist.begin(
@@ -212,11 +213,11 @@ def test_a_setting_is_ticked_off_with_its_value():
 )
 def test_an_osd_is_done_although_its_step_failed_on_another_host(code, host, expected):
     update = make_change(Action.UPDATE, DaemonType.OSD, 0, host="store-a")
-    ran = OsdStep(
+    step = OsdStep(
         phase=Phase.OSDS, changes=(update,), hosts=(), fsid=None, mons=(), admin_host="store-a"
     )
     checklist = Checklist(lambda: 0)
-    checklist.begin(Plan(steps=(ran,), restarts=Restarts(waiting=(0,))), ran)
+    checklist.begin(Plan(steps=(step,), restarts=Restarts(waiting=(0,))), step)
 
     blocked = (Reason(code=code, message="", host=host),)
     assert feed_facts_and_plan(checklist, restarts=Restarts(), blocked=blocked) == expected

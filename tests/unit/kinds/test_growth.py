@@ -33,7 +33,8 @@ from orchestrator.model.objects import Objects
 from tests.fakes import facts
 from tests.fakes.commands import CLUSTER_MANIFEST
 
-FEW, MANY = 10, 40
+FEW = 10
+MANY = 40
 KINDS = {kind.name: kind for kind in CHILDREN}
 POOL = {"replicated": {"size": 3}}
 POOLS = {"metadataPool": POOL, "dataPool": POOL}
@@ -66,7 +67,7 @@ SPECS = {  # NAME stands for the name that one object of each kind has
     "CephRBDMirror": {"count": 1},
     "ObjectBucketClaim": {"bucketName": "bucket-NAME", "storageClassName": "buckets"},
 }
-OF_SITES = ("CephObjectRealm", "CephObjectZoneGroup", "CephObjectZone")
+MULTISITE_KINDS = ("CephObjectRealm", "CephObjectZoneGroup", "CephObjectZone")
 STORAGE_CLASS = """
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
@@ -78,7 +79,8 @@ parameters: {objectStoreName: n0, objectStoreNamespace: rook-ceph}
 
 def lines_run(work):
     """Call `work`, and return how often each line ran, by file, function and line number."""
-    counts, earlier = Counter(), sys.gettrace()
+    counts = Counter()
+    earlier_trace = sys.gettrace()
 
     def count(frame, _event, _argument):
         counts[frame.f_code.co_filename, frame.f_code.co_qualname, frame.f_lineno] += 1
@@ -90,14 +92,15 @@ def lines_run(work):
     try:
         work()
     finally:
-        sys.settrace(earlier)
+        sys.settrace(earlier_trace)
         gc.enable()
     return counts
 
 
 def superlinear_lines(prepare):
     """Return the lines whose count grows more than twice as fast as the input."""
-    few, many = (lines_run(prepare(number)) for number in (FEW, MANY))
+    few = lines_run(prepare(FEW))
+    many = lines_run(prepare(MANY))
     return sorted(line for line in many if many[line] > 2 * MANY / FEW * max(few[line], FEW))
 
 
@@ -106,7 +109,7 @@ def manifest_files(number, single=()):
     texts = {"cluster.yaml": CLUSTER_MANIFEST, "class.yaml": STORAGE_CLASS}
     for kind in CHILDREN:
         metadata = {
-            "name": "site-NAME" if kind.name in OF_SITES else "NAME",
+            "name": "site-NAME" if kind.name in MULTISITE_KINDS else "NAME",
             "namespace": "rook-ceph",
             "uid": "0123456789abcdef" if kind.name.endswith("Account") else f"{kind.name}-NAME",
             "annotations": {keyrings.HOSTS: "store-a"},
@@ -230,7 +233,7 @@ def test_planning(platform, exist):
 
 def test_the_status_of_many_objects_that_are_not_ready():
     """A cluster has few objects with daemons or sites."""
-    single = {*OF_SITES, "CephFilesystem", "CephObjectStore", "CephNFS", "CephNVMeOFGateway"}
+    single = {*MULTISITE_KINDS, "CephFilesystem", "CephObjectStore", "CephNFS", "CephNVMeOFGateway"}
     single |= {"CephCOSIDriver", "CephFilesystemMirror", "CephRBDMirror"}
 
     def prepare(number):
@@ -243,14 +246,14 @@ def test_the_status_of_many_objects_that_are_not_ready():
                 cluster_facts.cluster, filesystems=cluster_facts.cluster.filesystems[:1]
             ),
         )
-        return lambda: [
-            states.compute_after_run(
-                KINDS[child.key.kind], child, plans_by_resource[child.key], cluster_facts, ()
-            )
-            for plans_by_resource in [
-                all_resources.by_object(all_resources.plan_each_kind(wanted, cluster_facts), wanted)
-            ]
-            for child in wanted.children
-        ]
+
+        def work():
+            plans = all_resources.plan_each_kind(wanted, cluster_facts)
+            plan_by_key = all_resources.by_object(plans, wanted)
+            for child in wanted.children:
+                kind = KINDS[child.key.kind]
+                states.compute_after_run(kind, child, plan_by_key[child.key], cluster_facts, ())
+
+        return work
 
     assert superlinear_lines(prepare) == []

@@ -30,39 +30,39 @@ REQUIRED = {
 ONE_IN_A_CLUSTER = ("CephRBDMirror", "CephFilesystemMirror")
 
 
-def resource_manifest(kind, **rest):
+def resource_manifest(kind, **fields):
     """Return the manifest of a resource named `x`, with these top-level fields."""
     meta = {"name": "x", "namespace": "rook-ceph", "generation": 1}
     version = KINDS[kind].api_version if kind in KINDS else "ceph.rook.io/v1"
-    return {"apiVersion": version, "kind": kind, "metadata": meta, **rest}
+    return {"apiVersion": version, "kind": kind, "metadata": meta, **fields}
 
 
-def parse_resource(kind, platform=Platform.HOSTS, **rest):
+def parse_resource(kind, platform=Platform.HOSTS, **fields):
     """Parse a manifest with a CephCluster and one resource of this kind."""
     kubernetes_spec = {"cephVersion": {"image": "ceph:v20"}, "dataDirHostPath": "/var/lib/rook"}
     ceph_cluster = resource_manifest(
         "CephCluster", spec=kubernetes_spec if platform is Platform.KUBERNETES else {}
     )
-    text = f"{json.dumps(ceph_cluster)}\n---\n{json.dumps(resource_manifest(kind, **rest))}"
+    text = f"{json.dumps(ceph_cluster)}\n---\n{json.dumps(resource_manifest(kind, **fields))}"
     return parse_manifest(text, source="f", platform=platform, kinds=CHILDREN)
 
 
-def resource_errors(kind, **rest):
+def resource_errors(kind, **fields):
     """Return the errors in such a manifest as texts."""
     try:
-        parse_resource(kind, **rest)
+        parse_resource(kind, **fields)
     except SpecError as error:
         return [str(problem) for problem in error.problems]
     return []
 
 
 @pytest.mark.parametrize("kind", KINDS)
-@pytest.mark.parametrize("rest", [{}, {"spec": None}, {"spec": []}, {"spec": "text"}])
-def test_an_object_without_a_spec_is_refused(kind, rest):
-    if KINDS[kind].needs_spec or rest.get("spec") is not None:
-        assert "spec" in "".join(resource_errors(kind, **rest))
+@pytest.mark.parametrize("fields", [{}, {"spec": None}, {"spec": []}, {"spec": "text"}])
+def test_an_object_without_a_spec_is_refused(kind, fields):
+    if KINDS[kind].needs_spec or fields.get("spec") is not None:
+        assert "spec" in "".join(resource_errors(kind, **fields))
     else:
-        assert resource_errors(kind, **rest) == []
+        assert resource_errors(kind, **fields) == []
 
 
 @pytest.mark.parametrize("kind", KINDS)
@@ -93,18 +93,19 @@ def test_a_wrong_required_field_is_one_error_and_the_valid_fields_stay():
 
 
 @pytest.mark.parametrize(
-    ("given", "texts"),
+    ("resources", "texts"),
     [
         ({"limits": {"memory": "1Mi"}}, ["is less than"]),
         ({"limits": {"cpu": "1"}, "requests": {"cpu": "2"}}, ["is below the request"]),
         ({"limits": {"memory": "1024Mi"}, "requests": {"memory": "1Gi"}}, []),
     ],
 )
-def test_resources_with_which_a_daemon_cannot_run_are_refused(given, texts):
+def test_resources_with_which_a_daemon_cannot_run_are_refused(resources, texts):
     for messages in (
         resource_errors(
-            "CephFilesystem", spec={**FILESYSTEM_SPEC, **metadata_server_fields(resources=given)}
+            "CephFilesystem",
+            spec={**FILESYSTEM_SPEC, **metadata_server_fields(resources=resources)},
         ),
-        resource_errors("CephObjectStore", spec={"gateway": {"port": 80, "resources": given}}),
+        resource_errors("CephObjectStore", spec={"gateway": {"port": 80, "resources": resources}}),
     ):
         assert all(text in message for text, message in zip(texts, messages, strict=True))

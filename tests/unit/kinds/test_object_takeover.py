@@ -38,9 +38,9 @@ def make_pool(**spec):
     return Child(key=ObjectKey("CephBlockPool", "rook-ceph", "images"), spec=pool_spec)
 
 
-def with_ceph_state(found, **view):
-    """Return the facts `found` with other values for what Ceph reports."""
-    return replace(found, cluster=replace(found.cluster, **view))
+def with_ceph_state(cluster_facts, **view):
+    """Return the facts with other values for what Ceph reports."""
+    return replace(cluster_facts, cluster=replace(cluster_facts.cluster, **view))
 
 
 def with_owner_tags(cluster_facts, owner=""):
@@ -49,39 +49,42 @@ def with_owner_tags(cluster_facts, owner=""):
     return with_ceph_state(cluster_facts, pools=tagged_pools, made={})
 
 
-def plan_resource(child, found, *others):
-    """Plan the resource `child`, beside `others`, against the facts `found`."""
+def plan_resource(child, cluster_facts, *others):
+    """Plan the resource `child`, beside `others`, against these facts."""
     return KINDS[child.key.kind].plan(
-        Objects(cluster=make_ceph_cluster(), children=(*others, child)), found
+        Objects(cluster=make_ceph_cluster(), children=(*others, child)), cluster_facts
     )
 
 
-def plan_deletion(child, found):
-    """Return the plan for deleting `child` in Kubernetes, given the facts `found`."""
-    nodes = {name: replace(host, pods=True) for name, host in found.hosts.items()}
-    return KINDS[child.key.kind].remove(child, replace(found, hosts=nodes))
+def plan_deletion(child, cluster_facts):
+    """Return the plan for deleting `child` in Kubernetes, given these facts."""
+    nodes = {name: replace(host, pods=True) for name, host in cluster_facts.hosts.items()}
+    return KINDS[child.key.kind].remove(child, replace(cluster_facts, hosts=nodes))
 
 
-POOL = with_owner_tags(pools.pool_facts(pools.IMAGES_POOL))
-FILES = with_owner_tags(files.facts_with_filesystem(*files.BOTH_MDS))
-STORE = with_owner_tags(stores.store_facts(*stores.STORE_POOLS))
-CLIENT = with_owner_tags(clients.facts_with_users(clients.GLANCE_USER, owned=()))
-DIFFERING = {
-    "2 replicas instead of 3": (make_pool(**TWO_REPLICAS), POOL),
-    "failure domain host": (make_pool(failureDomain="osd"), POOL),
-    "max_mds": (files.make_filesystem(metadataServer={"activeCount": 2}), FILES),
-    "size of pool files-data0": (files.make_filesystem(dataPools=[TWO_REPLICAS]), FILES),
+POOL_FACTS = with_owner_tags(pools.pool_facts(pools.IMAGES_POOL))
+FILESYSTEM_FACTS = with_owner_tags(files.facts_with_filesystem(*files.BOTH_MDS))
+STORE_FACTS = with_owner_tags(stores.store_facts(*stores.STORE_POOLS))
+CLIENT_FACTS = with_owner_tags(clients.facts_with_users(clients.GLANCE_USER, owned=()))
+CASES_BY_DIFFERENCE = {
+    "2 replicas instead of 3": (make_pool(**TWO_REPLICAS), POOL_FACTS),
+    "failure domain host": (make_pool(failureDomain="osd"), POOL_FACTS),
+    "max_mds": (files.make_filesystem(metadataServer={"activeCount": 2}), FILESYSTEM_FACTS),
+    "size of pool files-data0": (files.make_filesystem(dataPools=[TWO_REPLICAS]), FILESYSTEM_FACTS),
     "buckets.data": (
         stores.make_store("objects", {**stores.MINIMAL_STORE_SPEC, "dataPool": TWO_REPLICAS}),
-        STORE,
+        STORE_FACTS,
     ),
-    "mon allow r instead of profile rbd": (clients.make_client(caps={"mon": "allow r"}), CLIENT),
+    "mon allow r instead of profile rbd": (
+        clients.make_client(caps={"mon": "allow r"}),
+        CLIENT_FACTS,
+    ),
 }
 
 
-@pytest.mark.parametrize("difference", DIFFERING)
+@pytest.mark.parametrize("difference", CASES_BY_DIFFERENCE)
 def test_a_difference_blocks_until_the_annotation_allows_it(difference):
-    child, cluster_facts = DIFFERING[difference]
+    child, cluster_facts = CASES_BY_DIFFERENCE[difference]
     plan = plan_resource(child, cluster_facts)
     assert (plan.changes, plan.roles, files.reason_codes(plan.blocked)) == (
         (),
@@ -93,18 +96,23 @@ def test_a_difference_blocks_until_the_annotation_allows_it(difference):
     assert (bool(plan.changes), plan.blocked) == (True, ())
 
 
-@pytest.mark.parametrize("difference", DIFFERING)
+@pytest.mark.parametrize("difference", CASES_BY_DIFFERENCE)
 def test_deleting_a_blocked_object_deletes_nothing(difference):
-    plan = plan_deletion(*DIFFERING[difference])
+    plan = plan_deletion(*CASES_BY_DIFFERENCE[difference])
     assert (plan.changes, plan.blocked) == ((), ())
 
 
 def test_a_pool_that_agrees_is_taken_over_and_later_edits_apply():
-    (entry,) = plan_resource(make_pool(), POOL).roles["pools"]["pools_wanted"]
+    (entry,) = plan_resource(make_pool(), POOL_FACTS).roles["pools"]["pools_wanted"]
     assert entry["owner"] == "CephBlockPool=images=taken"
-    taken = with_owner_tags(POOL, entry["owner"])
-    assert (plan_resource(make_pool(), taken).changes, leaving.created_resources(taken)) == ((), ())
-    (edit,) = plan_resource(make_pool(**TWO_REPLICAS), taken).roles["pools"]["pools_wanted"]
+    after_takeover = with_owner_tags(POOL_FACTS, entry["owner"])
+    assert (
+        plan_resource(make_pool(), after_takeover).changes,
+        leaving.created_resources(after_takeover),
+    ) == ((), ())
+    (edit,) = plan_resource(make_pool(**TWO_REPLICAS), after_takeover).roles["pools"][
+        "pools_wanted"
+    ]
     assert (edit["size"], edit["owner"]) == (2, entry["owner"])
 
 
@@ -118,7 +126,7 @@ def test_the_pools_of_ceph_itself_need_no_takeover():
 
 
 def test_an_interrupted_creation_is_ours_and_is_finished():
-    cluster_facts = with_ceph_state(POOL, made={"NewPool/images": "CephBlockPool=images"})
+    cluster_facts = with_ceph_state(POOL_FACTS, made={"NewPool/images": "CephBlockPool=images"})
     for child in (make_pool(), make_pool(**TWO_REPLICAS)):
         (entry,) = plan_resource(child, cluster_facts).roles["pools"]["pools_wanted"]
         assert entry["owner"] == "CephBlockPool=images"
@@ -127,33 +135,35 @@ def test_an_interrupted_creation_is_ours_and_is_finished():
 
 def test_a_filesystem_without_described_pools_is_recorded():
     child = files.make_filesystem(dataPools=[])
-    (entry,) = plan_resource(child, FILES).roles["filesystems"]["filesystems_wanted"]
+    (entry,) = plan_resource(child, FILESYSTEM_FACTS).roles["filesystems"]["filesystems_wanted"]
     assert entry["taken_over"] is True
     assert (
         plan_resource(
-            child, with_ceph_state(FILES, made={"CephFilesystem/files": "taken-0"})
+            child, with_ceph_state(FILESYSTEM_FACTS, made={"CephFilesystem/files": "taken-0"})
         ).changes
         == ()
     )
 
 
 def test_a_client_that_agrees_is_recorded():
-    (entry,) = plan_resource(clients.make_client(), CLIENT).roles["clients"]["clients_wanted"]
+    (entry,) = plan_resource(clients.make_client(), CLIENT_FACTS).roles["clients"]["clients_wanted"]
     assert entry["taken_over"] is True
-    taken = with_ceph_state(CLIENT, made={"CephClient/client.glance": "taken-sha256:1"})
+    after_takeover = with_ceph_state(
+        CLIENT_FACTS, made={"CephClient/client.glance": "taken-sha256:1"}
+    )
     assert (
-        plan_resource(clients.make_client(), taken).changes,
-        leaving.created_resources(taken),
+        plan_resource(clients.make_client(), after_takeover).changes,
+        leaving.created_resources(after_takeover),
     ) == (
         (),
         (),
     )
-    assert plan_resource(clients.make_client(caps={"mon": "allow r"}), taken).changes
+    assert plan_resource(clients.make_client(caps={"mon": "allow r"}), after_takeover).changes
 
 
 def test_a_user_that_was_taken_over_was_not_made_here():
     text = f"taken-{users.module_input(user_alice())['record']}-{META_POOL.id}"
-    cluster_facts = with_ceph_state(STORE, made={"CephObjectStoreUser/objects/alice": text})
+    cluster_facts = with_ceph_state(STORE_FACTS, made={"CephObjectStoreUser/objects/alice": text})
     assert leaving.created_resources(cluster_facts) == ()
     store = stores.make_store("objects", stores.MINIMAL_STORE_SPEC)
     assert plan_resource(user_alice(), cluster_facts, store).changes == ()
@@ -164,13 +174,15 @@ def test_the_group_csi_comes_with_our_filesystem():
     child = replace(
         make_subvolume_group(), spec=make_subvolume_group().spec.model_copy(update={"name": "csi"})
     )
-    for owner, ours in (("CephFilesystem=files", True), ("", False)):
-        roles = plan_resource(child, with_owner_tags(FILES, owner)).roles
-        assert roles["subvolume_groups"]["subvolume_groups_wanted"][0].get("ours", False) is ours
+    for owner, is_ours in (("CephFilesystem=files", True), ("", False)):
+        roles = plan_resource(child, with_owner_tags(FILESYSTEM_FACTS, owner)).roles
+        assert roles["subvolume_groups"]["subvolume_groups_wanted"][0].get("ours", False) is is_ours
 
 
 def test_without_its_filesystem_a_pool_goes_only_if_it_is_empty_or_ours():
-    cluster_facts = with_ceph_state(FILES, filesystems=(), df={"pools": {"files-data0": 7}})
+    cluster_facts = with_ceph_state(
+        FILESYSTEM_FACTS, filesystems=(), df={"pools": {"files-data0": 7}}
+    )
     for owner, gone in (
         ("", []),
         ("CephFilesystem=files=taken", ["files-metadata"]),
@@ -195,25 +207,25 @@ def test_without_its_list_of_buckets_a_store_keeps_the_data_of_others():
 
 
 @pytest.mark.parametrize(
-    ("child", "found", "checks"),
+    ("child", "cluster_facts", "checks"),
     [
-        (make_pool(**TWO_REPLICAS), POOL, {}),
+        (make_pool(**TWO_REPLICAS), POOL_FACTS, {}),
         (
             files.make_filesystem(),
-            FILES,
+            FILESYSTEM_FACTS,
             {"filesystems": {"filesystems_removed": [{"name": "files", "preserve": True}]}},
         ),
         (
             stores.make_store("objects", stores.MINIMAL_STORE_SPEC),
-            STORE,
+            STORE_FACTS,
             {"object_stores": {"object_stores_removed": [{"name": "objects"}]}},
         ),
     ],
     ids=["pool", "filesystem", "store"],
 )
-def test_what_was_not_taken_over_is_checked_and_left_with_a_word(child, found, checks):
+def test_what_was_not_taken_over_is_checked_and_left_with_a_word(child, cluster_facts, checks):
     """Deleting such a resource removes nothing from Ceph, and a warning says so."""
-    plan = plan_deletion(child, found)
+    plan = plan_deletion(child, cluster_facts)
     assert (plan.roles, plan.checks) == ({}, checks)
     assert [notice.code for notice in plan.notices] == ["LeftInCeph"]
 
@@ -221,7 +233,7 @@ def test_what_was_not_taken_over_is_checked_and_left_with_a_word(child, found, c
 def test_the_keys_of_a_user_that_was_not_taken_over_are_said_to_stay_valid():
     key = ObjectKey("CephObjectStoreUser", "rook-ceph", "alice")
     (notice,) = plan_deletion(
-        Child(key=key, spec=ObjectStoreUserSpec(store="objects")), STORE
+        Child(key=key, spec=ObjectStoreUserSpec(store="objects")), STORE_FACTS
     ).notices
     assert notice.message.endswith(
         "its keys stay valid. To revoke them, run "

@@ -31,7 +31,7 @@ from tests.unit.kinds.filesystems.test_filesystem_planning import mds_host_facts
 FACTS = View(hosts={})
 ADMIN = HostName("store-a")
 LAYOUT = Layout(fsid=facts.OUR_FSID, mons=facts.MONS, admin_host=ADMIN)
-WAITS = Reason(code="Waits", message="for a pool")
+WAITING_REASON = Reason(code="Waits", message="for a pool")
 
 
 def cluster_with_resources(*names, kind="CephBlockPool"):
@@ -44,11 +44,11 @@ def fake_kind(role, subject):
     """Return a fake kind whose plan has one change and one blocked object."""
     change = Change(action=Action.CREATE, subject=subject, reason="it is missing")
 
-    def plan(objects, found):
-        assert found == FACTS
+    def plan(objects, cluster_facts):
+        assert cluster_facts == FACTS
         names = [child.key.name for child in objects.children]
         return ObjectPlan(
-            changes=(change,), roles={role: {f"{role}_wanted": names}}, blocked=(WAITS,)
+            changes=(change,), roles={role: {f"{role}_wanted": names}}, blocked=(WAITING_REASON,)
         )
 
     return replace(pools.BLOCK_POOL, name=subject, plan=plan)
@@ -71,7 +71,7 @@ def test_all_objects_that_need_work_share_one_playbook(monkeypatch):
     assert (step.fsid, step.mons, step.admin_host) == (facts.OUR_FSID, facts.MONS, ADMIN)
     assert [change.subject for change in step.changes] == ["A", "B"]
     assert list(step.roles) == ["pools", "clients"]
-    assert plan.blocked == (WAITS,)
+    assert plan.blocked == (WAITING_REASON,)
 
 
 def test_kinds_that_use_the_same_role_share_its_lists(monkeypatch):
@@ -116,27 +116,25 @@ def test_nothing_is_made_while_nobody_knows_where_to_ask_ceph(monkeypatch):
     assert plan.steps == ()
 
 
-@pytest.mark.parametrize("what", ["name", "crd"])
-def test_no_kind_stands_in_the_table_twice(what):
-    names = [getattr(row, what) for row in table.KINDS]
+@pytest.mark.parametrize("attribute", ["name", "crd"])
+def test_no_kind_stands_in_the_table_twice(attribute):
+    names = [getattr(row, attribute) for row in table.KINDS]
     assert len(names) == len(set(names))
 
 
 @pytest.mark.parametrize("restarts_osds", [False, True])
 def test_a_pool_waits_for_new_osds_but_not_for_restarts(monkeypatch, restarts_osds):
     monkeypatch.setattr(all_resources, "CHILDREN", [fake_kind("pools", "Pool")])
-    objects, outlook = (
-        cluster_with_resources("a", kind="Pool"),
-        Outlook(restarts_osds=restarts_osds),
-    )
+    objects = cluster_with_resources("a", kind="Pool")
+    outlook = Outlook(restarts_osds=restarts_osds)
     (step,) = plan_of_planner(all_resources.propose, objects, FACTS, LAYOUT, outlook).steps
     assert step.roles == {"pools": {"pools_wanted": ["a"]}}
     assert step.phase > Phase.OSDS
     assert (step.phase < Phase.OSD_RESTARTS) == restarts_osds
 
 
-@pytest.mark.parametrize(("pg_num", "told"), [(64, []), (128, ["each OSD would have 257"])])
-def test_placement_groups_of_all_kinds_count_together(pg_num, told):
+@pytest.mark.parametrize(("pg_num", "warnings"), [(64, []), (128, ["each OSD would have 257"])])
+def test_placement_groups_of_all_kinds_count_together(pg_num, warnings):
     """Two pools with 128 PGs and a metadata pool with one make 257 PGs on each of three OSDs."""
     small = {"replicated": {"size": 3}}
     large = {**small, "parameters": {"pg_num": str(pg_num)}}
@@ -152,4 +150,4 @@ def test_placement_groups_of_all_kinds_count_together(pg_num, told):
         LAYOUT,
     )
     assert plan.blocked == ()
-    assert re.findall(r"each OSD would have \d+", str(plan.notices)) == told
+    assert re.findall(r"each OSD would have \d+", str(plan.notices)) == warnings

@@ -20,15 +20,15 @@ from tests.fakes.facts import daemon, healthy_cluster, host, with_changes
 KEY = ObjectKey("CephFilesystem", "rook-ceph", "files")
 
 
-def filesystem_owner(**given):
+def filesystem_owner(**fields):
     """Return the description of a CephFilesystem with these fields of metadataServer."""
-    server = MetadataServer.model_validate({"activeCount": 1, **given})
+    server = MetadataServer.model_validate({"activeCount": 1, **fields})
     return pod_daemons.describe_owner(Child(key=KEY, spec=None, uid="u-7"), server, 1)
 
 
-def mds_description(**given):
+def mds_description(**fields):
     """Return the description of the daemon mds.files-a, which that filesystem owns."""
-    return pod_daemons.describe_daemon(DaemonType.MDS, "files-a", object=filesystem_owner(**given))
+    return pod_daemons.describe_daemon(DaemonType.MDS, "files-a", object=filesystem_owner(**fields))
 
 
 def test_an_owner_is_told_with_the_settings_of_its_pods_alone():
@@ -44,7 +44,7 @@ def test_an_owner_is_told_with_the_settings_of_its_pods_alone():
 
 
 @pytest.mark.parametrize(
-    ("found", "change"),
+    ("daemon_fields", "change"),
     [
         (None, "create mds.files-a: one is wanted"),
         ({"record": mds_description()["record"]}, None),
@@ -52,9 +52,11 @@ def test_an_owner_is_told_with_the_settings_of_its_pods_alone():
         ({"record": "old", "drifted": ("x was edited",)}, "repair mds.files-a: x was edited"),
     ],
 )
-def test_a_daemon_is_made_and_repaired(found, change):
-    """`found` has the facts of the existing daemon, or is None if there is none."""
-    existing_daemons = () if found is None else (daemon(DaemonType.MDS, "files-a", **found),)
+def test_a_daemon_is_made_and_repaired(daemon_fields, change):
+    """`daemon_fields` has the facts of the existing daemon, or is None if there is none."""
+    existing_daemons = (
+        () if daemon_fields is None else (daemon(DaemonType.MDS, "files-a", **daemon_fields),)
+    )
     facts = with_changes(
         healthy_cluster(), replace(host("node-9"), pods=True, daemons=existing_daemons)
     )

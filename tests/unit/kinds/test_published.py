@@ -111,14 +111,17 @@ def facts_with_running_daemons(kind, pods):
 def waiting_messages(plan):
     """Return, as one text, the messages that say what a restart waits for."""
     codes = {"RestartWaits", "FilesystemWaits"}
-    return " ".join(why.message for why in plan.blocked if why.code in codes and why.transient)
+    return " ".join(
+        reason.message for reason in plan.blocked if reason.code in codes and reason.transient
+    )
 
 
 @pytest.mark.parametrize("cause", CAUSES)
 @pytest.mark.parametrize("pods", [False, True], ids=["hosts", "kubernetes"])
 @pytest.mark.parametrize("kind", EDITS)
 def test_an_edit_that_is_held_back_says_what_it_waits_for(kind, pods, cause):
-    (manifest, edit), (directive, words) = EDITS[kind], CAUSES[cause]
+    manifest, edit = EDITS[kind]
+    directive, message = CAUSES[cause]
     view = facts_with_running_daemons(kind, pods)
     view = view.with_directives(
         {(host.name, daemon.name): directive for host, daemon in view.daemons(kind)}
@@ -127,14 +130,15 @@ def test_an_edit_that_is_held_back_says_what_it_waits_for(kind, pods, cause):
     plan = plan_of(merge_patched(manifest, {"spec": edit}), view)
 
     assert not [change for change in plan.changes if change.stops]
-    assert words in waiting_messages(plan)
+    assert message in waiting_messages(plan)
     if directive.suspension:
         assert waiting_messages(plan_of(manifest, view)) == ""
 
 
 @pytest.mark.parametrize("kind", EDITS)
 def test_an_edit_of_pods_says_that_it_waits_for_the_osds_upgrade(kind, monkeypatch):
-    (manifest, edit), view = EDITS[kind], facts_with_running_daemons(kind, pods=True)
+    manifest, edit = EDITS[kind]
+    view = facts_with_running_daemons(kind, pods=True)
     monkeypatch.setattr(directives, "core_daemons_differ_from_image", lambda _facts: True)
     plan = plan_of(merge_patched(manifest, {"spec": edit}), view)
     assert not [change for change in plan.changes if change.stops]
@@ -156,14 +160,14 @@ def test_an_option_in_the_mons_says_that_it_waits_for_the_upgrade(monkeypatch):
 
 
 @pytest.mark.parametrize(
-    ("manifest", "is_labelled", "words"),
+    ("manifest", "is_labelled", "message"),
     [
         (workloads.DRIVER, True, "do-not-reconcile"),
         (workloads.GATEWAYS, True, "do-not-reconcile"),
         (workloads.GATEWAYS, False, "upgrade of Ceph"),
     ],
 )
-def test_an_edit_of_a_workload_says_what_it_waits_for(manifest, is_labelled, words, monkeypatch):
+def test_an_edit_of_a_workload_says_what_it_waits_for(manifest, is_labelled, message, monkeypatch):
     deployments = [
         replace(deployment, held=is_labelled)
         for deployment in workloads.workloads_after_apply(manifest)
@@ -176,7 +180,7 @@ def test_an_edit_of_a_workload_says_what_it_waits_for(manifest, is_labelled, wor
     plan = workloads.plan_workloads(
         workloads.with_spec_fields(manifest, resources=MORE_MEMORY), on=view
     )
-    assert (plan.changes, words in waiting_messages(plan)) == ((), True)
+    assert (plan.changes, message in waiting_messages(plan)) == ((), True)
 
 
 def test_a_resource_with_a_later_change_is_not_ready():
@@ -288,7 +292,8 @@ def test_a_virtual_address_is_published_with_the_port_of_haproxy(problem, url):
     assert addresses.virtual_url(store, facts.with_changes(facts.healthy_cluster(), holder)) == url
 
 
-OLD, NEW = (pem.make_tls_secret(days)["tls.crt"] for days in (9, 89))
+OLD = pem.make_tls_secret(9)["tls.crt"]
+NEW = pem.make_tls_secret(89)["tls.crt"]
 
 
 @pytest.mark.parametrize(

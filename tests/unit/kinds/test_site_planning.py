@@ -36,11 +36,14 @@ KINDS = {kind.name: kind for kind in CHILDREN}
 LAYOUT = Layout(admin_host=HostName("store-a"))
 KEYS = {"world-keys": {"access-key": "sha256:1", "secret-key": "sha256:2"}}
 PARIS = {"realm": "world", "zonegroup": "europe", "zone": "paris"}
-ZONE_POOLS = tuple(
-    replace(pool, name=name, rule=name, owner="CephObjectZone=paris=stays")
-    for pool in STORE_POOLS
-    for name in [pool.name.replace("objects", "paris")]
-)
+
+
+def _in_zone_paris(pool):
+    name = pool.name.replace("objects", "paris")
+    return replace(pool, name=name, rule=name, owner="CephObjectZone=paris=stays")
+
+
+ZONE_POOLS = tuple(map(_in_zone_paris, STORE_POOLS))
 
 
 def parse_objects(documents):
@@ -71,9 +74,9 @@ def plan_sites(documents, facts):
     return plan_of_planner(all_resources.propose, parse_objects(documents), facts, LAYOUT)
 
 
-def markers_after_first_run(documents, **given):
+def markers_after_first_run(documents, **overrides):
     """Return what the first run stores about the realms, zone groups and zones."""
-    roles = plan_sites(documents, site_facts(**given)).steps[0].roles["zones"]
+    roles = plan_sites(documents, site_facts(**overrides)).steps[0].roles["zones"]
     lists = {sites.REALM: "zones_realms", sites.GROUP: "zones_groups", sites.ZONE: "zones_wanted"}
     made = {
         f"{kind}/{entry['name']}": f"{entry['record']}-1"
@@ -156,7 +159,8 @@ def test_the_commands_of_zones_run_at_a_mon_that_answers_and_is_in_quorum(quorum
     )
     wanted = parse_objects(guide.first_site_manifests())
     steps = plan_for(wanted.cluster.spec, cluster_facts, children=wanted.children).steps
-    (step,) = (candidate for candidate in steps if "zones" in getattr(candidate, "roles", ()))
+    zone_steps = [candidate for candidate in steps if "zones" in getattr(candidate, "roles", ())]
+    (step,) = zone_steps
     assert step.admin_host == expected
 
 
@@ -215,7 +219,7 @@ def test_nothing_is_pulled_or_started_without_the_keys():
 
 
 @pytest.mark.parametrize(
-    ("index", "change", "words"),
+    ("index", "change", "message"),
     [
         (1, {"realm": "moon"}, "belongs to world, and cannot move to moon"),
         (2, {"zoneGroup": "asia"}, "belongs to europe, and cannot move to asia"),
@@ -223,11 +227,11 @@ def test_nothing_is_pulled_or_started_without_the_keys():
         (3, {"zone": {"name": ""}}, "serves the zone paris"),
     ],
 )
-def test_nothing_moves_to_another_parent(index, change, words):
+def test_nothing_moves_to_another_parent(index, change, message):
     documents = guide.first_site_manifests()
     facts = site_facts(*ZONE_POOLS, made=markers_after_first_run(documents))
     documents[index]["spec"] |= change
-    assert words in plan_sites(documents, facts).blocked[0].message
+    assert message in plan_sites(documents, facts).blocked[0].message
 
 
 def test_a_mistyped_realm_can_be_corrected_after_the_first_run_has_failed():

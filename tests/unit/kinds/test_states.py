@@ -21,7 +21,8 @@ from orchestrator.model.plan import ObjectPlan
 from tests.fakes.clusters import make_ceph_cluster
 from tests.unit.kinds.pools.test_pool_planning import pool_facts
 
-NOON, LATER = (datetime(2026, 1, 1, hour, tzinfo=UTC) for hour in (12, 13))
+NOON = datetime(2026, 1, 1, 12, tzinfo=UTC)
+LATER = datetime(2026, 1, 1, 13, tzinfo=UTC)
 
 
 def make_pool(name):
@@ -35,15 +36,21 @@ def task_failures(*causes, message="the text of the whole run"):
     return (Failure(host=HostName("n1"), task="Keep the pools", message=message, causes=causes),)
 
 
-def pool_state_after_run(name, found, failures=()):
-    """Return the state of pool `name` after a run that ended with the facts `found`."""
+def pool_state_after_run(name, cluster_facts, failures=()):
+    """Return the state of pool `name` after a run that ended with these facts."""
     wanted = Objects(
         cluster=make_ceph_cluster(), children=(make_pool("images"), make_pool("other"))
     )
-    remaining_plans = all_resources.by_object(all_resources.plan_each_kind(wanted, found), wanted)
+    remaining_plans = all_resources.by_object(
+        all_resources.plan_each_kind(wanted, cluster_facts), wanted
+    )
     public_failures = states.without_private_messages(failures, remaining_plans.values())
     return states.compute_after_run(
-        BLOCK_POOL, make_pool(name), remaining_plans[make_pool(name).key], found, public_failures
+        BLOCK_POOL,
+        make_pool(name),
+        remaining_plans[make_pool(name).key],
+        cluster_facts,
+        public_failures,
     )
 
 
@@ -91,13 +98,15 @@ def test_each_object_gets_its_own_failure_or_else_that_of_the_whole_run():
 
 def test_nobody_reads_the_error_of_another_object_and_no_error_is_lost():
     """An error is hidden if another resource owns the failed pool, and shown if none does."""
-    others = task_failures(Cause("pool images", "Failed", "no"))
+    failure_of_other = task_failures(Cause("pool images", "Failed", "no"))
     assert (
-        "failed at another resource" in pool_state_after_run("other", pool_facts(), others).message
+        "failed at another resource"
+        in pool_state_after_run("other", pool_facts(), failure_of_other).message
     )
-    nobodys = task_failures(Cause("pool .mgr", "Failed", "no"))
+    unowned_failure = task_failures(Cause("pool .mgr", "Failed", "no"))
     assert (
-        pool_state_after_run("other", pool_facts(), nobodys).message == "the text of the whole run"
+        pool_state_after_run("other", pool_facts(), unowned_failure).message
+        == "the text of the whole run"
     )
 
 
@@ -130,7 +139,8 @@ def test_a_removed_pool_is_gone_and_one_with_images_is_named():
             BLOCK_POOL, make_pool("images"), pool_facts(pool), task_failures(cause)
         ).deletion_conditions
 
-    cause, text = Cause("pool images", "NotEmpty", "any words"), "pool images: any words"
+    cause = Cause("pool images", "NotEmpty", "any words")
+    text = "pool images: any words"
     state = states.state_after_removal(
         BLOCK_POOL, make_pool("images"), pool_facts(pool), task_failures(cause)
     )

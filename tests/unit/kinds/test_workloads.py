@@ -21,7 +21,8 @@ from tests.fakes import facts, manifests
 
 DRIVER, _, GATEWAYS = guides.manifests_in_page("cosi-and-nvmeof.md")
 CLUSTER = manifests.cluster_document({}) | {"metadata": {"name": "c", "namespace": "rook-ceph"}}
-A, B = "rook-ceph-nvmeof-blocks-a", "rook-ceph-nvmeof-blocks-b"
+A = "rook-ceph-nvmeof-blocks-a"
+B = "rook-ceph-nvmeof-blocks-b"
 
 
 def with_spec_fields(document, name="", **spec):
@@ -72,10 +73,10 @@ def workloads_after_apply(document):
     ]
 
 
-def change_lines(found):
-    """Return "ACTION NAME" for each Deployment that the plan `found` changes."""
+def change_lines(plan):
+    """Return "ACTION NAME" for each Deployment that the plan changes."""
     return [
-        f"{change.action} {change.subject.removeprefix('Deployment ')}" for change in found.changes
+        f"{change.action} {change.subject.removeprefix('Deployment ')}" for change in plan.changes
     ]
 
 
@@ -94,7 +95,8 @@ def test_what_runs_needs_nothing(document):
 
 def test_gateways_restart_one_after_the_other():
     changed = with_spec_fields(GATEWAYS, image="other")
-    (old_a, old_b), (new_a, _) = workloads_after_apply(GATEWAYS), workloads_after_apply(changed)
+    old_a, old_b = workloads_after_apply(GATEWAYS)
+    new_a, _ = workloads_after_apply(changed)
     assert change_lines(plan_workloads(changed, on=facts_with_workloads(old_a, old_b))) == [
         f"update {A}"
     ]
@@ -117,7 +119,8 @@ def test_a_broken_gateway_is_changed_before_a_ready_one():
 
 
 def test_a_marked_deployment_stays_as_it_is():
-    a, b = (replace(workload, held=True) for workload in workloads_after_apply(GATEWAYS))
+    marked = [replace(workload, held=True) for workload in workloads_after_apply(GATEWAYS)]
+    a, b = marked
     kind_plan = plan_workloads(
         with_spec_fields(GATEWAYS, image="other", instances=1), on=facts_with_workloads(a, b)
     )
@@ -159,7 +162,7 @@ def test_options_and_ports_reach_the_configuration_file():
 
 
 @pytest.mark.parametrize(
-    ("spec", "words"),
+    ("spec", "message"),
     [
         ({"ports": {"ioPort": 5500}}, "is also the gatewayPort"),
         ({"nvmeofConfig": {"a": {"b": "1\n"}}}, "must be one line"),
@@ -168,17 +171,16 @@ def test_options_and_ports_reach_the_configuration_file():
         ({"resources": {"limits": {"cpu": 1}, "requests": {"cpu": 2}}}, "raise the limit"),
     ],
 )
-def test_wrong_gateways_are_refused(spec, words):
+def test_wrong_gateways_are_refused(spec, message):
     (problem,) = manifests.error_messages(
         manifest_text(with_spec_fields(GATEWAYS, **spec)), kinds=CHILDREN
     )
-    assert words in problem
+    assert message in problem
 
 
 def test_the_strategy_decides_whether_the_driver_runs():
-    auto, never = (
-        with_spec_fields(DRIVER, deploymentStrategy=strategy) for strategy in ("Auto", "Never")
-    )
+    auto = with_spec_fields(DRIVER, deploymentStrategy="Auto")
+    never = with_spec_fields(DRIVER, deploymentStrategy="Never")
     store = guides.manifests_in_page("object-stores.md")[0]
     assert plan_workloads(auto, on=facts_with_workloads()).changes == ()
     assert change_lines(
@@ -206,7 +208,8 @@ def test_a_second_driver_is_refused_and_the_running_one_stays():
 
 def test_a_surplus_gateway_serves_until_the_one_that_stays_does():
     changed = with_spec_fields(GATEWAYS, image="other", instances=1)
-    (old_a, b), (new_a,) = workloads_after_apply(GATEWAYS), workloads_after_apply(changed)
+    old_a, b = workloads_after_apply(GATEWAYS)
+    (new_a,) = workloads_after_apply(changed)
     assert change_lines(plan_workloads(changed, on=facts_with_workloads(old_a, b))) == [
         f"update {A}"
     ]

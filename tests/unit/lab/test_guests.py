@@ -42,17 +42,19 @@ def test_a_guest_that_does_not_answer_is_not_up_yet(lab, monkeypatch):
     """Without an answer over ssh, the result is that of `false` in the guest's container."""
     monkeypatch.setattr(guests.keys, "answers", lambda _address: False)
     monkeypatch.setattr(
-        guests.podman, "attempt", lambda *words: SimpleNamespace(returncode=1, words=words)
+        guests.podman,
+        "attempt",
+        lambda *arguments: SimpleNamespace(returncode=1, command=arguments),
     )
 
-    assert guests.ready(lab, "name", "10.224.0.11").words == ("exec", "name", "false")
+    assert guests.ready(lab, "name", "10.224.0.11").command == ("exec", "name", "false")
 
 
 @pytest.mark.usefixtures("lab")
 def test_a_new_disk_for_one_release_keeps_those_of_the_others(monkeypatch):
     """Building the system disk for one Debian suite does not delete those of other suites."""
     monkeypatch.setattr(guests.images, "ensure_recipe", lambda recipe: recipe.image)
-    monkeypatch.setattr(guests.podman, "run", lambda *_words, **_options: "")
+    monkeypatch.setattr(guests.podman, "run", lambda *_arguments, **_options: "")
     for suite in ("trixie", "bookworm"):
         guests.ensure(guests.images.recipe(suite))
 

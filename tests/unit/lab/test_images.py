@@ -51,8 +51,8 @@ def test_the_cache_follows_the_users_choice(monkeypatch, tmp_path):
 def test_an_image_that_is_there_is_not_made_again(monkeypatch):
     calls = []
 
-    def attempt(*words):
-        calls.append(words)
+    def attempt(*arguments):
+        calls.append(arguments)
         return SimpleNamespace(returncode=0)
 
     monkeypatch.setattr(images.podman, "attempt", attempt)
@@ -62,10 +62,11 @@ def test_an_image_that_is_there_is_not_made_again(monkeypatch):
 
 
 def test_outdated_images_go_and_current_ones_stay(monkeypatch):
-    current, old = images.recipe("trixie").image, f"{images.REPOSITORY}:trixie-000000000000"
+    current = images.recipe("trixie").image
+    old = f"{images.REPOSITORY}:trixie-000000000000"
     removed = []
-    monkeypatch.setattr(images.podman, "run", lambda *_words: f"{current}\n{old}\nalias:1\n")
-    monkeypatch.setattr(images.podman, "attempt", lambda *words: removed.append(words))
+    monkeypatch.setattr(images.podman, "run", lambda *_arguments: f"{current}\n{old}\nalias:1\n")
+    monkeypatch.setattr(images.podman, "attempt", lambda *arguments: removed.append(arguments))
 
     images.remove_outdated()
 
@@ -73,7 +74,8 @@ def test_outdated_images_go_and_current_ones_stay(monkeypatch):
 
 
 def test_a_node_of_kubernetes_is_another_image_than_a_host_of_the_same_suite():
-    node, host = images.node_recipe(), images.recipe(images.NODE_SUITE)
+    node = images.node_recipe()
+    host = images.recipe(images.NODE_SUITE)
     assert "containerd" in node.packages
     assert node.repository != host.repository
     assert node.tarball_of("*") != host.tarball_of("*")

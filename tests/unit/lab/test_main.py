@@ -13,29 +13,34 @@ from lab.settings import Lab, Options
 def invoke(monkeypatch, tmp_path):
     """Return a function that runs the lab's command line in an empty folder."""
     monkeypatch.chdir(tmp_path)
-    return lambda *words: CliRunner().invoke(main.cli, words, catch_exceptions=False)
+    return lambda *arguments: CliRunner().invoke(main.cli, arguments, catch_exceptions=False)
 
 
 @pytest.mark.parametrize(
-    ("words", "folder"),
+    ("arguments", "folder"),
     [
         (("down",), ".lab"),
         (("down", "--dir", ".lab-x"), ".lab-x"),
         (("--dir", ".lab-x", "down"), ".lab-x"),
     ],
 )
-def test_the_folder_may_be_named_on_either_side(invoke, monkeypatch, words, folder):
+def test_the_folder_may_be_named_on_either_side(invoke, monkeypatch, arguments, folder):
     removed_labs = []
     monkeypatch.setattr(main.labs, "down", removed_labs.append)
 
-    invoke(*words)
+    invoke(*arguments)
 
     assert removed_labs == [Lab.at(Path(folder))]
 
 
 def test_up_keeps_the_options_of_the_lab_unless_others_are_asked_for(invoke, monkeypatch):
     up_calls = []
-    monkeypatch.setattr(main.labs, "up", lambda *words, **_more: up_calls.append(words) or [])
+
+    def up(*arguments, **_options):
+        up_calls.append(arguments)
+        return []
+
+    monkeypatch.setattr(main.labs, "up", up)
     Lab.at(".lab").remember(Options(ceph=16, disks=3))
 
     invoke("up", "--disk-size", "8G")
@@ -51,8 +56,8 @@ def test_words_after_the_host_belong_to_the_remote_command(invoke, monkeypatch):
     commands = []
     Lab.at(".lab").host_dir("ceph-1").mkdir(parents=True)
     monkeypatch.setattr(main.labs, "subnet", lambda _lab: None)
-    monkeypatch.setattr(main.network, "address", lambda *_words: "10.0.0.1")
-    monkeypatch.setattr(main.os, "execvp", lambda _program, words: commands.append(words))
+    monkeypatch.setattr(main.network, "address", lambda *_arguments: "10.0.0.1")
+    monkeypatch.setattr(main.os, "execvp", lambda _program, arguments: commands.append(arguments))
 
     invoke("ssh", "ceph-1", "ls", "--all", "-l")
 

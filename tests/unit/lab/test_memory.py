@@ -10,10 +10,8 @@ import pytest
 
 from lab import memory
 
-GONE_FSID, KEPT_FSID = (
-    "11111111-2222-4333-8444-555555555555",
-    "99999999-2222-4333-8444-555555555555",
-)
+GONE_FSID = "11111111-2222-4333-8444-555555555555"
+KEPT_FSID = "99999999-2222-4333-8444-555555555555"
 
 
 @pytest.fixture
@@ -34,7 +32,7 @@ def state_dir(tmp_path):
 def forget_cluster(state_dir, monkeypatch, conf):
     """Forget the cluster of a host whose ceph.conf is `conf`. Return the remaining clusters."""
     monkeypatch.setattr(
-        memory.podman, "attempt", lambda *_words: SimpleNamespace(returncode=0, stdout=conf)
+        memory.podman, "attempt", lambda *_arguments: SimpleNamespace(returncode=0, stdout=conf)
     )
     memory.forget_clusters(["lab-ceph-1"], {"XDG_STATE_HOME": str(state_dir)})
     return sorted(path.name for path in (state_dir / "orchestrator" / "rook-ceph").iterdir())

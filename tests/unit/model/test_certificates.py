@@ -1,7 +1,7 @@
 """A new certificate is shown, and waits for a confirmation if it lacks a name that is served.
 
-Each `of_*` function returns the plan for a server that serves a certificate for `S3`, while its
-Secret `web` now has one for `WIKI`. Its argument has the annotations that may confirm the loss.
+Each `plan_for_*` function returns the plan for a server that serves a certificate for `S3`, while
+its Secret `web` now has one for `WIKI`. Its argument has the annotations that may confirm the loss.
 """
 
 from dataclasses import replace
@@ -23,8 +23,9 @@ from tests.unit.kinds import test_unreadable_secrets as wishes
 from tests.unit.kinds.object_stores import test_pod_gateways as pods
 from tests.unit.planning.mgrs import test_dashboard
 
-ABOUT = "certificate for wiki.example.test (subject CN=ceph, issuer CN=ceph, until "
-S3, WIKI = "s3.example.test", "wiki.example.test"
+WIKI_DESCRIPTION = "certificate for wiki.example.test (subject CN=ceph, issuer CN=ceph, until "
+S3 = "s3.example.test"
+WIKI = "wiki.example.test"
 HTTPS = {"securePort": 8443, "sslCertificateRef": "web"}
 _one_key = cache(rsa.generate_private_key)
 
@@ -70,10 +71,8 @@ def with_secret(cluster_facts, *names, **more):
     ],
 )
 def test_which_names_are_lost(old, new, lost):
-    served, cluster_facts = (
-        certificates.read(tls_secret_data(*old)["tls.crt"]).names,
-        with_secret(facts.healthy_cluster(), *new),
-    )
+    served = certificates.read(tls_secret_data(*old)["tls.crt"]).names
+    cluster_facts = with_secret(facts.healthy_cluster(), *new)
     reasons = list(certificates.lost_names("web", "it", served, (), cluster_facts))
     assert [reason.message.rpartition("lose-names: ")[2] for reason in reasons] == (
         [f'"{lost}"`'] if lost else []
@@ -86,10 +85,10 @@ def test_which_names_are_lost(old, new, lost):
 
 def plan_for_dashboard(annotations):
     state = replace(test_dashboard.CONFIGURED_DASHBOARD, served=tls_secret_data(S3)["tls.crt"])
-    asked = {**test_dashboard.SSL_DASHBOARD, "sslCertificateRef": "web"}
+    dashboard = {**test_dashboard.SSL_DASHBOARD, "sslCertificateRef": "web"}
     cluster_facts = with_secret(test_dashboard.dashboard_facts(state), WIKI)
     return planner.plan(
-        wishes.make_objects(annotations=annotations, dashboard=asked),
+        wishes.make_objects(annotations=annotations, dashboard=dashboard),
         cluster_facts,
         planner.Memory(),
     )
@@ -127,7 +126,7 @@ def plan_for_proxies(annotations):
     return addons.plan_addons(objects, cluster_facts)
 
 
-SECURE = pods.spec_with_gateway(**HTTPS)
+HTTPS_STORE_SPEC = pods.spec_with_gateway(**HTTPS)
 
 
 def in_pods(name, intents, annotations=()):
@@ -135,13 +134,13 @@ def in_pods(name, intents, annotations=()):
     cluster_facts = with_secret(
         pods.node_facts(
             *pods.POD_STORE_POOLS,
-            daemons=[pods.running_gateway_pods(SECURE)],
+            daemons=[pods.running_gateway_pods(HTTPS_STORE_SPEC)],
             config=pods.GATEWAY_OPTIONS,
         ),
         name,
     )
     cluster_facts = replace(cluster_facts, cluster=replace(cluster_facts.cluster, intents=intents))
-    store = replace(pods.make_pod_store(SECURE), annotations=dict(annotations))
+    store = replace(pods.make_pod_store(HTTPS_STORE_SPEC), annotations=dict(annotations))
     return pods.planning.plan(replace(wishes.make_objects(), children=(store,)), cluster_facts)
 
 
@@ -156,14 +155,20 @@ def plan_for_pods(annotations):
 def test_every_server_shows_its_certificate_and_waits_for_the_lost_name(plan_with):
     for annotations in ({}, {confirmations.LOSE_NAMES: "another.example.test"}):
         waiting = plan_with(annotations)
-        (reason,) = (reason for reason in waiting.blocked if reason.code == "CertificateNameLost")
-        assert (f"clients of {S3} " in reason.message, ABOUT in reason.message) == (True, True)
+        lost_name_reasons = [
+            reason for reason in waiting.blocked if reason.code == "CertificateNameLost"
+        ]
+        (reason,) = lost_name_reasons
+        assert (f"clients of {S3} " in reason.message, WIKI_DESCRIPTION in reason.message) == (
+            True,
+            True,
+        )
         servers = ("rgw.", "haproxy", "dashboard")
         assert not [change for change in waiting.changes if change.subject.startswith(servers)]
 
     confirmed = plan_with({confirmations.LOSE_NAMES: S3})
     assert "CertificateNameLost" not in [reason.code for reason in confirmed.blocked]
-    assert any(ABOUT in change.reason for change in confirmed.changes)
+    assert any(WIKI_DESCRIPTION in change.reason for change in confirmed.changes)
 
 
 def test_the_note_of_an_earlier_release_gets_its_names_without_a_restart():
@@ -177,9 +182,12 @@ def test_the_note_of_an_earlier_release_gets_its_names_without_a_restart():
 
 def test_the_certificate_that_ceph_made_may_go():
     """The dashboard's self-signed certificate has no name whose loss needs a confirmation."""
-    own = tls_secret_data(subject="O=IT,CN=ceph-dashboard")["tls.crt"]
+    self_signed = tls_secret_data(subject="O=IT,CN=ceph-dashboard")["tls.crt"]
     assert (
-        certificates.names_of_dashboard(test_dashboard.dashboard_facts(Dashboard(served=own))) == ()
+        certificates.names_of_dashboard(
+            test_dashboard.dashboard_facts(Dashboard(served=self_signed))
+        )
+        == ()
     )
 
 

@@ -24,7 +24,7 @@ from orchestrator.model.formats import hours
     ],
 )
 def test_the_next_hours(text, now, start):
-    expected = start and datetime.fromisoformat(start)
+    expected = datetime.fromisoformat(start) if start else None
     assert hours.parse(text).next_start(datetime.fromisoformat(now)) == expected
 
 
@@ -44,22 +44,22 @@ def test_a_mistake_in_an_annotation_is_named(name, value, problem):
     assert [mistake[:2] for mistake in terms.mistakes({name: value})] == [(name, problem)]
 
 
-SEEN = Applied(fields={"a": "1", "b": "1"}, serial=1, fsid="f")
+OLDER = Applied(fields={"a": "1", "b": "1"}, serial=1, fsid="f")
 NEWER = Applied(fields={"a": "2", "b": "1"}, serial=2, fsid="f")
 
 
 @pytest.mark.parametrize(
-    ("own", "seen", "current", "undone"),
+    ("writer_fields", "last_read", "current", "undone"),
     [
-        pytest.param(SEEN.fields, SEEN, NEWER, ["a"], id="older files"),
-        pytest.param({"a": "1", "b": "2"}, SEEN, NEWER, ["a"], id="older files with an edit"),
-        pytest.param({"a": "2", "b": "2"}, SEEN, NEWER, [], id="merged files with an edit"),
-        pytest.param(SEEN.fields, NEWER, NEWER, [], id="a revert"),
-        pytest.param(SEEN.fields, None, NEWER, [], id="a job without state"),
-        pytest.param(NEWER.fields, NEWER, SEEN, [], id="mons from a backup"),
-        pytest.param(SEEN.fields, SEEN, Applied(serial=2, fsid="f"), ["a", "b"], id="a deletion"),
-        pytest.param(SEEN.fields, SEEN, Applied(serial=2, fsid="g"), [], id="another cluster"),
+        pytest.param(OLDER.fields, OLDER, NEWER, ["a"], id="older files"),
+        pytest.param({"a": "1", "b": "2"}, OLDER, NEWER, ["a"], id="older files with an edit"),
+        pytest.param({"a": "2", "b": "2"}, OLDER, NEWER, [], id="merged files with an edit"),
+        pytest.param(OLDER.fields, NEWER, NEWER, [], id="a revert"),
+        pytest.param(OLDER.fields, None, NEWER, [], id="a job without state"),
+        pytest.param(NEWER.fields, NEWER, OLDER, [], id="mons from a backup"),
+        pytest.param(OLDER.fields, OLDER, Applied(serial=2, fsid="f"), ["a", "b"], id="a deletion"),
+        pytest.param(OLDER.fields, OLDER, Applied(serial=2, fsid="g"), [], id="another cluster"),
     ],
 )
-def test_what_a_writer_would_undo(own, seen, current, undone):
-    assert undone_fields(own, seen, current) == undone
+def test_what_a_writer_would_undo(writer_fields, last_read, current, undone):
+    assert undone_fields(writer_fields, last_read, current) == undone

@@ -14,11 +14,12 @@ def inventory_host(**variables: Any) -> Member:
 
 
 @pytest.mark.parametrize(
-    "given", ["upstream", "/srv/ceph", "{{ mirror }}", {"url": "http://m/{release}", "key": "/k"}]
+    "repository",
+    ["upstream", "/srv/ceph", "{{ mirror }}", {"url": "http://m/{release}", "key": "/k"}],
 )
-def test_good_values_are_read(given: object) -> None:
+def test_good_values_are_read(repository: object) -> None:
     assert (
-        inventory_host(ceph_packages="managed", ceph_package_repository=given).package_policy
+        inventory_host(ceph_packages="managed", ceph_package_repository=repository).package_policy
         == "managed"
     )
 
@@ -32,7 +33,7 @@ def test_a_misspelled_policy_is_refused(value: object) -> None:
 
 
 @pytest.mark.parametrize(
-    ("given", "told"),
+    ("repository", "message"),
     [
         ("debs", "url: 'debs'; remedy: write upstream, a URL or a full path"),
         ({"suite": "trixie"}, "url: ''"),
@@ -42,9 +43,9 @@ def test_a_misspelled_policy_is_refused(value: object) -> None:
         ("https://me:hunter2@m/ceph", "url: a password"),
     ],
 )
-def test_a_wrong_repository_is_refused(given: object, told: str) -> None:
+def test_a_wrong_repository_is_refused(repository: object, message: str) -> None:
     with pytest.raises(inventory.InventoryError) as raised:
-        inventory_host(ceph_package_repository=given)
+        inventory_host(ceph_package_repository=repository)
 
-    assert f"ceph-1: ceph_package_repository.{told}" in str(raised.value)
+    assert f"ceph-1: ceph_package_repository.{message}" in str(raised.value)
     assert "hunter2" not in str(raised.value)

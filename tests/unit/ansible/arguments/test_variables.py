@@ -1,7 +1,6 @@
 """Test the Ansible variables of each kind of step.
 
-A `config_hash` is a daemon's config hash. The admin host runs Ceph's commands. The healthy cluster
-has mons on store-a to store-c.
+The admin host runs Ceph's commands. The healthy cluster has mons on store-a to store-c.
 """
 
 import pytest
@@ -32,7 +31,7 @@ from orchestrator.model.plan import (
 )
 from tests.fakes import facts
 
-BASE = {
+STEP_FIELDS = {
     "changes": (),
     "fsid": facts.OUR_FSID,
     "mons": facts.MONS,
@@ -46,7 +45,7 @@ def address_vector(number):
 
 
 SETTING = ConfigSetting(section="global", name="public_network", value="192.0.2.0/24")
-COMMON = {
+COMMON_EXTRA_VARS = {
     "ceph_targets": "ceph_targets",
     "ceph_fsid": "0a1b2c3d-1111-4222-8333-444455556666",
     "ceph_mons": [
@@ -71,12 +70,12 @@ COMMON = {
     ],
     "ceph_admin_host": "store-a",
 }
-HOSTS = facts.with_changes(facts.healthy_cluster(), facts.host("store-d"))
+FOUR_HOST_FACTS = facts.with_changes(facts.healthy_cluster(), facts.host("store-d"))
 
 
-def for_step(step, seen=HOSTS):
+def for_step(step, cluster_facts=FOUR_HOST_FACTS):
     """Return a step's playbook, target hosts, variables by host, and extra variables."""
-    step_variables = variables.for_step(step, seen, facts.OUR_FSID)
+    step_variables = variables.for_step(step, cluster_facts, facts.OUR_FSID)
     return (
         step_variables.playbook,
         step_variables.targets,
@@ -91,7 +90,7 @@ def test_a_mon_step(new_cluster):
         targets=(PlacedDaemon(id="b", host=HostName("store-b"), config_hash="r"),),
         new_cluster=new_cluster,
         settings=(SETTING,),
-        **BASE,
+        **STEP_FIELDS,
     )
 
     assert for_step(step) == (
@@ -112,7 +111,7 @@ def test_a_mon_step(new_cluster):
             "store-c": {},
         },
         {
-            **COMMON,
+            **COMMON_EXTRA_VARS,
             "mon_new_cluster": new_cluster,
             "mon_initial_settings": [],
             "config_settings": [
@@ -129,7 +128,7 @@ def test_a_mgr_step_groups_by_host():
             PlacedDaemon(id=name, host=HostName("store-d"), config_hash=f"r{name}") for name in "ab"
         ),
         modules=(ModuleSetting(name="prometheus", enabled=True),),
-        **BASE,
+        **STEP_FIELDS,
     )
 
     assert for_step(step) == (
@@ -142,7 +141,7 @@ def test_a_mgr_step_groups_by_host():
             "store-c": {},
         },
         {
-            **COMMON,
+            **COMMON_EXTRA_VARS,
             "mgr_modules": [{"name": "prometheus", "enabled": True}],
             "mgr_active_timeout": 0,
         },
@@ -151,7 +150,10 @@ def test_a_mgr_step_groups_by_host():
 
 def test_a_step_with_only_modules_runs_on_the_admin_host():
     step = MgrStep(
-        phase=Phase.MGRS, targets=(), modules=(ModuleSetting(name="alerts", enabled=False),), **BASE
+        phase=Phase.MGRS,
+        targets=(),
+        modules=(ModuleSetting(name="alerts", enabled=False),),
+        **STEP_FIELDS,
     )
 
     _, targets, hosts, extra = for_step(step)
@@ -163,13 +165,13 @@ def test_a_step_with_only_modules_runs_on_the_admin_host():
 
 def test_a_config_step_runs_on_the_admin_host():
     playbook, targets, hosts, extra = for_step(
-        ConfigStep(phase=Phase.SETTINGS, settings=(SETTING,), **BASE)
+        ConfigStep(phase=Phase.SETTINGS, settings=(SETTING,), **STEP_FIELDS)
     )
 
     assert (playbook, targets) == ("config.yml", ("store-a",))
     assert hosts == {"store-a": {}, "store-b": {}, "store-c": {}}
     assert extra == {
-        **COMMON,
+        **COMMON_EXTRA_VARS,
         "config_settings": [
             {"section": "global", "name": "public_network", "value": "192.0.2.0/24"}
         ],
@@ -191,7 +193,7 @@ def test_an_osd_step_names_devices_without_empty_fields():
                 ),
             ),
         ),
-        **BASE,
+        **STEP_FIELDS,
     )
 
     playbook, targets, hosts, extra = for_step(step)
@@ -202,13 +204,15 @@ def test_an_osd_step_names_devices_without_empty_fields():
         "osd_crush_location": "root=default host=store-d",
         "osd_record": "r",
     }
-    assert extra == {**COMMON, "osd_look_first": False}
+    assert extra == {**COMMON_EXTRA_VARS, "osd_look_first": False}
 
 
 def test_a_mon_host_that_does_not_answer_is_not_in_the_limit():
-    step = ConfigStep(phase=Phase.SETTINGS, settings=(SETTING,), **BASE)
+    step = ConfigStep(phase=Phase.SETTINGS, settings=(SETTING,), **STEP_FIELDS)
 
-    _, _, hosts, _ = for_step(step, facts.with_changes(HOSTS, facts.unreachable_host("store-b")))
+    _, _, hosts, _ = for_step(
+        step, facts.with_changes(FOUR_HOST_FACTS, facts.unreachable_host("store-b"))
+    )
 
     assert list(hosts) == ["store-a", "store-c"]
 
@@ -217,7 +221,7 @@ def test_a_mon_without_a_known_host_keeps_its_address():
     mons = (*facts.MONS[:2], PlacedMon(name="c", host=None, address="192.0.2.3"))
 
     _, _, _, extra = for_step(
-        ConfigStep(phase=Phase.SETTINGS, settings=(), **{**BASE, "mons": mons})
+        ConfigStep(phase=Phase.SETTINGS, settings=(), **{**STEP_FIELDS, "mons": mons})
     )
 
     assert extra["ceph_mons"][2] == {
@@ -230,12 +234,14 @@ def test_a_mon_without_a_known_host_keeps_its_address():
 
 def test_after_a_step_for_objects_only_the_leading_mon_reports():
     step = ObjectStep(
-        phase=Phase.RESOURCES, roles={"pools": {"pools_wanted": []}}, hosts={}, **BASE
+        phase=Phase.RESOURCES, roles={"pools": {"pools_wanted": []}}, hosts={}, **STEP_FIELDS
     )
     assert set(for_step(step)[2]) == {"store-a", "store-b", "store-c"}  # nobody leads
-    led = facts.with_daemon_fields(HOSTS, "store-b", DaemonType.MON, mon_state="leader")
+    with_leader = facts.with_daemon_fields(
+        FOUR_HOST_FACTS, "store-b", DaemonType.MON, mon_state="leader"
+    )
 
-    _, targets, hosts, _ = for_step(step, led)
+    _, targets, hosts, _ = for_step(step, with_leader)
 
     assert targets == ("store-a",)
     assert hosts == {"store-a": {}, "store-b": {"facts_speaks": True}}
@@ -245,7 +251,7 @@ def test_no_variable_is_a_key():
     step = MonStep(
         targets=(PlacedDaemon(id="a", host=HostName("store-a"), config_hash="r"),),
         new_cluster=True,
-        **BASE,
+        **STEP_FIELDS,
     )
 
     _, _, _, extra = for_step(step)
@@ -266,7 +272,7 @@ def test_an_absent_step_groups_by_host_and_kind():
             removed_daemon(DaemonType.MGR, "c", "store-c", DataPolicy.DELETE),
         ),
         users=("mgr.b", "mgr.c"),
-        **BASE,
+        **STEP_FIELDS,
     )
 
     assert for_step(step) == (
@@ -280,12 +286,12 @@ def test_an_absent_step_groups_by_host_and_kind():
             "store-c": {"mgr_removed": [{"id": "c", "data": "delete"}]},
             "store-a": {},
         },
-        {**COMMON, "mon_unmapped": [], "mgr_removed_users": ["mgr.b", "mgr.c"]},
+        {**COMMON_EXTRA_VARS, "mon_unmapped": [], "mgr_removed_users": ["mgr.b", "mgr.c"]},
     )
 
 
 def test_a_mon_of_no_known_host_leaves_the_map_on_the_admin_host():
-    result = for_step(AbsentStep(phase=Phase.MONS, removed_from_monmap=("d",), **BASE))
+    result = for_step(AbsentStep(phase=Phase.MONS, removed_from_monmap=("d",), **STEP_FIELDS))
 
     assert (result[1], result[3]["mon_unmapped"]) == (("store-a",), ["d"])
 
@@ -298,11 +304,11 @@ def creation_step():
     placed = [PlacedDaemon(id=name, host=f"store-{name}", config_hash="x") for name in ("a", "b")]
     disks = OsdHost(host="store-c", crush_location="root=default host=store-c", config_hash="z")
     parts = (
-        MonStep(targets=tuple(placed), new_cluster=True, **BASE),
-        MgrStep(phase=Phase.MGRS, targets=(placed[1],), modules=(), **BASE),
-        OsdStep(phase=Phase.OSDS, hosts=(disks,), **BASE),
+        MonStep(targets=tuple(placed), new_cluster=True, **STEP_FIELDS),
+        MgrStep(phase=Phase.MGRS, targets=(placed[1],), modules=(), **STEP_FIELDS),
+        OsdStep(phase=Phase.OSDS, hosts=(disks,), **STEP_FIELDS),
     )
-    return CreationStep(parts=parts, **BASE)
+    return CreationStep(parts=parts, **STEP_FIELDS)
 
 
 def test_a_creation_tells_each_play_its_hosts_and_each_host_its_daemons():
@@ -323,7 +329,7 @@ def test_a_creation_tells_each_play_its_hosts_and_each_host_its_daemons():
 
 
 def test_a_part_that_a_creation_lacks_has_no_hosts():
-    step = CreationStep(parts=creation_step().parts[:2], **BASE)
+    step = CreationStep(parts=creation_step().parts[:2], **STEP_FIELDS)
 
     assert for_step(step)[3]["osd_targets"] == []
 
@@ -362,7 +368,7 @@ def test_services_are_for_their_hosts_and_come_with_any_step():
     services = (HostServices(host=HostName("store-d"), services=(wanted, gone)),)
 
     playbook, targets, hosts, extra = for_step(
-        HostStep(phase=Phase.HOST_SERVICES, services=services, **BASE)
+        HostStep(phase=Phase.HOST_SERVICES, services=services, **STEP_FIELDS)
     )
 
     assert (playbook, targets, extra["service_hosts"]) == ("hosts.yml", ("store-a",), ["store-d"])

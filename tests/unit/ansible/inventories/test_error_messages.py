@@ -6,7 +6,7 @@ from orchestrator.ansible.inventories import error_messages
 
 # Ansible's output for a wrong YAML inventory, invalid YAML, a wrong INI file, and in an old
 # release.
-YAML = """\
+WRONG_YAML_OUTPUT = """\
 [WARNING]: Failed to parse inventory with 'auto' plugin: no root 'plugin' key found
 
 [WARNING]: Failed to parse inventory with 'yaml' plugin: Invalid "hosts" entry for "all" group.
@@ -27,51 +27,56 @@ Origin: /i/a.yml:2:1
 
 [ERROR]: Completely failed to parse inventory source /i/a.yml
 """
-INI = """\
+WRONG_INI_OUTPUT = """\
 [WARNING]: Failed to parse inventory with 'yaml' plugin: YAML parsing failed.
 
 [WARNING]: Failed to parse inventory with 'ini' plugin: Failed to parse inventory: No value: x
 
 [ERROR]: Completely failed to parse inventory source /i/hosts
 """
-OLD = """\
+OLD_RELEASE_OUTPUT = """\
 [WARNING]:  * Failed to parse /i/a.yml with yaml plugin: We were unable to read it
 
 ERROR! Completely failed to parse inventory source /i/a.yml
 """
 REMEDY = "remedy: correct it, or leave it out"
 SECRETLESS = "Attempting to decrypt but no vault secrets found"
-SUDO = "remedy: give it with --ask-become-pass, or name a file with it: --become-password-file"
-VAULT = (
+SUDO_REMEDY = (
+    "remedy: give it with --ask-become-pass, or name a file with it: --become-password-file"
+)
+VAULT_REMEDY = (
     "remedy: give its password with --ask-vault-pass, or name a file with it: "
     "--vault-password-file or ANSIBLE_VAULT_PASSWORD_FILE"
 )
 
 
 @pytest.mark.parametrize(
-    ("said", "expected"),
+    ("output", "expected"),
     [
-        (YAML, f'/i/a.yml: is no inventory: Invalid "hosts" entry for "all" group; {REMEDY}'),
+        (
+            WRONG_YAML_OUTPUT,
+            f'/i/a.yml: is no inventory: Invalid "hosts" entry for "all" group; {REMEDY}',
+        ),
         (
             INVENTORY_PARSE_ERROR,
             f"/i/a.yml:2: is no inventory: YAML parsing failed: Tabs are invalid; {REMEDY}",
         ),
-        (INI, f"/i/hosts: is no inventory: No value: x; {REMEDY}"),
-        (OLD, f"/i/a.yml: is no inventory: We were unable to read it; {REMEDY}"),
+        (WRONG_INI_OUTPUT, f"/i/hosts: is no inventory: No value: x; {REMEDY}"),
+        (OLD_RELEASE_OUTPUT, f"/i/a.yml: is no inventory: We were unable to read it; {REMEDY}"),
         (
             "[ERROR]: Completely failed to parse inventory source /i",
             "/i: holds no inventory; remedy: write one, or give another path with -i",
         ),
         (
             "[WARNING]: x\n[ERROR]: no vault secrets found.",
-            f"the inventory cannot be read: no vault secrets found; {VAULT}",
+            f"the inventory cannot be read: no vault secrets found; {VAULT_REMEDY}",
         ),
         ("one\n\n two \nthree\nfour\n", "the inventory cannot be read: two three four"),
         ("", "ansible-inventory failed without a message"),
     ],
 )
-def test_the_error_of_the_plugin_that_fits_the_file_is_shown(said: str, expected: str) -> None:
-    assert error_messages.inventory_error_message(said) == expected
+def test_the_error_of_the_plugin_that_fits_the_file_is_shown(output: str, expected: str) -> None:
+    assert error_messages.inventory_error_message(output) == expected
 
 
 def test_keys_that_ansible_skips_are_named_with_their_group() -> None:
@@ -101,22 +106,22 @@ def test_text_copied_from_a_web_page_is_named_as_the_cause(line, expected):
 
 
 @pytest.mark.parametrize(
-    ("said", "told"),
+    ("output", "expected"),
     [
         (
             "Missing sudo password",
-            f"Missing sudo password; {SUDO}",
+            f"Missing sudo password; {SUDO_REMEDY}",
         ),
-        ("Attempting to decrypt but no vault secrets found.", f"{SECRETLESS}; {VAULT}"),
+        ("Attempting to decrypt but no vault secrets found.", f"{SECRETLESS}; {VAULT_REMEDY}"),
         ("no space left.", "no space left."),
     ],
 )
-def test_a_remedy_is_added_to_ansibles_errors(said, told):
-    assert str(error_messages.with_remedy(said)) == told
+def test_a_remedy_is_added_to_ansibles_errors(output, expected):
+    assert str(error_messages.with_remedy(output)) == expected
 
 
 def test_an_ini_file_with_a_byte_order_mark_is_named_as_such() -> None:
-    text = error_messages.inventory_error_message(INI, lambda _path: ["\ufeff[mons]"])
+    text = error_messages.inventory_error_message(WRONG_INI_OUTPUT, lambda _path: ["\ufeff[mons]"])
     assert text.startswith("/i/hosts:1: begins with a byte order mark")
 
 
@@ -126,7 +131,9 @@ def test_broken_yaml_without_a_path_points_to_the_files_of_variables() -> None:
 
 
 def test_an_ending_in_upper_case_is_named_as_the_cause():
-    assert error_messages.inventory_error_message(INI.replace("hosts", "hosts.YML")) == (
+    assert error_messages.inventory_error_message(
+        WRONG_INI_OUTPUT.replace("hosts", "hosts.YML")
+    ) == (
         "/i/hosts.YML: Ansible reads a file as YAML only if its ending is in lower case; "
         "remedy: let its name end in .yml"
     )

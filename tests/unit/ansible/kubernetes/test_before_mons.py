@@ -57,7 +57,7 @@ class Cluster:
         self.searching.set()
         yield {}
 
-    def seen(self, searched=None):
+    def gather(self, searched=None):
         """Return the facts with foreign mons added. `searched` is an earlier search's result."""
         all_nodes = nodes.read(map(make_node, NAMES))
         host = {"mon_services": True, "binaries": facts.CEPH_PROGRAMS}
@@ -77,55 +77,58 @@ def foreign_mons_by_node(outcome):
 
 
 def test_one_look_tells_of_all_nodes_that_get_a_mon(cluster):
-    other_mons = foreign_mons_by_node(cluster.seen())
-    theirs = {"id": "a", "fsid": facts.FOREIGN_FSID, "path": "/data/mon-a"}
-    assert other_mons == {"a": [theirs], "b": [], "c": [], "d": None}
+    other_mons = foreign_mons_by_node(cluster.gather())
+    foreign_mon = {"id": "a", "fsid": facts.FOREIGN_FSID, "path": "/data/mon-a"}
+    assert other_mons == {"a": [foreign_mon], "b": [], "c": [], "d": None}
     assert cluster.looks == [(("a", "b", "c"), jobs.MON_SEARCH)]
 
 
 def test_what_an_interrupted_creation_left_is_not_anothers(cluster):
-    coded = base64.b64encode(facts.FOREIGN_FSID.encode()).decode()
-    cluster.secret = {"data": {"fsid": coded}}
-    assert foreign_mons_by_node(cluster.seen())["a"] == []
+    encoded_fsid = base64.b64encode(facts.FOREIGN_FSID.encode()).decode()
+    cluster.secret = {"data": {"fsid": encoded_fsid}}
+    assert foreign_mons_by_node(cluster.gather())["a"] == []
 
 
 def test_a_node_that_did_not_tell_is_unknown_and_not_empty(cluster):
     del cluster.mons["b"]
-    outcome = cluster.seen()
+    outcome = cluster.gather()
     assert not outcome.ok
     assert outcome.reports["b"]["host"]["reachable"] is False
     assert "no pod came up to look for mons" in outcome.reports["b"]["host"]["error"]
     assert "reachable" not in outcome.reports["a"]["host"]
 
 
-@pytest.mark.parametrize(("despite", "looks"), [("", 0), (facts.OUR_FSID, 1)])
+@pytest.mark.parametrize(("despite", "search_count"), [("", 0), (facts.OUR_FSID, 1)])
 def test_no_pod_starts_for_a_cluster_that_lost_its_identity_until_it_is_given_up(
-    tmp_path, monkeypatch, despite, looks
+    tmp_path, monkeypatch, despite, search_count
 ):
     cluster = Cluster(tmp_path, monkeypatch, fsid=facts.OUR_FSID, despite=despite)
-    cluster.seen()
-    assert len(cluster.looks) == looks
+    cluster.gather()
+    assert len(cluster.looks) == search_count
 
 
-@pytest.mark.parametrize(("answered", "looks"), [("abc", 0), ("ab", 1), ("abd", 1)])
-def test_an_early_search_counts_only_if_it_has_the_nodes_of_all_mons(cluster, answered, looks):
+@pytest.mark.parametrize(("answered", "search_count"), [("abc", 0), ("ab", 1), ("abd", 1)])
+def test_an_early_search_counts_only_if_it_has_the_nodes_of_all_mons(
+    cluster, answered, search_count
+):
     other_mons = foreign_mons_by_node(
-        cluster.seen({**dict.fromkeys(answered, ()), "a": FOREIGN_FOLDERS})
+        cluster.gather({**dict.fromkeys(answered, ()), "a": FOREIGN_FOLDERS})
     )
-    assert (len(other_mons["a"]), other_mons["c"], len(cluster.looks)) == (1, [], looks)
+    assert (len(other_mons["a"]), other_mons["c"], len(cluster.looks)) == (1, [], search_count)
 
 
 def observe_with_image(cluster, monkeypatch, *, plausible, error="", check=lambda: None):
     """Run `observe`. The image check calls `check`, and then reports `error`."""
-    runner, host = cluster.runner, {"mon_services": True, "binaries": facts.CEPH_PROGRAMS}
+    runner = cluster.runner
+    host = {"mon_services": True, "binaries": facts.CEPH_PROGRAMS}
     answer = {"hosts": dict.fromkeys(NAMES, host), "cluster": None, "digests": {}}
     vars(runner._disks).update(delete_jobs_and_pods=lambda: None, notes=dict)
     runner._images = SimpleNamespace(
         is_unchecked_but_plausible=lambda: plausible, image_error=lambda: check() or error
     )
     monkeypatch.setattr(runner, "_nodes", lambda: nodes.read(map(make_node, NAMES)))
-    monkeypatch.setattr(runner, "_query_cluster", lambda *_given: answer)
-    monkeypatch.setattr(runner, "_nodes_to_rescan", lambda *_given, **_named: [])
+    monkeypatch.setattr(runner, "_query_cluster", lambda *_arguments: answer)
+    monkeypatch.setattr(runner, "_nodes_to_rescan", lambda *_arguments, **_options: [])
     return runner.observe()
 
 
@@ -139,15 +142,16 @@ def test_the_search_runs_while_the_image_is_checked_and_is_not_repeated(cluster,
 
 
 @pytest.mark.parametrize(
-    ("plausible", "fsid", "looks"), [(False, "", 0), (True, facts.OUR_FSID, 0), (True, "", 1)]
+    ("plausible", "fsid", "search_count"),
+    [(False, "", 0), (True, facts.OUR_FSID, 0), (True, "", 1)],
 )
 def test_a_refused_image_reaches_nodes_only_if_its_tag_was_wrong_and_the_cluster_is_new(
-    tmp_path, monkeypatch, plausible, fsid, looks
+    tmp_path, monkeypatch, plausible, fsid, search_count
 ):
     """The search starts before the image is refused only for a new cluster and a plausible tag."""
     cluster = Cluster(tmp_path, monkeypatch, fsid=fsid)
     outcome = observe_with_image(cluster, monkeypatch, plausible=plausible, error="too old")
     assert ([failure.message for failure in outcome.failures], len(cluster.looks)) == (
         ["too old"],
-        looks,
+        search_count,
     )

@@ -30,7 +30,7 @@ def parse_rook_devices(**devices):
 
 
 @pytest.mark.parametrize(
-    ("before", "now", "news"),
+    ("before", "now", "has_new"),
     [
         ({"sda": True}, {"sda": True}, False),
         ({"sda": True}, {"sda": True, "sdb": True}, True),
@@ -41,15 +41,14 @@ def parse_rook_devices(**devices):
         ({"sda": True}, {}, False),
     ],
 )
-def test_a_new_or_emptied_disk_needs_a_look(before, now, news):
-    assert parse_rook_devices(**now).has_new_devices(parse_rook_devices(**before)) is news
+def test_a_new_or_emptied_disk_needs_a_look(before, now, has_new):
+    assert parse_rook_devices(**now).has_new_devices(parse_rook_devices(**before)) is has_new
 
 
 def test_another_disk_of_the_same_name_needs_a_look():
-    small, large = (
-        discovery.parse_rook_devices(json.dumps([{"name": "sda", "size": size, "empty": False}]))
-        for size in (4096, 8192)
-    )
+    disk = {"name": "sda", "empty": False}
+    small = discovery.parse_rook_devices(json.dumps([{**disk, "size": 4096}]))
+    large = discovery.parse_rook_devices(json.dumps([{**disk, "size": 8192}]))
     assert large.has_new_devices(small)
 
 
@@ -97,15 +96,18 @@ class Server:
 def test_a_note_is_read_back_with_its_basis():
     server = Server()
     disks = Disks(lambda: server, lambda: CLUSTER, lambda: False)
-    basis = NodeState(signature="s", discovered=parse_rook_devices(sda=True))
-    disks.cache_scan(HostName("node-1"), basis, {"devices": ["d"], "daemons": ["not of disks"]})
+    node_state = NodeState(signature="s", discovered=parse_rook_devices(sda=True))
+    disks.cache_scan(
+        HostName("node-1"), node_state, {"devices": ["d"], "daemons": ["not of disks"]}
+    )
     (cached_scan,) = disks.notes().values()
-    assert cached_scan.node_state == basis
+    assert cached_scan.node_state == node_state
     assert cached_scan.report == {"devices": ["d"], "osds_lvm": [], "unfinished": []}
 
 
 def test_an_expired_scan_is_repeated_and_still_shows_its_disks():
-    server, state = Server(), NodeState(signature="s")
+    server = Server()
+    state = NodeState(signature="s")
     disks = Disks(lambda: server, lambda: CLUSTER, lambda: False)
     disks.cache_scan(HostName("node-1"), state, {"devices": ["d"]})
 
@@ -133,24 +135,26 @@ def test_a_list_of_disks_that_is_too_deep_counts_as_an_empty_one():
     "between", [parse_rook_devices(sda=False), parse_rook_devices()], ids=["filled", "pulled"]
 )
 def test_a_disk_that_is_empty_again_as_at_the_last_scan_is_news(between):
-    server, node, empty = (
-        Server(),
-        HostName("node-1"),
-        NodeState(discovered=parse_rook_devices(sda=True)),
-    )
+    server = Server()
+    node = HostName("node-1")
+    empty = NodeState(discovered=parse_rook_devices(sda=True))
     disks = Disks(lambda: server, lambda: CLUSTER, lambda: False)
     disks.cache_scan(node, empty, {"devices": ["d"]})
 
-    for basis in (NodeState(discovered=between), NodeState(discovered=between), empty):
-        disks.update_cached_states({node: basis})
+    for node_state in (NodeState(discovered=between), NodeState(discovered=between), empty):
+        disks.update_cached_states({node: node_state})
 
     assert disks.notes()[node].node_state.requires_rescan(empty)
     assert disks.notes()[node].report["devices"] == ["d"]
     assert len(server.maps) == 2
 
 
-@pytest.mark.parametrize(("operators", "asked"), [("rook-ceph", "rook-ceph"), ("", "storage")])
-def test_disks_are_reported_in_the_operators_namespace(monkeypatch, tmp_path, operators, asked):
+@pytest.mark.parametrize(
+    ("operator_namespace", "expected_namespace"), [("rook-ceph", "rook-ceph"), ("", "storage")]
+)
+def test_disks_are_reported_in_the_operators_namespace(
+    monkeypatch, tmp_path, operator_namespace, expected_namespace
+):
     """Disk reports are read from the operator's namespace, where the discovery daemon runs.
 
     If the operator has no namespace, the cluster's namespace is used.
@@ -167,11 +171,11 @@ def test_disks_are_reported_in_the_operators_namespace(monkeypatch, tmp_path, op
 
     monkeypatch.setattr(runner_module, "Api", Api)
     cluster = {"metadata": {"name": "c", "namespace": "storage", "uid": "u"}, "spec": {}}
-    runner = make_cluster_runner(tmp_path, lambda: cluster, operator_namespace=operators)
+    runner = make_cluster_runner(tmp_path, lambda: cluster, operator_namespace=operator_namespace)
     runner._disks.discovery_reports()
     runner._disks.notes()
 
-    assert queries[0] == (asked, "app=rook-discover")
+    assert queries[0] == (expected_namespace, "app=rook-discover")
     assert queries[1][0] == "storage"
 
 

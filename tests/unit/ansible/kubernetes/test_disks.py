@@ -17,7 +17,8 @@ from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Failure
 from tests.fakes.runners import make_cluster_runner
 
-NODE_1, NODE_2 = HostName("node-1"), HostName("node-2")
+NODE_1 = HostName("node-1")
+NODE_2 = HostName("node-2")
 CLUSTER = {"metadata": {"name": "c", "namespace": "rook-ceph", "uid": "u-1"}, "spec": {}}
 NO_POD = "no pod came up to look into the disks; see the events of the node's Job"
 
@@ -113,10 +114,10 @@ def runner_with_pods(tmp_path, pods, *, canceled=False):
     runner = make_cluster_runner(tmp_path, lambda: CLUSTER, canceled=canceled)
 
     @contextmanager
-    def reaching(_names, _purpose=None):
+    def access_pods(_names, _purpose=None):
         yield pods
 
-    runner._disks = SimpleNamespace(access_pods=reaching, why_stuck={})
+    runner._disks = SimpleNamespace(access_pods=access_pods, why_stuck={})
     return runner
 
 
@@ -162,9 +163,9 @@ def test_the_pods_of_a_look_are_gone_after_it(server, disks_under_test):
 def test_while_steps_follow_one_another_they_work_in_the_pods_of_the_look(server, disks_under_test):
     with disks_under_test.keeping_pods():
         scan_pods(disks_under_test, NODE_1, NODE_2)
-        begun = dict(server.jobs_)
+        jobs_of_scan = dict(server.jobs_)
         with disks_under_test.access_pods([NODE_1]) as pods:
-            assert (pods, server.jobs_) == ({NODE_1: "pod-node-1"}, begun)
+            assert (pods, server.jobs_) == ({NODE_1: "pod-node-1"}, jobs_of_scan)
             assert server.made == 2
         assert server.jobs_ == {}
 
@@ -192,8 +193,8 @@ def test_new_pods_are_made_if_those_of_the_look_do_not_fit(server, disks_under_t
 
 
 def test_osds_that_could_not_be_listed_stay_unknown_in_the_note():
-    whole = {"devices": ["d"], "volumes_error": "it gave no answer", "lock": None}
-    assert disks.disk_fields(whole) == {
+    report = {"devices": ["d"], "volumes_error": "it gave no answer", "lock": None}
+    assert disks.disk_fields(report) == {
         "devices": ["d"],
         "osds_lvm": [],
         "unfinished": [],
@@ -235,8 +236,12 @@ def test_the_first_pod_on_a_node_is_waited_for_while_its_image_comes(
     monkeypatch, purpose, reason, waited
 ):
     clock = [0.0]
+
+    def sleep(_seconds):
+        clock[0] += 10
+
     monkeypatch.setattr(disks.time, "monotonic", lambda: clock[0])
-    monkeypatch.setattr(disks.time, "sleep", lambda _seconds: clock.__setitem__(0, clock[0] + 10))
+    monkeypatch.setattr(disks.time, "sleep", sleep)
     server = Server({"node-1": "True"}, ("node-1",), state={"waiting": {"reason": reason}})
     disk_access = disks.Disks(lambda: server, lambda: CLUSTER, lambda: False)
     with disk_access.scan_pods([NODE_1], purpose) as pods:
@@ -257,7 +262,8 @@ def test_what_the_first_step_told_is_read_for_all_nodes_at_once(server, disks_un
 def test_the_search_for_mons_ends_before_its_pod_runs_and_the_scan_waits_for_that_pod(
     monkeypatch, server, disks_under_test, starts_after, jobs_made
 ):
-    clock, running = [0], server.state
+    clock = [0]
+    running = server.state
 
     def sleep(_seconds):
         clock[0] += 1

@@ -10,15 +10,15 @@ from tests.fakes.runners import make_cluster_runner
 
 # The Secret `rook-ceph-mon`, as it is now and from an older import of an external cluster.
 SECRET = {"data": {"fsid": "eA==", "ceph-secret": "eA=="}}
-OLDER = {"data": {"fsid": "eA==", "admin-secret": "YWRtaW4tc2VjcmV0"}}
+OLDER_SECRET = {"data": {"fsid": "eA==", "admin-secret": "YWRtaW4tc2VjcmV0"}}
 # The mons' endpoints: after the first quorum, before it, and of an external cluster.
 MON_ENDPOINTS = {"data": {"maxMonId": "2", "data": "a=10.0.0.1:6789"}}
-NOT_YET = {"data": {"maxMonId": "-1"}}
-FOREIGN = {"data": {"data": "a=10.9.0.1:3300"}}
+ENDPOINTS_BEFORE_QUORUM = {"data": {"maxMonId": "-1"}}
+EXTERNAL_ENDPOINTS = {"data": {"data": "a=10.9.0.1:3300"}}
 
 
 @dataclass
-class Looker:
+class FakeFactsReader:
     """A fake reader of facts. It logs each request in `asked`, and answers with `cluster`."""
 
     cluster: object = None
@@ -43,17 +43,17 @@ class Api:
 def make_runner(monkeypatch, tmp_path, secret, endpoints, cluster=None):
     """Return a runner with this Secret and these mon endpoints, to which Ceph answers `cluster`."""
     fake_runner = make_cluster_runner(tmp_path)
-    fake_runner._looker = Looker(cluster)
+    fake_runner._looker = FakeFactsReader(cluster)
     stored = {"rook-ceph-mon": secret, "rook-ceph-mon-endpoints": endpoints}
     monkeypatch.setattr(ClusterRunner, "_api", Api(stored))
     return fake_runner
 
 
 def test_only_addresses_and_keys_are_handed_over(monkeypatch, tmp_path):
-    checker = make_runner(monkeypatch, tmp_path, SECRET, MON_ENDPOINTS, {"fsid": "x"})
+    runner = make_runner(monkeypatch, tmp_path, SECRET, MON_ENDPOINTS, {"fsid": "x"})
 
-    assert checker.health() == {"fsid": "x"}
-    assert checker._looker.asked == [
+    assert runner.health() == {"fsid": "x"}
+    assert runner._looker.asked == [
         {
             "stored": {
                 "Secret/rook-ceph-mon": SECRET,
@@ -66,11 +66,11 @@ def test_only_addresses_and_keys_are_handed_over(monkeypatch, tmp_path):
 
 
 def test_the_user_of_an_older_import_is_handed_over_too(monkeypatch, tmp_path):
-    checker = make_runner(monkeypatch, tmp_path, OLDER, FOREIGN, {"fsid": "x"})
-    checker._api.stored["rook-ceph-operator-creds"] = {"data": {"userKey": "eA=="}}
+    runner = make_runner(monkeypatch, tmp_path, OLDER_SECRET, EXTERNAL_ENDPOINTS, {"fsid": "x"})
+    runner._api.stored["rook-ceph-operator-creds"] = {"data": {"userKey": "eA=="}}
 
-    assert checker.health() == {"fsid": "x"}
-    (asked,) = checker._looker.asked
+    assert runner.health() == {"fsid": "x"}
+    (asked,) = runner._looker.asked
     assert asked["stored"]["Secret/rook-ceph-operator-creds"] == {"data": {"userKey": "eA=="}}
 
 
@@ -78,10 +78,10 @@ def test_the_user_of_an_older_import_is_handed_over_too(monkeypatch, tmp_path):
     ("secret", "endpoints"), [(None, None), (SECRET, None), (None, MON_ENDPOINTS)]
 )
 def test_without_an_identity_nobody_is_asked(monkeypatch, tmp_path, secret, endpoints):
-    checker = make_runner(monkeypatch, tmp_path, secret, endpoints)
+    runner = make_runner(monkeypatch, tmp_path, secret, endpoints)
 
-    assert checker.health() is None
-    assert checker._looker.asked == []
+    assert runner.health() is None
+    assert runner._looker.asked == []
 
 
 def test_mons_that_once_had_a_quorum_and_are_silent_are_an_error(monkeypatch, tmp_path):
@@ -89,6 +89,6 @@ def test_mons_that_once_had_a_quorum_and_are_silent_are_an_error(monkeypatch, tm
         make_runner(monkeypatch, tmp_path, SECRET, MON_ENDPOINTS).health()
 
 
-@pytest.mark.parametrize("endpoints", [NOT_YET, FOREIGN])
+@pytest.mark.parametrize("endpoints", [ENDPOINTS_BEFORE_QUORUM, EXTERNAL_ENDPOINTS])
 def test_before_the_first_quorum_silence_is_no_error(monkeypatch, tmp_path, endpoints):
     assert make_runner(monkeypatch, tmp_path, SECRET, endpoints).health() is None

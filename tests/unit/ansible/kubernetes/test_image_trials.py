@@ -24,7 +24,10 @@ class Nodes:
     """
 
     def __init__(self, second=SUCCESSFUL_POD):
-        self.second, self.present, self.created, self.cached = second, {}, [], []
+        self.second = second
+        self.present = {}
+        self.created = []
+        self.cached = []
 
     def nodes(self):
         ready = {"conditions": [{"type": "Ready", "status": "True"}]}
@@ -97,7 +100,7 @@ def test_each_ready_node_with_daemons_tries_the_image_once():
 
 
 @pytest.mark.parametrize(
-    ("status", "said"),
+    ("status", "reason"),
     [
         (
             terminated_pod_status("CPU does not support x86-64-v3\n"),
@@ -107,10 +110,10 @@ def test_each_ready_node_with_daemons_tries_the_image_once():
         ({"phase": "Pending"}, "its pod did not come up"),
     ],
 )
-def test_one_node_that_fails_refuses_the_image(status, said, monkeypatch):
+def test_one_node_that_fails_refuses_the_image(status, reason, monkeypatch):
     monkeypatch.setattr(versions, "SECONDS", 1.0)
     api = Nodes(status)
-    assert image_refusal(api) == f"the image {IMAGE} does not run on node-2: {said}"
+    assert image_refusal(api) == f"the image {IMAGE} does not run on node-2: {reason}"
     assert (api.cached, api.present) == ([], {})
 
 

@@ -16,35 +16,35 @@ from orchestrator.ansible.processes import find_process
 from tests.fakes.runners import make_cluster_runner
 
 # Bodies for the function `answer(asked)`, which stands in for the fact gathering.
-ECHO = "time.sleep(0.3); return {'got': asked}"
-BULKY = "return {'a': 'x' * 10**6}"
+ECHO_SCRIPT = "time.sleep(0.3); return {'got': asked}"
+BULKY_SCRIPT = "return {'a': 'x' * 10**6}"
 HANGING_SCRIPT = "time.sleep(600)"
-PIDS = "return {'own': os.getpid(), 'server': os.getppid(), 'conf': os.getenv('CEPH_CONF')}"
+PIDS_SCRIPT = "return {'own': os.getpid(), 'server': os.getppid(), 'conf': os.getenv('CEPH_CONF')}"
 
 
 @pytest.fixture
 def make_facts_reader(monkeypatch, tmp_path):
     """Return a function that creates a `FactsReader` that runs the given Python source."""
 
-    def made(text):
-        (tmp_path / "a_look.py").write_text(f"import os, time\ndef answer(asked): {text}")
+    def make(source):
+        (tmp_path / "a_look.py").write_text(f"import os, time\ndef answer(asked): {source}")
         monkeypatch.setattr(fact_gathering, "PAUSE_SECONDS", 0.02)
         return FactsReader({}, fact_gathering.FactsServer(tmp_path, "a_look", idle_seconds=600.0))
 
-    return made
+    return make
 
 
 def test_it_is_asked_and_answers(make_facts_reader):
     big = {"nodes": ["n" * 100] * 10_000}
-    assert make_facts_reader(ECHO).look(big) == {"got": big}
+    assert make_facts_reader(ECHO_SCRIPT).look(big) == {"got": big}
 
 
 def test_an_answer_of_any_size_is_taken(make_facts_reader):
-    assert len(make_facts_reader(BULKY).look({})["a"]) == 10**6
+    assert len(make_facts_reader(BULKY_SCRIPT).look({})["a"]) == 10**6
 
 
 @pytest.mark.parametrize(
-    ("text", "words"),
+    ("source", "message"),
     [
         ("raise OSError('no keyring')", "no keyring"),
         ("raise SystemExit(3)", "without a message"),
@@ -52,28 +52,29 @@ def test_an_answer_of_any_size_is_taken(make_facts_reader):
         ("no Python", "SyntaxError"),
     ],
 )
-def test_the_reason_for_a_missing_answer_is_reported(make_facts_reader, text, words):
-    with pytest.raises(FactsError, match=words):
-        make_facts_reader(text).look({})
+def test_the_reason_for_a_missing_answer_is_reported(make_facts_reader, source, message):
+    with pytest.raises(FactsError, match=message):
+        make_facts_reader(source).look({})
 
 
 def wait_until_ended(pid):
-    until = time.monotonic() + 60
+    deadline = time.monotonic() + 60
     while find_process(pid):
-        assert time.monotonic() < until
+        assert time.monotonic() < deadline
         time.sleep(0.02)
 
 
 def test_clusters_share_the_server_but_no_process_and_no_environment(make_facts_reader):
-    plain = make_facts_reader(PIDS)
-    first, second = FactsReader({"CEPH_CONF": "a"}, plain._server).look({}), plain.look({})
+    plain = make_facts_reader(PIDS_SCRIPT)
+    first = FactsReader({"CEPH_CONF": "a"}, plain._server).look({})
+    second = plain.look({})
     assert first["server"] == second["server"]
     assert first["own"] != second["own"]
     assert (first["conf"], second["conf"]) == ("a", None)
 
 
 def test_a_dead_server_is_replaced(make_facts_reader):
-    reader = make_facts_reader(PIDS)
+    reader = make_facts_reader(PIDS_SCRIPT)
     server = reader.look({})["server"]
     os.kill(server, signal.SIGKILL)
     wait_until_ended(server)
@@ -88,7 +89,7 @@ def test_an_idle_server_ends_and_loses_no_query(make_facts_reader):
 
 
 def test_a_server_without_queries_frees_its_memory(make_facts_reader):
-    reader = make_facts_reader(PIDS)
+    reader = make_facts_reader(PIDS_SCRIPT)
     server = reader.look({})["server"]
     reader._server.idle_seconds = 0.1
     reader.look({})
@@ -116,10 +117,10 @@ def test_the_collection_answers_without_ansible(tmp_path):
 
 
 def test_a_cancel_ends_it_at_once(make_facts_reader):
-    asked = []
+    is_canceled_answers = iter([False, False, False])
     began = time.monotonic()
     with pytest.raises(FactsError, match="cancelled"):
-        make_facts_reader(HANGING_SCRIPT).look({}, lambda: bool(asked.append(1)) or len(asked) > 3)
+        make_facts_reader(HANGING_SCRIPT).look({}, lambda: next(is_canceled_answers, True))
 
     assert time.monotonic() - began < 30
 

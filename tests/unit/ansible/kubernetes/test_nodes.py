@@ -106,6 +106,10 @@ def test_only_hosts_with_a_pod_are_reached_through_it():
     assert extra["facts_hosts"] == ["node-1"]
 
 
+def tolerated_keys(template):
+    return [toleration["key"] for toleration in template["spec"]["tolerations"]]
+
+
 def test_each_job_has_rooks_key_of_its_own_in_the_manifest():
     kinds = ("all", "mon", "osd", "prepareosd", "cleanup")
     spec = {
@@ -116,15 +120,10 @@ def test_each_job_has_rooks_key_of_its_own_in_the_manifest():
         "resources": {"cleanup": {"limits": {"cpu": "1"}}},
     }
     cluster = {**CLUSTER, "spec": spec}
-    prepare, cleanup = (
-        jobs.job(cluster, "node-1", purpose)["spec"]["template"]
-        for purpose in (jobs.PREPARE, jobs.CLEANUP)
-    )
-    tolerated = [
-        [toleration["key"] for toleration in template["spec"]["tolerations"]]
-        for template in (prepare, cleanup)
-    ]
-    assert tolerated == [["all", "osd", "prepareosd"], ["all", "mon", "osd", "cleanup"]]
+    prepare = jobs.job(cluster, "node-1", jobs.PREPARE)["spec"]["template"]
+    cleanup = jobs.job(cluster, "node-1", jobs.CLEANUP)["spec"]["template"]
+    assert tolerated_keys(prepare) == ["all", "osd", "prepareosd"]
+    assert tolerated_keys(cleanup) == ["all", "mon", "osd", "cleanup"]
     assert prepare["metadata"]["labels"].items() >= {"a": "1", "b": "2"}.items()
     assert cleanup["metadata"]["labels"].items() >= {"a": "1", "c": "3"}.items()
     assert (prepare["metadata"].get("annotations"), cleanup["metadata"]["annotations"]) == (
@@ -158,12 +157,10 @@ def test_the_hosts_network_that_is_enforced_is_that_of_all_jobs():
 
 def test_the_pod_that_prepares_has_rooks_variables_for_osds():
     wanted = {"configMapRef": {"name": "rook-ceph-osd-env-override", "optional": True}}
-    prepare, cleanup = (
-        jobs.job(CLUSTER, "node-1", purpose)["spec"]["template"]["spec"]["containers"][0]
-        for purpose in (jobs.PREPARE, jobs.CLEANUP)
-    )
-    assert prepare["envFrom"] == [wanted]
-    assert "envFrom" not in cleanup
+    prepare = jobs.job(CLUSTER, "node-1", jobs.PREPARE)["spec"]["template"]["spec"]
+    cleanup = jobs.job(CLUSTER, "node-1", jobs.CLEANUP)["spec"]["template"]["spec"]
+    assert prepare["containers"][0]["envFrom"] == [wanted]
+    assert "envFrom" not in cleanup["containers"][0]
 
 
 def test_the_look_for_mons_goes_where_mons_may_and_can_change_nothing():

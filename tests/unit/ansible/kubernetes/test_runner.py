@@ -19,9 +19,9 @@ CLUSTER = {
 }
 
 
-@pytest.mark.parametrize(("version", "kept"), [("20.2.0", False), ("20.2.1", True)])
+@pytest.mark.parametrize(("version", "has_read_affinity"), [("20.2.0", False), ("20.2.1", True)])
 def test_a_look_and_a_playbook_know_the_same_settings_for_drivers(
-    monkeypatch, tmp_path, version, kept
+    monkeypatch, tmp_path, version, has_read_affinity
 ):
     """Both get the CephCluster without `readAffinity` on Ceph 20.2.0, and with it on 20.2.1."""
     captured = []
@@ -32,12 +32,15 @@ def test_a_look_and_a_playbook_know_the_same_settings_for_drivers(
     monkeypatch.setattr(real_runner, "_images", SimpleNamespace(detected=lambda: image))
     monkeypatch.setattr(real_runner, "_disks", SimpleNamespace(notes=dict))
     monkeypatch.setattr(real_runner, "_nodes", tuple)
-    look = {"hosts": {}, "cluster": None}
-    looker = SimpleNamespace(
-        look=lambda asked, _canceled: captured.append(asked["cluster"]) or look
+
+    def look(request, _canceled):
+        captured.append(request["cluster"])
+        return {"hosts": {}, "cluster": None}
+
+    monkeypatch.setattr(real_runner, "_looker", SimpleNamespace(look=look))
+    runner = SimpleNamespace(
+        run=lambda request_to_run, _callbacks: captured.append(request_to_run.overlay)
     )
-    monkeypatch.setattr(real_runner, "_looker", looker)
-    runner = SimpleNamespace(run=lambda order, _callbacks: captured.append(order.overlay))
     monkeypatch.setattr(real_runner, "_runner", runner)
 
     real_runner.gather_without_disks(lambda: False)
@@ -50,24 +53,28 @@ def test_a_look_and_a_playbook_know_the_same_settings_for_drivers(
     assert [
         ("readAffinity" in cluster["spec"]["csi"])
         for cluster in (cluster_for_facts, cluster_for_playbook)
-    ] == [kept, kept]
+    ] == [has_read_affinity, has_read_affinity]
     assert str(inventory.OPERATOR) in overlay["all"]["hosts"]
 
 
 @pytest.mark.parametrize(("value", "thorough"), [("true", True), ("false", False)])
 def test_an_annotation_makes_the_look_thorough(monkeypatch, tmp_path, value, thorough):
     metadata = {**CLUSTER["metadata"], "annotations": {"ceph-orchestrator/thorough": value}}
-    runner, asked = make_cluster_runner(tmp_path, lambda: {**CLUSTER, "metadata": metadata}), {}
+    runner = make_cluster_runner(tmp_path, lambda: {**CLUSTER, "metadata": metadata})
+    last_request = {}
     monkeypatch.setattr(ClusterRunner, "_api", SimpleNamespace(secret=lambda _name: None))
     monkeypatch.setattr(
         runner, "_images", SimpleNamespace(detected=lambda: Image(version="20.2.1"))
     )
     monkeypatch.setattr(runner, "_disks", SimpleNamespace(notes=dict))
     monkeypatch.setattr(runner, "_nodes", tuple)
-    nothing = {"hosts": {}, "cluster": None}
-    looker = SimpleNamespace(look=lambda given, _canceled: asked.update(given) or nothing)
-    monkeypatch.setattr(runner, "_looker", looker)
+
+    def look(request, _canceled):
+        last_request.update(request)
+        return {"hosts": {}, "cluster": None}
+
+    monkeypatch.setattr(runner, "_looker", SimpleNamespace(look=look))
 
     runner.gather_without_disks(lambda: False)
 
-    assert asked["thorough"] is thorough
+    assert last_request["thorough"] is thorough

@@ -15,11 +15,11 @@ from orchestrator.stores import StoreError
 
 IMAGE = "quay.io/ceph/ceph:x"
 JOB = {"metadata": {"name": "rook-ceph-detect-version", "uid": "job"}}
-OWNED = {"name": "p", "ownerReferences": [{"uid": "job"}]}
+POD_METADATA = {"name": "p", "ownerReferences": [{"uid": "job"}]}
 
 
 @pytest.mark.parametrize(
-    ("told", "allowed", "words"),
+    ("output", "allowed", "message"),
     [
         ("ceph version 20.2.4 (0123) tentacle (stable)", False, ""),
         ("ceph version 18.2.0 (0123) reef (stable)", False, ""),
@@ -32,9 +32,12 @@ OWNED = {"name": "p", "ownerReferences": [{"uid": "job"}]}
         ("", False, "no answer"),
     ],
 )
-def test_rooks_rules_say_which_image_may_be_used(told, allowed, words):
-    error = versions.image_error(told, IMAGE, allow_unsupported=allowed)
-    assert words in error if words else error == ""
+def test_rooks_rules_say_which_image_may_be_used(output, allowed, message):
+    error = versions.image_error(output, IMAGE, allow_unsupported=allowed)
+    if message:
+        assert message in error
+    else:
+        assert error == ""
 
 
 def test_the_job_is_rooks_and_runs_where_a_mon_could():
@@ -53,7 +56,7 @@ def test_the_job_is_rooks_and_runs_where_a_mon_could():
     assert pod["containers"][0]["image"] == IMAGE
 
 
-class Told:
+class CacheServer:
     """An API server that has one ConfigMap."""
 
     def __init__(self, **data):
@@ -67,7 +70,9 @@ class Told:
 def cached_image_info(**data):
     """Return what is known about the image if the ConfigMap has this data."""
     cluster = {"spec": {"cephVersion": {"image": IMAGE}}}
-    return versions.ImageDetector(lambda: Told(**data), lambda: cluster, lambda: False).detected()
+    return versions.ImageDetector(
+        lambda: CacheServer(**data), lambda: cluster, lambda: False
+    ).detected()
 
 
 @pytest.mark.parametrize(
@@ -76,7 +81,7 @@ def cached_image_info(**data):
 )
 def test_only_a_preview_trusts_the_tag(name, expected):
     cluster = {"spec": {"cephVersion": {"image": name}}}
-    detector = versions.ImageDetector(Told, lambda: cluster, lambda: False)
+    detector = versions.ImageDetector(CacheServer, lambda: cluster, lambda: False)
     assert (detector.detected_or_from_tag().version, detector.detected().version) == (expected, "")
 
 
@@ -103,23 +108,23 @@ def test_only_cephs_own_line_is_stored():
     assert versions._version_line(output) == "ceph version 20.2.4 (0123) tentacle (stable)"
 
 
-class Asking(Told):
-    """A fake API server that logs the creation and deletion of Jobs in `said`."""
+class JobServer(CacheServer):
+    """A fake API server that logs the creation and deletion of Jobs in `calls`."""
 
-    def __init__(self, said, **data):
+    def __init__(self, calls, **data):
         super().__init__(**data)
-        self.said = said
+        self.calls = calls
 
     def create_job(self, body, _seconds, _canceled):
-        self.said.append(f"create {body['metadata']['name']}")
+        self.calls.append(f"create {body['metadata']['name']}")
         return JOB
 
     def delete_job(self, name):
-        self.said.append(f"delete {name}")
+        self.calls.append(f"delete {name}")
 
     def pods(self, _selector):
         ended = {"terminated": {"message": "ceph version 20.2.4 (0123) tentacle (stable)"}}
-        return [{"metadata": OWNED, "status": {"containerStatuses": [{"state": ended}]}}]
+        return [{"metadata": POD_METADATA, "status": {"containerStatuses": [{"state": ended}]}}]
 
     def delete_pod(self, _name): ...
 
@@ -127,21 +132,20 @@ class Asking(Told):
 
 
 def check_image(**data):
-    """Check the image with this cached data, and return the calls. "told" is the announcement."""
+    """Check the image with this cached data, and return the calls."""
     meta = {"namespace": "rook-ceph", "name": "c", "uid": "u"}
     cluster = {"metadata": meta, "spec": {"cephVersion": {"image": IMAGE}}}
     calls = []
-    api = Asking(calls, **data)
-    begun = lambda: calls.append("told")  # noqa: E731
-    assert (
-        versions.ImageDetector(lambda: api, lambda: cluster, lambda: False, begun).image_error()
-        == ""
+    api = JobServer(calls, **data)
+    detector = versions.ImageDetector(
+        lambda: api, lambda: cluster, lambda: False, lambda: calls.append("announce")
     )
+    assert detector.image_error() == ""
     return calls
 
 
 def test_begun_is_called_only_before_an_image_is_asked():
-    assert check_image()[0] == "told"
+    assert check_image()[0] == "announce"
     assert "create rook-ceph-detect-version" in check_image()
     output = "ceph version 20.2.4 (0123) tentacle (stable)"
     assert check_image(image=IMAGE, stdout=output, programs="") == []
@@ -159,7 +163,7 @@ def test_begun_is_called_only_before_an_image_is_asked():
 )
 def test_an_unchecked_image_is_plausible_if_its_tag_is_a_supported_version(tag, checked, expected):
     name = f"quay.io/ceph/ceph:{tag}"
-    api = Told(image=name, stdout="ceph version 20.2.4") if checked else Told()
+    api = CacheServer(image=name, stdout="ceph version 20.2.4") if checked else CacheServer()
     cluster = {"spec": {"cephVersion": {"image": name}}}
     detector = versions.ImageDetector(lambda: api, lambda: cluster, lambda: False)
     assert detector.is_unchecked_but_plausible() is expected
@@ -170,9 +174,13 @@ def test_an_image_that_cannot_be_pulled_is_named_without_waiting():
     api = mock.Mock(**{"config_map.return_value": None, "pods.return_value": []})
 
     def pods(_selector):
-        reason = api.create_job.called and next(states, "")
+        reason = next(states, "") if api.create_job.called else ""
         waiting = {"state": {"waiting": {"reason": reason, "message": "no such tag"}}}
-        return [{"metadata": OWNED, "status": {"containerStatuses": [waiting]}}] if reason else []
+        return (
+            [{"metadata": POD_METADATA, "status": {"containerStatuses": [waiting]}}]
+            if reason
+            else []
+        )
 
     api.pods.side_effect, api.create_job.return_value = pods, JOB
     cluster = {"metadata": {"name": "c", "namespace": "n", "uid": "u"}}
@@ -184,11 +192,12 @@ def test_an_image_that_cannot_be_pulled_is_named_without_waiting():
 
 def test_a_retry_is_not_announced_but_another_image_is():
     waiting = {"state": {"waiting": {"reason": "ImagePullBackOff"}}}
-    pod = {"metadata": OWNED, "status": {"containerStatuses": [waiting]}}
+    pod = {"metadata": POD_METADATA, "status": {"containerStatuses": [waiting]}}
     api = mock.Mock(**{"config_map.return_value": None, "pods.return_value": []})
     api.create_job.side_effect = lambda *_: api.pods.return_value.append(pod) or JOB
     api.delete_job.side_effect = lambda _: api.pods.return_value.clear()
-    version, announced = {}, []
+    version = {}
+    announced = []
     cluster = {"metadata": {"name": "c", "namespace": "n", "uid": "u"}}
     cluster["spec"] = {"cephVersion": version}
     detector = versions.ImageDetector(
@@ -215,7 +224,10 @@ def test_the_pod_of_an_earlier_job_does_not_answer_for_the_image():
         return {"metadata": metadata, "status": {"containerStatuses": [{"state": state}]}}
 
     earlier = {"name": "old", "ownerReferences": [{"uid": "earlier job"}]}
-    pods = [ended(earlier, "could not be located"), ended(OWNED, "ceph version 20.2.4 (0) t")]
+    pods = [
+        ended(earlier, "could not be located"),
+        ended(POD_METADATA, "ceph version 20.2.4 (0) t"),
+    ]
     assert detector_with(pods).image_error() == ""
 
 
@@ -225,7 +237,7 @@ UNSCHEDULABLE = {"type": "PodScheduled", "status": "False", "message": "0/3 node
 @pytest.mark.parametrize(
     ("pods", "refusal", "reason"),
     [
-        ([{"metadata": OWNED, "status": {"conditions": [UNSCHEDULABLE]}}], "", "0/3 nodes"),
+        ([{"metadata": POD_METADATA, "status": {"conditions": [UNSCHEDULABLE]}}], "", "0/3 nodes"),
         ([], "exceeded quota: tight", "exceeded quota: tight"),
     ],
 )

@@ -15,7 +15,7 @@ from orchestrator.ansible.results.facts import Member, build_facts
 HOST = {"hostname": "store-a", "conf": {}, "daemons": [], "devices": []}
 REPORT = {"host": HOST, "cluster": None, "changed": False}
 CENSORED = {"censored": "the output has been hidden due to the fact that 'no_log: true' was set"}
-FACTS = "ceph_orchestrator.ceph.ceph_host_info"
+FACTS_MODULE = "ceph_orchestrator.ceph.ceph_host_info"
 
 
 def make_event(kind, host="store-a", task="Make the mon", res=None, **data):
@@ -24,7 +24,7 @@ def make_event(kind, host="store-a", task="Make the mon", res=None, **data):
 
 def facts_event(res=REPORT, host="store-a"):
     """Return the event in which a host reports its facts."""
-    return make_event("runner_on_ok", host, "Look at the host", res, task_action=FACTS)
+    return make_event("runner_on_ok", host, "Look at the host", res, task_action=FACTS_MODULE)
 
 
 def stats_event(**data):
@@ -34,10 +34,10 @@ def stats_event(**data):
 
 def collect_result(*events, rc=0, canceled=False, output=""):
     """Feed these events to a collector, and return the run's result."""
-    fold = EventCollector(run="1", playbook="mon.yml")
+    collector = EventCollector(run="1", playbook="mon.yml")
     for raw_event in events:
-        fold.feed(raw_event)
-    return fold.outcome(rc=rc, canceled=canceled, seconds=1.5, output=output)
+        collector.feed(raw_event)
+    return collector.outcome(rc=rc, canceled=canceled, seconds=1.5, output=output)
 
 
 @pytest.mark.parametrize("hidden", [False, True])
@@ -75,7 +75,7 @@ def test_a_change_with_a_hidden_result_is_counted():
 
 
 def test_an_action_plugin_of_that_name_is_known_without_its_collection():
-    (short,) = [facts_event()]
+    short = facts_event()
     short["event_data"]["task_action"] = "ceph_host_info"
 
     assert list(collect_result(short).reports) == ["store-a"]
@@ -89,18 +89,19 @@ def test_an_action_plugin_of_that_name_is_known_without_its_collection():
     ],
 )
 def test_changes_of_keys_are_only_counted(check, expected):
-    fold = EventCollector(run="1", playbook="mgr.yml", check=check)
+    collector = EventCollector(run="1", playbook="mgr.yml", check=check)
     shown = make_event("runner_on_ok", "store-b", res={"changed": True})
     for raw_event in (
         shown,
         make_event("runner_on_ok", "store-b", res=CENSORED),
         make_event("runner_on_ok"),
     ):
-        fold.feed(raw_event)
-    fold.feed(stats_event(changed={"store-b": 3}))
+        collector.feed(raw_event)
+    collector.feed(stats_event(changed={"store-b": 3}))
 
     assert [
-        (difference.host, difference.subject, difference.after) for difference in fold.differences
+        (difference.host, difference.subject, difference.after)
+        for difference in collector.differences
     ] == expected
 
 
@@ -213,17 +214,19 @@ def test_an_empty_list_of_devices_is_an_answer():
 
 
 def test_ten_thousand_events_leave_nothing_behind():
-    fold = EventCollector(run="1", playbook="osd.yml")
+    collector = EventCollector(run="1", playbook="osd.yml")
     big = {"changed": True, "stdout": "x" * 10_000}
 
     for number in range(10_000):
-        fold.feed(make_event("runner_on_ok", f"store-{number % 20}", res=big))
-        fold.feed({"event": "verbose", "event_data": {}, "stdout": "y" * 1000})
+        collector.feed(make_event("runner_on_ok", f"store-{number % 20}", res=big))
+        collector.feed({"event": "verbose", "event_data": {}, "stdout": "y" * 1000})
 
-    kept = [getattr(fold, field.name) for field in dataclasses.fields(fold)]
-    assert fold.changed == 10_000
-    assert sum(sys.getsizeof(value) for value in kept) < 2000
-    assert not [value for value in kept if isinstance(value, dict | list) and len(value) > 0]
+    field_values = [getattr(collector, field.name) for field in dataclasses.fields(collector)]
+    assert collector.changed == 10_000
+    assert sum(sys.getsizeof(value) for value in field_values) < 2000
+    assert not [
+        value for value in field_values if isinstance(value, dict | list) and len(value) > 0
+    ]
 
 
 def test_a_playbook_that_did_not_start_gives_ansibles_error():
@@ -260,7 +263,7 @@ def test_a_canceled_run_is_no_success():
 
 
 @pytest.mark.parametrize(
-    ("one", "expected"),
+    ("event", "expected"),
     [
         (
             make_event("playbook_on_task_start", host="", task="Make the mon"),
@@ -280,8 +283,8 @@ def test_a_canceled_run_is_no_success():
         ),
     ],
 )
-def test_progress_has_what_a_view_needs(one, expected):
-    progress = EventCollector(run="1", playbook="mon.yml").feed(one)
+def test_progress_has_what_a_view_needs(event, expected):
+    progress = EventCollector(run="1", playbook="mon.yml").feed(event)
 
     assert (progress.run, progress.playbook) == ("1", "mon.yml")
     assert (
@@ -295,7 +298,7 @@ def test_progress_has_what_a_view_needs(one, expected):
 
 
 @pytest.mark.parametrize(
-    "one",
+    "event",
     [
         {"event": "verbose"},
         {"event": "runner_on_skipped", "event_data": {"host": "store-a"}},
@@ -305,8 +308,8 @@ def test_progress_has_what_a_view_needs(one, expected):
         make_event("runner_on_ok", task="Validating arguments against arg spec main - Run mons"),
     ],
 )
-def test_nothing_else_is_shown(one):
-    assert EventCollector(run="1", playbook="mon.yml").feed(one) is None
+def test_nothing_else_is_shown(event):
+    assert EventCollector(run="1", playbook="mon.yml").feed(event) is None
 
 
 def test_a_wrong_argument_is_shown():
@@ -347,23 +350,25 @@ def test_the_most_useful_message_is_chosen(result, expected):
 
 
 def test_somebody_elses_lock_is_noted_but_not_shown_as_a_failure():
-    fold = EventCollector(run="7", playbook="mon.yml")
+    collector = EventCollector(run="7", playbook="mon.yml")
     holder = {"owner": "root@there", "id": "theirs", "seconds_left": 290.5}
     data = {"host": "store-a", "task_action": "ceph_orchestrator.ceph.ceph_lock"}
 
-    shown = fold.feed(
+    shown = collector.feed(
         {"event": "runner_on_failed", "event_data": {**data, "res": {"holder": holder}}}
     )
 
     assert shown is None
-    outcome = fold.outcome(rc=2, canceled=False, seconds=1.0, output="")
+    outcome = collector.outcome(rc=2, canceled=False, seconds=1.0, output="")
     assert (outcome.ok, outcome.foreign_lock.owner) == (False, "root@there")
 
 
 def test_a_host_that_began_a_task_and_gave_no_result_fails_the_run():
-    begun = [make_event("runner_on_start", host) for host in ("store-a", "store-b", "store-c")]
+    start_events = [
+        make_event("runner_on_start", host) for host in ("store-a", "store-b", "store-c")
+    ]
     outcome = collect_result(
-        *begun, facts_event(), make_event("runner_on_skipped", "store-c"), stats_event()
+        *start_events, facts_event(), make_event("runner_on_skipped", "store-c"), stats_event()
     )
 
     assert not outcome.ok

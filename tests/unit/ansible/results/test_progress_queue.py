@@ -14,9 +14,11 @@ def make_progress(number):
 def test_all_progress_is_reported_in_order_before_the_end():
     reported = []
 
-    with progress_queue.report_in_background(lambda one: reported.append(one.task)) as tell:
+    with progress_queue.report_in_background(
+        lambda progress: reported.append(progress.task)
+    ) as report:
         for number in range(1000):
-            tell(make_progress(number))
+            report(make_progress(number))
 
     assert reported == [str(number) for number in range(1000)]
 
@@ -24,28 +26,29 @@ def test_all_progress_is_reported_in_order_before_the_end():
 def test_a_slow_listener_holds_nothing_up(monkeypatch):
     monkeypatch.setattr(progress_queue, "FLUSH_SECONDS", 0.1)
     gate = threading.Event()
-    begun = time.monotonic()
+    began = time.monotonic()
 
-    with progress_queue.report_in_background(lambda _one: gate.wait(60)) as tell:
+    with progress_queue.report_in_background(lambda _progress: gate.wait(60)) as report:
         for number in range(100):
-            tell(make_progress(number))
+            report(make_progress(number))
 
-    assert time.monotonic() - begun < 30
+    assert time.monotonic() - began < 30
     gate.set()
 
 
 def test_the_queue_is_bounded(monkeypatch):
     monkeypatch.setattr(progress_queue, "MOST_WAITING", 10)
     monkeypatch.setattr(progress_queue, "FLUSH_SECONDS", 0.1)
-    gate, reported = threading.Event(), []
+    gate = threading.Event()
+    reported = []
 
-    def listen(one):
+    def listen(progress):
         gate.wait(60)
-        reported.append(one)
+        reported.append(progress)
 
-    with progress_queue.report_in_background(listen) as tell:
+    with progress_queue.report_in_background(listen) as report:
         for number in range(10_000):
-            tell(make_progress(number))
+            report(make_progress(number))
     gate.set()
 
     assert len(reported) <= 11

@@ -1,10 +1,8 @@
 """Test the plan for a bucket claim in Kubernetes, including a claim that Rook bound.
 
-`given` holds the objects of the fake API server, by kind. `objects_bound_by_rook()` returns those
-of the claim shop/photos, which is bound to the bucket old1. `made` holds the records that the mons
-keep of what the orchestrator has created; None means that they could not be read. `make_store`
-returns a CephObjectStore, `change_lines` the changes of a plan as text, and `reason_codes` the
-codes of reasons.
+`api_objects` holds the objects of the fake API server, by kind. `objects_bound_by_rook()` returns
+those of the claim shop/photos, which is bound to the bucket old1. `markers` holds the records that
+the mons keep of what the orchestrator has created; None means that they could not be read.
 """
 
 import json
@@ -39,40 +37,40 @@ from tests.unit.kinds.object_stores.test_object_store_planning import (
 CLAIM_MARKER = "ObjectBucketClaim/shop/photos"
 
 
-def gateway_facts(made=(), port=80):
+def gateway_facts(markers=(), port=80):
     """Return the facts of a cluster in Kubernetes whose gateways serve on `port`."""
     with_gateway = with_extra_daemons(store_facts(*STORE_POOLS), gateway_pods("objects", http=port))
     hosts = {name: replace(host, pods=True) for name, host in with_gateway.hosts.items()}
-    records = (
-        None if made is None else {key: json.dumps(record) for key, record in dict(made).items()}
-    )
+    records = None
+    if markers is not None:
+        records = {key: json.dumps(record) for key, record in dict(markers).items()}
     view = replace(with_gateway.cluster, made=records)
     return replace(with_gateway, hosts=hosts, cluster=view, namespace="rook-ceph")
 
 
-def read_claims(given, **environment):
+def read_claims(api_objects, **environment):
     """Return the claims that the operator reads, given these objects and environment variables."""
     settings = operator_settings.read(environment)
     store = objects.Objects(
-        connection=FakeConnection(given), now=None, profiles=None, settings=settings
+        connection=FakeConnection(api_objects), now=None, profiles=None, settings=settings
     )
     return store.found(make_ceph_cluster())
 
 
-def plan_claim(given, made=(), store=MINIMAL_STORE_SPEC, served_port=80):
+def plan_claim(api_objects, markers=(), store=MINIMAL_STORE_SPEC, served_port=80):
     """Return the plan for the one claim. `store` is the spec of its CephObjectStore."""
-    (claim,) = read_claims(given)
+    (claim,) = read_claims(api_objects)
     assert claim.problems == ""
     wanted = Objects(
         cluster=make_ceph_cluster(), children=(make_store("objects", store), claim.child)
     )
-    return planning.plan(wanted, gateway_facts(made, served_port))
+    return planning.plan(wanted, gateway_facts(markers, served_port))
 
 
-def plan_claim_deletion(given, made=()):
+def plan_claim_deletion(api_objects, markers=()):
     """Return the plan for deleting the one claim."""
-    (claim,) = read_claims(given)
-    return removal.plan(claim.child, gateway_facts(made))
+    (claim,) = read_claims(api_objects)
+    return removal.plan(claim.child, gateway_facts(markers))
 
 
 def class_and_unbound_claim(**spec):
@@ -100,9 +98,9 @@ def test_a_new_claim_gets_rooks_names():
 
 @pytest.mark.parametrize("lost", ["", "StorageClass"])
 def test_a_claim_that_rook_has_bound_needs_nothing(lost):
-    given = objects_bound_by_rook()
-    given.pop(lost, None)
-    plan = plan_claim(given)
+    api_objects = objects_bound_by_rook()
+    api_objects.pop(lost, None)
+    plan = plan_claim(api_objects)
     assert (plan.changes, plan.blocked, plan.roles) == ((), (), {})
 
 
@@ -116,18 +114,19 @@ def test_another_port_reaches_the_config_map_but_not_the_secret():
 
 
 def test_a_removed_quota_is_a_change():
-    given = objects_bound_by_rook()
-    del given["ObjectBucketClaim"]["spec"]["additionalConfig"]["maxObjects"]
+    api_objects = objects_bound_by_rook()
+    del api_objects["ObjectBucketClaim"]["spec"]["additionalConfig"]["maxObjects"]
     assert (
-        change_lines(plan_claim(given))[0] == "update bucket claim shop/photos: maxObjects changed"
+        change_lines(plan_claim(api_objects))[0]
+        == "update bucket claim shop/photos: maxObjects changed"
     )
 
 
 def test_a_key_needs_the_operators_consent():
-    given = class_and_unbound_claim(additionalConfig={"bucketMaxSize": "1G"})
-    assert "bucketMaxSize: is not allowed" in read_claims(given)[0].problems
+    api_objects = class_and_unbound_claim(additionalConfig={"bucketMaxSize": "1G"})
+    assert "bucketMaxSize: is not allowed" in read_claims(api_objects)[0].problems
     allowed = {"ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS": "maxSize, bucketMaxSize"}
-    assert read_claims(given, **allowed)[0].problems == ""
+    assert read_claims(api_objects, **allowed)[0].problems == ""
 
 
 @pytest.mark.parametrize(
@@ -142,8 +141,10 @@ def test_a_key_needs_the_operators_consent():
     ],
 )
 def test_settings_name_the_provisioner(provisioner, environment, expected):
-    given = class_and_unbound_claim() | {"StorageClass": storage_class(provisioner=provisioner)}
-    assert [not claim.problems for claim in read_claims(given, **environment)] == expected
+    api_objects = class_and_unbound_claim() | {
+        "StorageClass": storage_class(provisioner=provisioner)
+    }
+    assert [not claim.problems for claim in read_claims(api_objects, **environment)] == expected
 
 
 @pytest.mark.parametrize("kind", ["Secret", "ConfigMap"])
@@ -156,19 +157,19 @@ def test_somebody_elses_object_stops_the_claim_before_anything_is_made(kind):
 
 
 def test_the_object_bucket_of_a_claim_with_a_similar_name_is_neither_used_nor_deleted():
-    theirs = objects_bound_by_rook()["ObjectBucket"]
-    theirs["spec"]["claimRef"] |= {"namespace": "shop-photos", "uid": "another"}
-    given = class_and_unbound_claim(bucketName="old1") | {"ObjectBucket": theirs}
-    assert "belongs to another OBC" in plan_claim(given).blocked[0].message
-    assert plan_claim_deletion(given).changes == ()
+    foreign_bucket = objects_bound_by_rook()["ObjectBucket"]
+    foreign_bucket["spec"]["claimRef"] |= {"namespace": "shop-photos", "uid": "another"}
+    api_objects = class_and_unbound_claim(bucketName="old1") | {"ObjectBucket": foreign_bucket}
+    assert "belongs to another OBC" in plan_claim(api_objects).blocked[0].message
+    assert plan_claim_deletion(api_objects).changes == ()
 
 
 @pytest.mark.parametrize("field", ["bucketName", "storageClassName"])
 def test_an_edit_cannot_point_a_bound_claim_at_another_bucket(field):
-    given = objects_bound_by_rook()
-    given["ObjectBucketClaim"]["spec"][field] = "other"
-    assert f"{field} cannot change" in plan_claim(given).blocked[0].message
-    assert change_lines(plan_claim_deletion(given)) == [
+    api_objects = objects_bound_by_rook()
+    api_objects["ObjectBucketClaim"]["spec"][field] = "other"
+    assert f"{field} cannot change" in plan_claim(api_objects).blocked[0].message
+    assert change_lines(plan_claim_deletion(api_objects)) == [
         (
             "remove bucket claim shop/photos: bucket old1 is deleted with all its objects "
             "and versions, unless it has object lock"
@@ -178,15 +179,15 @@ def test_an_edit_cannot_point_a_bound_claim_at_another_bucket(field):
 
 def test_a_claim_from_a_backup_gets_its_old_user():
     record = {"store": "objects", "bucket": "old1", "user": "old", "storage_class": "bucket"}
-    made = {CLAIM_MARKER: record | {"uid": "earlier", "ready": True}}
+    markers = {CLAIM_MARKER: record | {"uid": "earlier", "ready": True}}
     assert (
-        planned_binding(plan_claim(class_and_unbound_claim(bucketName="old1"), made))["user"]
+        planned_binding(plan_claim(class_and_unbound_claim(bucketName="old1"), markers))["user"]
         == "old"
     )
-    assert planned_binding(plan_claim(class_and_unbound_claim(), made))["user"] == BUCKET_USER
+    assert planned_binding(plan_claim(class_and_unbound_claim(), markers))["user"] == BUCKET_USER
 
 
-@pytest.mark.parametrize("left", ["record", "ObjectBucket"])
+@pytest.mark.parametrize("remnant", ["record", "ObjectBucket"])
 @pytest.mark.parametrize(
     ("spec", "deleted", "is_back"),
     [
@@ -196,54 +197,54 @@ def test_a_claim_from_a_backup_gets_its_old_user():
         ({"bucketName": "another"}, False, False),
     ],
 )
-def test_a_claim_that_is_applied_again_gets_its_generated_bucket(left, spec, deleted, is_back):
-    """`left` is what remains of the earlier claim. `is_back` says whether its bucket is used."""
-    bucket, given, made = (
-        "photos-0c9f3c1e-5d4b-4a57-9d0e-3f6f1b6f2a11",
-        class_and_unbound_claim(**spec),
-        {},
-    )
-    if left == "record":
+def test_a_claim_that_is_applied_again_gets_its_generated_bucket(remnant, spec, deleted, is_back):
+    """`remnant` is what remains of the earlier claim. `is_back` says whether its bucket is used."""
+    bucket = "photos-0c9f3c1e-5d4b-4a57-9d0e-3f6f1b6f2a11"
+    api_objects = class_and_unbound_claim(**spec)
+    markers = {}
+    if remnant == "record":
         record = {"store": "objects", "bucket": bucket, "user": "old", "storage_class": "bucket"}
-        made[CLAIM_MARKER] = record | {"uid": "earlier", "ready": True}
+        markers[CLAIM_MARKER] = record | {"uid": "earlier", "ready": True}
     else:
-        given[left] = objects_bound_by_rook()[left]
-        given[left]["spec"]["claimRef"]["uid"] = "earlier"
-        given[left]["spec"]["endpoint"]["bucketName"] = bucket
+        api_objects[remnant] = objects_bound_by_rook()[remnant]
+        api_objects[remnant]["spec"]["claimRef"]["uid"] = "earlier"
+        api_objects[remnant]["spec"]["endpoint"]["bucketName"] = bucket
     if deleted:
-        given["ObjectBucketClaim"]["metadata"]["deletionTimestamp"] = "now"
-    plan = (plan_claim_deletion if deleted else plan_claim)(given, made)
+        api_objects["ObjectBucketClaim"]["metadata"]["deletionTimestamp"] = "now"
+    plan = (
+        plan_claim_deletion(api_objects, markers) if deleted else plan_claim(api_objects, markers)
+    )
     assert (bucket in str(plan.roles)) is is_back
 
 
 def test_the_mons_keep_what_only_a_deleted_object_bucket_knows():
-    given = objects_bound_by_rook()
-    given["ObjectBucket"]["spec"]["reclaimPolicy"] = "Retain"
-    given["ObjectBucket"]["metadata"]["deletionTimestamp"] = "now"
-    plan = plan_claim(given)
-    kept = planned_binding(plan)
-    assert (kept["bucket"], kept["retain"]) == ("old1", True)
+    api_objects = objects_bound_by_rook()
+    api_objects["ObjectBucket"]["spec"]["reclaimPolicy"] = "Retain"
+    api_objects["ObjectBucket"]["metadata"]["deletionTimestamp"] = "now"
+    plan = plan_claim(api_objects)
+    binding = planned_binding(plan)
+    assert (binding["bucket"], binding["retain"]) == ("old1", True)
     assert [notice.code for notice in plan.notices] == ["ObjectBucketDeleted"]
-    assert plan_claim(given, {CLAIM_MARKER: kept}).changes == ()
+    assert plan_claim(api_objects, {CLAIM_MARKER: binding}).changes == ()
 
 
 @pytest.mark.parametrize(("namespace", "expected"), [("shop", "old"), ("other", BUCKET_USER)])
 def test_a_retained_bucket_is_offered_only_to_its_namespace(namespace, expected):
     record = {"store": "objects", "bucket": "kept", "user": "old"}
-    made = {f"RetainedBucket/{namespace}/objects/kept": record}
+    markers = {f"RetainedBucket/{namespace}/objects/kept": record}
     assert (
-        planned_binding(plan_claim(class_and_unbound_claim(bucketName="kept"), made))["user"]
+        planned_binding(plan_claim(class_and_unbound_claim(bucketName="kept"), markers))["user"]
         == expected
     )
 
 
 def test_a_guest_cannot_set_the_lifecycle_of_the_owners_bucket():
     """A guest is a claim whose StorageClass names an existing bucket."""
-    given = class_and_unbound_claim(
+    api_objects = class_and_unbound_claim(
         additionalConfig={"bucketLifecycle": '{"Rules": [{"Status": "Enabled"}]}'}
     )
-    given["StorageClass"]["parameters"]["bucketName"] = "theirs"
-    (claim,) = read_claims(given, ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS="bucketLifecycle")
+    api_objects["StorageClass"]["parameters"]["bucketName"] = "theirs"
+    (claim,) = read_claims(api_objects, ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS="bucketLifecycle")
     plan = planning.plan(
         Objects(cluster=make_ceph_cluster(), children=(claim.child,)), gateway_facts()
     )
@@ -252,8 +253,8 @@ def test_a_guest_cannot_set_the_lifecycle_of_the_owners_bucket():
 
 def test_the_object_bucket_has_the_last_word_about_the_data():
     """The ObjectBucket's reclaimPolicy wins over the record in the mons."""
-    given = objects_bound_by_rook()
-    given["ObjectBucket"]["spec"]["reclaimPolicy"] = "Retain"
+    api_objects = objects_bound_by_rook()
+    api_objects["ObjectBucket"]["spec"]["reclaimPolicy"] = "Retain"
     record = {
         "store": "objects",
         "bucket": "old1",
@@ -261,21 +262,21 @@ def test_the_object_bucket_has_the_last_word_about_the_data():
         "uid": CLAIM_UID,
         "retain": False,
     }
-    assert change_lines(plan_claim_deletion(given, {CLAIM_MARKER: record}))[0].endswith(
+    assert change_lines(plan_claim_deletion(api_objects, {CLAIM_MARKER: record}))[0].endswith(
         "bucket old1 stays"
     )
 
 
 def test_a_bucket_that_rook_has_granted_stays():
-    given = objects_bound_by_rook()
-    given["StorageClass"]["parameters"]["bucketName"] = "old1"
-    assert change_lines(plan_claim_deletion(given))[0].endswith("bucket old1 stays")
+    api_objects = objects_bound_by_rook()
+    api_objects["StorageClass"]["parameters"]["bucketName"] = "old1"
+    assert change_lines(plan_claim_deletion(api_objects))[0].endswith("bucket old1 stays")
 
 
 def test_a_released_claim_is_done():
-    given = objects_bound_by_rook()
-    given["ObjectBucket"]["status"]["phase"] = "Released"
-    assert plan_claim_deletion(given).changes == ()
+    api_objects = objects_bound_by_rook()
+    api_objects["ObjectBucket"]["status"]["phase"] = "Released"
+    assert plan_claim_deletion(api_objects).changes == ()
 
 
 def test_unknown_records_are_not_taken_for_none():

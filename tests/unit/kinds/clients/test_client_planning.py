@@ -23,10 +23,8 @@ from tests.fakes.clusters import make_ceph_cluster
 CAPS = {"mon": "profile rbd", "osd": "profile rbd pool=images"}
 ADMIN = AuthEntity(entity="client.admin", caps={"mon": "allow *"})
 GLANCE_USER = AuthEntity(entity="client.glance", caps=CAPS, key_digest="sha256:1")
-KEYRING_HOSTS_ANNOTATION, KEYRING_PATH_ANNOTATION = (
-    "ceph-orchestrator/keyring-hosts",
-    "ceph-orchestrator/keyring-path",
-)
+KEYRING_HOSTS_ANNOTATION = "ceph-orchestrator/keyring-hosts"
+KEYRING_PATH_ANNOTATION = "ceph-orchestrator/keyring-path"
 PLACE = "/etc/ceph/ceph.client.glance.keyring"
 
 
@@ -45,27 +43,29 @@ def make_client(called="glance", annotations=None, **spec):
     )
 
 
-def plan_clients(found, *clients):
-    """Plan these CephClients, by default `glance`, against the facts `found`."""
+def plan_clients(cluster_facts, *clients):
+    """Plan these CephClients, by default `glance`, against these facts."""
     return planning.plan(
-        Objects(cluster=make_ceph_cluster(), children=clients or (make_client(),)), found
+        Objects(cluster=make_ceph_cluster(), children=clients or (make_client(),)), cluster_facts
     )
 
 
 def change_lines(plan):
     """Return each change of the plan as text, preceded by its host if it has one."""
-    host_prefixes = [f"{change.host}: " if change.host else "" for change in plan.changes]
-    return [
-        f"{prefix}{change.action} {change.subject}: {change.reason}"
-        for prefix, change in zip(host_prefixes, plan.changes, strict=True)
-    ]
+    lines = []
+    for change in plan.changes:
+        prefix = f"{change.host}: " if change.host else ""
+        lines.append(f"{prefix}{change.action} {change.subject}: {change.reason}")
+    return lines
 
 
 @pytest.mark.parametrize(
-    "found", [facts_with_users(), facts.empty_hosts("store-a")], ids=["known", "new cluster"]
+    "cluster_facts",
+    [facts_with_users(), facts.empty_hosts("store-a")],
+    ids=["known", "new cluster"],
 )
-def test_a_user_that_is_missing_is_made(found):
-    plan = plan_clients(found)
+def test_a_user_that_is_missing_is_made(cluster_facts):
+    plan = plan_clients(cluster_facts)
     assert change_lines(plan) == [
         "create user client.glance: caps: mon profile rbd, osd profile rbd pool=images"
     ]
@@ -91,7 +91,7 @@ def test_other_caps_are_named_with_the_old_ones():
 
 
 @pytest.mark.parametrize(
-    ("clients", "why"),
+    ("clients", "message"),
     [
         ([make_client("admin")], "admin: its name is taken: the cluster itself needs the user "),
         ([make_client("osd.3")], "osd.3: its name is taken"),
@@ -110,10 +110,10 @@ def test_other_caps_are_named_with_the_old_ones():
         ),
     ],
 )
-def test_one_that_must_not_be_made_is_refused_and_the_others_are_made(clients, why):
+def test_one_that_must_not_be_made_is_refused_and_the_others_are_made(clients, message):
     plan = plan_clients(facts_with_users(ciphers=("aes256k",)), *clients, make_client("nova"))
     assert plan.blocked[0].code == "ClientRefused"
-    assert plan.blocked[0].message.startswith(f"CephClient {why}")
+    assert plan.blocked[0].message.startswith(f"CephClient {message}")
     assert [change.subject for change in plan.changes] == ["user client.nova"]
 
 
@@ -152,13 +152,16 @@ def test_a_keyring_is_written_again_if_the_key_is_another_one(digest, expected):
 
 
 @pytest.mark.parametrize(
-    ("annotations", "why"),
+    ("annotations", "message"),
     [
         (
             {KEYRING_HOSTS_ANNOTATION: "app-1"},
             f"{PLACE} is not written: the inventory has no such host",
         ),
-        ({KEYRING_HOSTS_ANNOTATION: "store-c"}, f"{PLACE} is not written: it is unreachable"),
+        (
+            {KEYRING_HOSTS_ANNOTATION: "store-c"},
+            f"{PLACE} is not written: it is unreachable",
+        ),
         (
             {KEYRING_HOSTS_ANNOTATION: "store-a", KEYRING_PATH_ANNOTATION: "key"},
             "must be the absolute path of a file: key",
@@ -169,11 +172,11 @@ def test_a_keyring_is_written_again_if_the_key_is_another_one(digest, expected):
         ),
     ],
 )
-def test_a_keyring_that_cannot_be_written_is_named_and_its_user_is_made(annotations, why):
+def test_a_keyring_that_cannot_be_written_is_named_and_its_user_is_made(annotations, message):
     cluster_facts = facts.with_changes(facts_with_users(), facts.unreachable_host("store-c"))
     plan = plan_clients(cluster_facts, make_client(annotations=annotations))
     (reason,) = plan.blocked
-    assert (reason.code, why in reason.message) == ("KeyringNotWritten", True)
+    assert (reason.code, message in reason.message) == ("KeyringNotWritten", True)
     assert [change.subject for change in plan.changes] == ["user client.glance"]
 
 
@@ -194,32 +197,36 @@ def test_a_keyring_on_a_node_of_kubernetes_is_not_written():
     assert [notice.code for notice in plan.notices] == ["KeyringNotWritten"]
 
 
-SECOND = {"cephx": {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}}
+SECOND_KEY_GENERATION = {"cephx": {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}}
 
 
 def test_a_higher_generation_gives_one_new_key():
-    resource = make_client(annotations={KEYRING_HOSTS_ANNOTATION: "store-a"}, security=SECOND)
+    resource = make_client(
+        annotations={KEYRING_HOSTS_ANNOTATION: "store-a"}, security=SECOND_KEY_GENERATION
+    )
     plan = plan_clients(facts_with_users(GLANCE_USER, intents={}), resource)
     assert [change.subject for change in plan.changes] == ["key of client.glance", PLACE]
     assert plan.roles["clients"]["clients_wanted"][0]["rotated"] is True
     after_rotation = facts_with_users(
         GLANCE_USER, intents={"keys/client/client.glance": {"keyGeneration": 2}}
     )
-    assert plan_clients(after_rotation, make_client(security=SECOND)).changes == ()
+    assert plan_clients(after_rotation, make_client(security=SECOND_KEY_GENERATION)).changes == ()
 
 
 @pytest.mark.parametrize("users", [(), (GLANCE_USER,)], ids=["created", "taken over"])
 def test_a_user_that_is_new_to_us_begins_with_its_generation(users):
     """The key is not rotated. The manifest's keyGeneration is stored as its first generation."""
     plan = plan_clients(
-        facts_with_users(*users, owned=(), intents={}), make_client(security=SECOND)
+        facts_with_users(*users, owned=(), intents={}), make_client(security=SECOND_KEY_GENERATION)
     )
     (entry,) = plan.roles["clients"]["clients_wanted"]
     assert (entry["key_generation"], "rotated" in entry) == (2, False)
 
 
 def test_a_key_that_rook_rotated_is_not_rotated_again():
-    resource = replace(make_client(security=SECOND), cephx_status={"keyGeneration": 2})
+    resource = replace(
+        make_client(security=SECOND_KEY_GENERATION), cephx_status={"keyGeneration": 2}
+    )
     assert plan_clients(facts_with_users(GLANCE_USER, intents={}), resource).changes == ()
 
 
@@ -229,13 +236,15 @@ def test_the_key_stays_while_a_host_with_its_keyring_is_off():
     )
     plan = plan_clients(
         cluster_facts,
-        make_client(annotations={KEYRING_HOSTS_ANNOTATION: "store-c"}, security=SECOND),
+        make_client(
+            annotations={KEYRING_HOSTS_ANNOTATION: "store-c"}, security=SECOND_KEY_GENERATION
+        ),
     )
     assert (plan.changes, plan.blocked[0].code) == ((), "ClientKeepsKey")
 
 
 @pytest.mark.parametrize(
-    ("found", "key_type", "ciphers"),
+    ("cluster_facts", "key_type", "ciphers"),
     [
         (facts_with_users(ciphers=("aes256k",)), "aes", ["aes", "aes256k"]),
         (facts.empty_hosts("store-a"), "aes", ["aes", "aes256k"]),
@@ -245,9 +254,9 @@ def test_the_key_stays_while_a_host_with_its_keyring_is_off():
     ],
     ids=["refused", "new cluster", "not needed", "accepted", "one type"],
 )
-def test_the_mons_accept_a_listed_type_once_a_key_needs_it(found, key_type, ciphers):
+def test_the_mons_accept_a_listed_type_once_a_key_needs_it(cluster_facts, key_type, ciphers):
     """`ciphers` is the list of key types that the plan sets in the mons; None if it sets none."""
     allowing = make_ceph_cluster(security={"cephx": {"allowedCiphers": ["aes", "aes256k"]}})
     children = (make_client(security={"cephx": {"keyType": key_type}}),)
-    plan = planning.plan(Objects(cluster=allowing, children=children), found)
+    plan = planning.plan(Objects(cluster=allowing, children=children), cluster_facts)
     assert (plan.roles["clients"].get("clients_ciphers"), plan.blocked) == (ciphers, ())

@@ -17,19 +17,19 @@ from tests.fakes import facts
 from tests.fakes.clusters import make_ceph_cluster
 from tests.unit.kinds.clients.test_client_planning import GLANCE_USER, facts_with_users, make_client
 
-NAME = "rook-ceph-client-glance"
+CLIENT_KEYS_NAME = "rook-ceph-client-glance"
 OWNER = {"kind": "CephClient", "name": "glance", "uid": "u-2"}
-ID = f"sha256:{hashlib.sha256(b'glance').hexdigest()}"
-CURRENT_DIGESTS = {"glance": "sha256:1", "userID": ID, "userKey": "sha256:1"}
+USER_ID_DIGEST = f"sha256:{hashlib.sha256(b'glance').hexdigest()}"
+CURRENT_DIGESTS = {"glance": "sha256:1", "userID": USER_ID_DIGEST, "userKey": "sha256:1"}
 
 
-def facts_with_secrets(*held, users=(GLANCE_USER,)):
-    """Return the facts of a Kubernetes cluster with the Secrets `held` and these Ceph users."""
-    node = replace(facts.host("store-a"), pods=True, user_secrets=held)
+def facts_with_secrets(*user_secrets, users=(GLANCE_USER,)):
+    """Return the facts of a Kubernetes cluster with these Secrets and Ceph users."""
+    node = replace(facts.host("store-a"), pods=True, user_secrets=user_secrets)
     return facts.with_changes(facts_with_users(*users), node)
 
 
-def secret_facts(owner="u-2", name=NAME, **values):
+def secret_facts(owner="u-2", name=CLIENT_KEYS_NAME, **values):
     """Return the facts of a Secret. `owner` is the uid of the resource that owns it."""
     return UserSecret(name=name, owner=owner, values={**CURRENT_DIGESTS, **values})
 
@@ -39,10 +39,10 @@ def owning_client(**spec):
     return replace(make_client(**spec), uid="u-2")
 
 
-def plan_client(found, **spec):
-    """Plan the CephClient with these spec fields against the facts `found`."""
+def plan_client(cluster_facts, **spec):
+    """Plan the CephClient with these spec fields against these facts."""
     return planning.plan(
-        Objects(cluster=make_ceph_cluster(), children=(owning_client(**spec),)), found
+        Objects(cluster=make_ceph_cluster(), children=(owning_client(**spec),)), cluster_facts
     )
 
 
@@ -53,10 +53,10 @@ def change_lines(plan):
 
 def test_a_new_user_and_its_secret_are_made_in_one_run():
     plan = plan_client(facts_with_secrets(users=()))
-    assert change_lines(plan) == ["create user client.glance", f"create Secret {NAME}"]
+    assert change_lines(plan) == ["create user client.glance", f"create Secret {CLIENT_KEYS_NAME}"]
     (entry,) = plan.roles["clients"]["clients_secrets"]
     assert entry == {
-        "name": NAME,
+        "name": CLIENT_KEYS_NAME,
         "owner": OWNER,
         "texts": {"userID": "glance"},
         "keys": {"glance": "client.glance", "userKey": "client.glance"},
@@ -80,13 +80,13 @@ def test_the_secret_of_rook_is_right_as_it_is():
 )
 def test_an_edited_secret_is_written_again(values):
     plan = plan_client(facts_with_secrets(secret_facts(**values)))
-    assert change_lines(plan) == [f"update Secret {NAME}"]
+    assert change_lines(plan) == [f"update Secret {CLIENT_KEYS_NAME}"]
     assert plan.roles["clients"]["clients_wanted"][0]["entity"] == "client.glance"
 
 
 def test_the_secret_of_another_object_is_not_ours():
     assert change_lines(plan_client(facts_with_secrets(secret_facts(owner="u-3")))) == [
-        f"create Secret {NAME}"
+        f"create Secret {CLIENT_KEYS_NAME}"
     ]
 
 
@@ -103,7 +103,7 @@ def test_a_secret_under_another_name_replaces_the_old_one():
     assert change_lines(plan) == ["create Secret keys"]  # the name may be taken
     with_both_secrets = facts_with_secrets(secret_facts(), replace(secret_facts(), name="keys"))
     assert change_lines(plan_client(with_both_secrets, secretName="keys")) == [
-        f"remove Secret {NAME}"
+        f"remove Secret {CLIENT_KEYS_NAME}"
     ]
 
 
@@ -119,12 +119,12 @@ def test_a_secret_stays_until_ceph_has_accepted_the_rest_of_the_edit():
 def test_an_unwanted_secret_is_removed():
     plan = plan_client(facts_with_secrets(secret_facts()), removeSecret=True)
     (entry,) = plan.roles["clients"]["clients_secrets"]
-    assert entry == {"name": NAME, "owner": OWNER, "state": "absent"}
+    assert entry == {"name": CLIENT_KEYS_NAME, "owner": OWNER, "state": "absent"}
     assert plan_client(facts_with_secrets(), removeSecret=True).changes == ()
 
 
 def test_the_status_names_the_secret_once_it_is_there():
     assert secrets.status_fields(owning_client(), facts_with_secrets()) == {"info": {}}
     assert CLIENT.status_fields(owning_client(), facts_with_secrets(secret_facts())) == {
-        "info": {"secretName": NAME}
+        "info": {"secretName": CLIENT_KEYS_NAME}
     }

@@ -53,12 +53,13 @@ SPECS = {
     "nfs": ("CephNFS", {"server": {"active": 2, "port": 80}}),
     "rbd-mirror": ("CephRBDMirror", {"count": 2}),
 }
-OLD, NOT_ANSWERING = {"record": "old"}, {"not_serving": "no answer"}
+OLD = {"record": "old"}
+NOT_ANSWERING = {"not_serving": "no answer"}
 STUCK = {"not_serving": "no port", "stuck": True}
-PAIRS = pytest.mark.parametrize(
+each_kind_and_platform = pytest.mark.parametrize(
     ("kind", "pods"), [*((kind, False) for kind in SPECS), ("mds", True), ("nfs", True)]
 )
-WITH_PORTS = pytest.mark.parametrize("kind", ["rgw", "nfs"])
+each_kind_with_port = pytest.mark.parametrize("kind", ["rgw", "nfs"])
 
 
 def plan_resource(kind, cluster_facts, **fields):
@@ -96,13 +97,12 @@ def facts_with_daemons(kind, *states, pods=False):
 
 def daemon_variables(plan):
     """Return the Ansible variables of each daemon that the plan's first step changes."""
-    hosts = plan.first.hosts.values() if plan.first else ()
-    return [
-        entry
-        for variables in hosts
-        for role_entries in variables.values()
-        for entry in role_entries
-    ]
+    entries = []
+    if plan.first:
+        for variables in plan.first.hosts.values():
+            for role_entries in variables.values():
+                entries.extend(role_entries)
+    return entries
 
 
 def now_and_later(plan):
@@ -116,25 +116,29 @@ def blocker_codes(plan):
     return [reason.code for reason in plan.blocked]
 
 
-@PAIRS
-@pytest.mark.parametrize("due", [OLD, {"version": "20.2.3", "upgrade_to": "20.2.4"}])
-def test_the_next_daemon_is_listed_and_waits_until_the_last_one_serves(kind, pods, due):
-    assert now_and_later(plan_resource(kind, facts_with_daemons(kind, due, due, pods=pods))) == (
+@each_kind_and_platform
+@pytest.mark.parametrize("outdated", [OLD, {"version": "20.2.3", "upgrade_to": "20.2.4"}])
+def test_the_next_daemon_is_listed_and_waits_until_the_last_one_serves(kind, pods, outdated):
+    assert now_and_later(
+        plan_resource(kind, facts_with_daemons(kind, outdated, outdated, pods=pods))
+    ) == (
         "a",
         "b",
     )
-    waiting = plan_resource(kind, facts_with_daemons(kind, NOT_ANSWERING, due, pods=pods))
+    waiting = plan_resource(kind, facts_with_daemons(kind, NOT_ANSWERING, outdated, pods=pods))
     assert (now_and_later(waiting), blocker_codes(waiting)) == (
         ("", "b"),
         ["NotServing", "RestartWaits"],
     )
-    assert now_and_later(plan_resource(kind, facts_with_daemons(kind, {}, due, pods=pods))) == (
+    assert now_and_later(
+        plan_resource(kind, facts_with_daemons(kind, {}, outdated, pods=pods))
+    ) == (
         "b",
         "",
     )
 
 
-@PAIRS
+@each_kind_and_platform
 def test_daemons_that_may_only_be_busy_restart_first_but_not_together(kind, pods):
     """An outdated daemon that does not answer restarts before one that does, and alone."""
     assert now_and_later(
@@ -150,7 +154,7 @@ def test_daemons_that_may_only_be_busy_restart_first_but_not_together(kind, pods
     )
 
 
-@PAIRS
+@each_kind_and_platform
 def test_the_last_daemon_that_serves_waits_for_the_end_of_a_maintenance(kind, pods):
     away = {"left_alone": True, "active": "inactive", "running_seconds": -1.0}
     plan = plan_resource(kind, facts_with_daemons(kind, away, OLD, pods=pods))
@@ -175,13 +179,13 @@ def test_plan_status_and_key_rotation_know_a_daemon_that_does_not_serve(kind, po
     assert obstacles[user] == "it does not serve: no answer"
 
 
-@WITH_PORTS
+@each_kind_with_port
 @pytest.mark.parametrize("state", [STUCK, STUCK | OLD])
 def test_stuck_daemons_are_repaired_together(kind, state):
     assert now_and_later(plan_resource(kind, facts_with_daemons(kind, state, state))) == ("ab", "")
 
 
-@WITH_PORTS
+@each_kind_with_port
 @pytest.mark.parametrize("off", [False, True])
 @pytest.mark.parametrize(("other", "warnings"), [({}, 0), ({"active": "inactive"}, 1)])
 def test_the_last_daemon_is_named_if_its_host_is_away(kind, off, other, warnings):
@@ -231,16 +235,17 @@ def test_a_lower_count_leaves_more_than_the_gateway_in_maintenance():
 
 
 @pytest.mark.parametrize(
-    ("states", "why"),
+    ("states", "reason_text"),
     [({"s-a": "up:replay"}, "its state is up:replay"), ({}, "the mons do not list it")],
 )
-def test_an_mds_counts_only_if_the_mons_show_it_at_work(states, why):
+def test_an_mds_counts_only_if_the_mons_show_it_at_work(states, reason_text):
     filesystem = Filesystem(name="s", mds_states={"s-b": "up:standby", **states})
     cluster_facts = with_ceph_state(
         facts_with_daemons("mds", {}, {}, pods=True), filesystems=(filesystem,)
     )
     assert (
-        f"mds.s-a does not serve: {why}" in plan_resource("mds", cluster_facts).blocked[-1].message
+        f"mds.s-a does not serve: {reason_text}"
+        in plan_resource("mds", cluster_facts).blocked[-1].message
     )
 
 
@@ -276,14 +281,14 @@ def test_a_daemon_whose_resource_left_the_manifest_is_named_too():
     )
 
 
-RIVALS = pytest.mark.parametrize(
+each_port_rival = pytest.mark.parametrize(
     "rival",
     [HeldPort(port=80, program="nginx"), HeldPort(port=80, daemon="rgw.old.a", listens=False)],
 )
 
 
-@WITH_PORTS
-@RIVALS
+@each_kind_with_port
+@each_port_rival
 def test_a_port_in_use_on_one_host_restarts_no_daemon(kind, rival):
     plan = plan_resource(
         kind, with_host_fields(facts_with_daemons(kind, OLD, OLD), "store-b", held_ports=(rival,))
@@ -291,8 +296,8 @@ def test_a_port_in_use_on_one_host_restarts_no_daemon(kind, rival):
     assert (now_and_later(plan), blocker_codes(plan)) == (("", ""), ["PortInUse"])
 
 
-@WITH_PORTS
-@RIVALS
+@each_kind_with_port
+@each_port_rival
 def test_new_daemons_go_where_their_port_is_free(kind, rival):
     plan = plan_resource(
         kind, with_host_fields(facts_with_daemons(kind), "store-a", held_ports=(rival,))

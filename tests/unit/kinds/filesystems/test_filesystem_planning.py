@@ -76,18 +76,13 @@ def mds_host_facts(*mds, hosts="abc", without="", **ceph_fields):
         "filesystems": (),
         **ceph_fields,
     }
-    host_facts = [
-        replace(
-            host,
-            binaries=(*host.binaries, *(() if host.name[-1] in without else ("ceph-mds",))),
-            daemons=(
-                *host.daemons,
-                *(daemon for host_letter, daemon in mds if host_letter == host.name[-1]),
-            ),
-        )
-        for host in cluster_facts.hosts.values()
-        if host.name[-1] in hosts
-    ]
+    host_facts = []
+    for host in cluster_facts.hosts.values():
+        letter = host.name[-1]
+        if letter in hosts:
+            binaries = host.binaries if letter in without else (*host.binaries, "ceph-mds")
+            local_mds = [daemon for host_letter, daemon in mds if host_letter == letter]
+            host_facts.append(replace(host, binaries=binaries, daemons=(*host.daemons, *local_mds)))
     return replace(
         cluster_facts,
         hosts=facts.hosts_by_name(*host_facts),
@@ -95,16 +90,14 @@ def mds_host_facts(*mds, hosts="abc", without="", **ceph_fields):
     )
 
 
-def mds_on_host(on, name, **values):
-    """Return the host letter `on` and the facts of an MDS there that is configured for
-    FILESYSTEM_SPEC.
-    """
+def mds_on_host(host_letter, name, **values):
+    """Return the host's letter, and the facts of an MDS that is set up for FILESYSTEM_SPEC."""
     spec = parse_filesystem_spec(FILESYSTEM_SPEC)
     mds_planner = Daemons(
         name="files", spec=spec, cluster=make_ceph_cluster().spec, view=facts.healthy_cluster()
     )
     record = mds_planner._entry(name)["record"]
-    return on, facts.daemon(DaemonType.MDS, name, **{"record": record, **values})
+    return host_letter, facts.daemon(DaemonType.MDS, name, **{"record": record, **values})
 
 
 def facts_with_filesystem(*mds_daemons, **ceph_fields):

@@ -48,9 +48,9 @@ def make_subvolume_group(**spec):
     return Child(key=key, spec=group_spec)
 
 
-def plan_groups(found, *children):
-    """Plan the subvolume groups among these resources against the facts `found`."""
-    return groups.plan(Objects(cluster=make_ceph_cluster(), children=children), found)
+def plan_groups(cluster_facts, *children):
+    """Plan the subvolume groups among these resources against these facts."""
+    return groups.plan(Objects(cluster=make_ceph_cluster(), children=children), cluster_facts)
 
 
 def test_a_group_is_made_in_the_same_run_as_its_filesystem():
@@ -75,20 +75,22 @@ def test_a_group_is_made_in_the_same_run_as_its_filesystem():
 def test_a_group_that_was_made_as_described_needs_nothing():
     subvolume_group = make_subvolume_group(pinning={"export": 0})
     record = groups.module_input(subvolume_group)["record"]
-    made = {"CephFilesystemSubVolumeGroup/files/team-a": f"{record}-0"}
-    assert plan_groups(facts_with_filesystem(made=made), subvolume_group) == ObjectPlan()
+    markers = {"CephFilesystemSubVolumeGroup/files/team-a": f"{record}-0"}
+    assert plan_groups(facts_with_filesystem(made=markers), subvolume_group) == ObjectPlan()
     (change,) = plan_groups(
-        facts_with_filesystem(made=made), make_subvolume_group(pinning={"export": 1})
+        facts_with_filesystem(made=markers), make_subvolume_group(pinning={"export": 1})
     ).changes
     assert (change.action, "the pinning" in change.reason) == ("update", True)
 
 
 def test_a_group_is_made_again_in_a_filesystem_that_was_made_again():
     record = groups.module_input(make_subvolume_group())["record"]
-    made = {"CephFilesystemSubVolumeGroup/files/team-a": f"{record}-7"}
+    markers = {"CephFilesystemSubVolumeGroup/files/team-a": f"{record}-7"}
     assert [
         change.action
-        for change in plan_groups(facts_with_filesystem(made=made), make_subvolume_group()).changes
+        for change in plan_groups(
+            facts_with_filesystem(made=markers), make_subvolume_group()
+        ).changes
     ] == ["create"]
 
 
@@ -107,13 +109,13 @@ def test_the_status_has_the_values_of_rook():
     )
     assert profile.cluster_id == "4df0bb6e1b7ddc0c1ea080cbe043dd1a"
     assert SUB_VOLUME_GROUP.status_fields(subvolume_group, mds_host_facts()) == {"info": {}}
-    made = {
+    markers = {
         groups.record_key(subvolume_group): f"{groups.module_input(subvolume_group)['record']}-7"
     }
     applied = replace(
         mds_host_facts(),
         cluster=replace(
-            mds_host_facts().cluster, made=made, filesystems=(Filesystem(name="files", id=7),)
+            mds_host_facts().cluster, made=markers, filesystems=(Filesystem(name="files", id=7),)
         ),
     )
     assert SUB_VOLUME_GROUP.status_fields(subvolume_group, applied) == {
@@ -148,9 +150,9 @@ def test_fields_for_kubernetes_are_named():
 def test_a_change_by_hand_is_put_back(in_ceph, expected):
     """`expected` has each change's action, and whether it reports lost data."""
     team = make_subvolume_group(quota="1Ki", pinning={"export": 0})
-    made = {groups.record_key(team): f"{groups.module_input(team)['record']}-0"}
+    markers = {groups.record_key(team): f"{groups.module_input(team)['record']}-0"}
     files = Files(trees={"files": Tree(groups={"team-a": in_ceph})})
-    plan = plan_groups(facts_with_filesystem(made=made, files=files), team)
+    plan = plan_groups(facts_with_filesystem(made=markers, files=files), team)
     assert [(change.action, bool(change.loss)) for change in plan.changes] == expected
 
 

@@ -25,9 +25,9 @@ OUR_POOLS = tuple(replace(pool, owner="CephFilesystem=files") for pool in FILESY
 FACTS_WITHOUT_FILESYSTEM = facts_with_filesystem(config=(), filesystems=(), pools=())
 
 
-def plan_removal(found, **spec):
-    """Return the subjects and the role variables of the deletion plan for the facts `found`."""
-    plan = removal.plan(make_filesystem(**spec), found)
+def plan_removal(cluster_facts, **spec):
+    """Return the subjects and the role variables of the deletion plan for these facts."""
+    plan = removal.plan(make_filesystem(**spec), cluster_facts)
     return [change.subject for change in plan.changes], plan.roles
 
 
@@ -76,18 +76,20 @@ def test_what_ceph_did_not_tell_is_not_taken_for_gone():
 
 
 def test_on_hosts_pools_that_somebody_else_made_stay():
-    theirs = tuple(replace(pool, owner="") for pool in OUR_POOLS)
-    assert plan_removal(facts_with_filesystem(pools=theirs, config=()))[0] == ["filesystem files"]
+    foreign_pools = tuple(replace(pool, owner="") for pool in OUR_POOLS)
+    assert plan_removal(facts_with_filesystem(pools=foreign_pools, config=()))[0] == [
+        "filesystem files"
+    ]
 
 
 def test_a_filesystem_that_was_made_here_is_known_by_its_pools():
     (resource,) = removal.created_filesystems(facts_with_filesystem(pools=OUR_POOLS))
     assert (resource.key.name, resource.spec.preserve_filesystem_on_delete) == ("files", False)
-    staying = tuple(replace(pool, owner=f"{pool.owner}=stays") for pool in OUR_POOLS)
+    preserved_pools = tuple(replace(pool, owner=f"{pool.owner}=stays") for pool in OUR_POOLS)
     assert (
         list(
             removal.created_filesystems(
-                facts_with_filesystem(pools=staying, filesystems=(), config=())
+                facts_with_filesystem(pools=preserved_pools, filesystems=(), config=())
             )
         )
         == []
@@ -95,5 +97,5 @@ def test_a_filesystem_that_was_made_here_is_known_by_its_pools():
 
 
 def test_a_filesystem_of_others_is_not_ours_because_of_one_pool_that_we_added():
-    theirs = (replace(OUR_POOLS[0], owner=""), *OUR_POOLS[1:])
-    assert list(removal.created_filesystems(facts_with_filesystem(pools=theirs))) == []
+    foreign_pools = (replace(OUR_POOLS[0], owner=""), *OUR_POOLS[1:])
+    assert list(removal.created_filesystems(facts_with_filesystem(pools=foreign_pools))) == []

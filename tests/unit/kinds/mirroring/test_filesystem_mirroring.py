@@ -52,10 +52,10 @@ def mirroring_facts(record=None, modules=MODULES):
     return mds_host_facts(pools=FILESYSTEM_POOLS, filesystems=(FILESYSTEM_IN_CEPH,), **ceph_state)
 
 
-def plan_mirroring(child, found, **spec):
-    """Plan the mirroring of `child` against the facts `found`. `spec` is the CephCluster's."""
+def plan_mirroring(child, cluster_facts, **spec):
+    """Plan the mirroring of `child` against these facts. `spec` is the CephCluster's."""
     return mirroring.plan(
-        child, Objects(cluster=make_ceph_cluster(**spec), children=(child,)), found
+        child, Objects(cluster=make_ceph_cluster(**spec), children=(child,)), cluster_facts
     )
 
 
@@ -103,10 +103,8 @@ def test_a_directory_that_leaves_is_removed():
 @pytest.mark.parametrize("enabled", [True, False])
 def test_the_keyrings_of_its_mds_are_not_removed_with_other_secrets(enabled):
     names = ("rook-ceph-mds-files-a-keyring", "fs-peer-token-files")
-    secrets, cluster_facts = (
-        tuple(UserSecret(name=secret_name, owner="uid") for secret_name in names),
-        mirroring_facts({}),
-    )
+    secrets = tuple(UserSecret(name=secret_name, owner="uid") for secret_name in names)
+    cluster_facts = mirroring_facts({})
     hosts = {
         name: replace(host, pods=True, user_secrets=secrets)
         for name, host in cluster_facts.hosts.items()

@@ -47,8 +47,8 @@ USER = AuthEntity(entity="client.rbd-mirror-peer", caps={})
 
 def make_resource(kind, model, name, spec):
     """Return a resource whose spec is parsed with the pydantic `model`."""
-    given = model.model_validate_json(json.dumps(spec))
-    return Child(key=ObjectKey(kind, "rook-ceph", name), spec=given, uid=f"uid-{name}")
+    parsed_spec = model.model_validate_json(json.dumps(spec))
+    return Child(key=ObjectKey(kind, "rook-ceph", name), spec=parsed_spec, uid=f"uid-{name}")
 
 
 def make_pool(section=None):
@@ -143,12 +143,12 @@ def test_mirroring_without_our_record_is_left_alone(section, record):
 
 
 @pytest.mark.parametrize(
-    ("taken", "section", "state"),
+    ("is_taken_over", "section", "state"),
     [(False, None, "absent"), (True, None, "released"), (True, {"enabled": False}, "absent")],
 )
-def test_a_silent_manifest_ends_only_what_we_have_turned_on(taken, section, state):
+def test_a_silent_manifest_ends_only_what_we_have_turned_on(is_taken_over, section, state):
     """Without spec.mirroring, mirroring that we took over is released and stays enabled."""
-    plan = plan_mirroring(mirroring_facts({"taken": taken}), make_pool(section))
+    plan = plan_mirroring(mirroring_facts({"taken": is_taken_over}), make_pool(section))
     assert role_entries(plan) == [{"name": "pool/images", "state": state}]
 
 

@@ -41,9 +41,9 @@ def make_nfs(name="shares", exports=(FILES,), **server):
     return Child(key=ObjectKey("CephNFS", "rook-ceph", name), spec=spec, uid="u-1")
 
 
-def with_ceph_state(found, **values):
-    """Return the facts `found` with other values for what Ceph reports."""
-    return replace(found, cluster=replace(found.cluster, **values))
+def with_ceph_state(cluster_facts, **values):
+    """Return the facts with other values for what Ceph reports."""
+    return replace(cluster_facts, cluster=replace(cluster_facts.cluster, **values))
 
 
 def with_host_fields(cluster_facts, name, **values):
@@ -61,13 +61,14 @@ def facts_without_nfs(*, pods=False, programs=("ganesha.nfsd",)):
     )
 
 
-def plan_nfs(found, *children, **spec):
-    """Plan these resources, or `make_nfs()`, against the facts `found`.
+def plan_nfs(cluster_facts, *children, **spec):
+    """Plan these resources, or `make_nfs()`, against these facts.
 
     `spec` is the CephCluster's.
     """
     return planning.plan(
-        Objects(cluster=make_ceph_cluster(**spec), children=children or (make_nfs(),)), found
+        Objects(cluster=make_ceph_cluster(**spec), children=children or (make_nfs(),)),
+        cluster_facts,
     )
 
 
@@ -76,14 +77,14 @@ def facts_with_nfs(child=None, *, pods=False, **values):
     cluster_facts = facts_without_nfs(pods=pods)
     plan = plan_nfs(cluster_facts, child or make_nfs())
     variables = plan.roles["nfs"]
-    made = {
+    markers = {
         f"CephNFS/{entry['name']}": f"{entry['record']}-7" for entry in variables["nfs_clusters"]
     }
-    made |= {
+    markers |= {
         f"NfsExport/shares{export['pseudo_path']}": f"{export['record']}-7"
         for export in variables["nfs_exports"]
     }
-    made |= {
+    markers |= {
         f"NfsServer/{name}": "shares"
         for entry in variables["nfs_clusters"]
         for name in entry["servers"]
@@ -101,7 +102,7 @@ def facts_with_nfs(child=None, *, pods=False, **values):
         cluster_facts = with_host_fields(
             cluster_facts, name, daemons=(*cluster_facts.hosts[name].daemons, *servers)
         )
-    return with_ceph_state(cluster_facts, made=made, auth=tuple(users), pools=(POOL,))
+    return with_ceph_state(cluster_facts, made=markers, auth=tuple(users), pools=(POOL,))
 
 
 def change_lines(plan):
@@ -312,12 +313,12 @@ def test_a_deletion_removes_servers_and_exports_of_the_manifest():
     assert removal.plan(resource, facts_without_nfs()).changes == ()
 
 
-@pytest.mark.parametrize(("made", "expected"), [({}, 0), ({"NfsServer/shares.b": "shares"}, 1)])
-def test_a_user_without_a_server_is_removed_only_if_we_made_it(made, expected):
+@pytest.mark.parametrize(("markers", "expected"), [({}, 0), ({"NfsServer/shares.b": "shares"}, 1)])
+def test_a_user_without_a_server_is_removed_only_if_we_made_it(markers, expected):
     cluster_facts = facts_with_nfs()
     auth = (*cluster_facts.cluster.auth, AuthEntity(entity="client.nfs-ganesha.shares.b", caps={}))
     cluster_facts = with_ceph_state(
-        cluster_facts, auth=auth, made={**cluster_facts.cluster.made, **made}
+        cluster_facts, auth=auth, made={**cluster_facts.cluster.made, **markers}
     )
 
     assert len(plan_nfs(cluster_facts).changes) == expected
@@ -335,13 +336,19 @@ def test_only_the_exports_wait_for_a_mgr_module_that_cannot_load():
 
 def test_servers_stand_by_only_while_their_address_is_asked_for_and_set_up():
     """Failover mode needs both the annotation for a virtual address and keepalived."""
-    asked = replace(make_nfs(), annotations={"ceph-orchestrator/virtual-address": "192.0.2.100"})
+    with_address = replace(
+        make_nfs(), annotations={"ceph-orchestrator/virtual-address": "192.0.2.100"}
+    )
     set_up = with_host_fields(
         facts_with_nfs(), "store-a", addons=(FoundAddon(name="keepalived.nfs.shares"),)
     )
 
-    assert plan_nfs(facts_with_nfs(), asked).changes == plan_nfs(set_up, make_nfs()).changes == ()
-    assert plan_nfs(set_up, asked).hosts["store-a"]["nfs_servers"][0]["mode"] == "failover"
+    assert (
+        plan_nfs(facts_with_nfs(), with_address).changes
+        == plan_nfs(set_up, make_nfs()).changes
+        == ()
+    )
+    assert plan_nfs(set_up, with_address).hosts["store-a"]["nfs_servers"][0]["mode"] == "failover"
 
 
 @pytest.mark.parametrize(

@@ -1,6 +1,6 @@
 """Test the plan for topics and notifications, and which manifests are refused.
 
-`made` has our markers in the mons of what we created; None means unknown. That of a topic or
+`markers` are our notes in the mons of what we created; None means unknown. That of a topic or
 notification is `<hash of its settings>-<id of the store's META pool>`. That of a bucket claim is
 its BINDING, in which `granted` means access to somebody else's bucket. `plan.blocked` has
 obstacles, and `plan.notices` has warnings.
@@ -24,7 +24,7 @@ from tests.fakes.facts import gateway_pods, with_extra_daemons
 from tests.unit.kinds.object_stores.test_object_store_planning import STORE_POOLS, store_facts
 
 CLUSTER = manifests.cluster_document({}) | {"metadata": {"name": "c", "namespace": "rook-ceph"}}
-META = next(pool for pool in STORE_POOLS if pool.name == "objects.rgw.meta")
+META_POOL = next(pool for pool in STORE_POOLS if pool.name == "objects.rgw.meta")
 BINDING = {"store": "objects", "bucket": "b", "user": "u", "ready": True}
 CLAIM_MARKERS = {"ObjectBucketClaim/default/uploads": json.dumps(BINDING)}
 OUR_NOTIFICATION = "notification default/changes of bucket b"
@@ -58,25 +58,23 @@ def parse_resources(guide_manifests):
     return Objects(cluster=manifest.cluster, children=manifest.children)
 
 
-def make_facts(made):
-    """Return the facts of a cluster with the store's pools and the markers `made`."""
+def make_facts(markers):
+    """Return the facts of a cluster with the store's pools and these markers."""
     cluster_facts = store_facts(*STORE_POOLS)
-    return replace(cluster_facts, cluster=replace(cluster_facts.cluster, made=made))
+    return replace(cluster_facts, cluster=replace(cluster_facts.cluster, made=markers))
 
 
-def markers_after_run(guide_manifests, made=CLAIM_MARKERS):
+def markers_after_run(guide_manifests, markers=CLAIM_MARKERS):
     """Return what successful runs would store about these topics and notifications."""
-    made = dict(made)
+    markers = dict(markers)
     for kind, plan in (("CephBucketTopic", topics.plan), ("CephBucketNotification", planning.plan)):
-        variables = plan(parse_resources(guide_manifests), make_facts(made)).roles.get(
-            "notifications", {}
-        )
-        for entry in (
-            role_entry for role_entries in variables.values() for role_entry in role_entries
-        ):
-            parts = (entry.get(name) for name in ("store", "namespace", "name", "topic", "bucket"))
-            made["/".join((kind, *filter(None, parts)))] = f"{entry['record']}-{META.id}"
-    return made
+        roles = plan(parse_resources(guide_manifests), make_facts(markers)).roles
+        for entries in roles.get("notifications", {}).values():
+            for entry in entries:
+                fields = ("store", "namespace", "name", "topic", "bucket")
+                parts = [entry[name] for name in fields if entry.get(name)]
+                markers["/".join((kind, *parts))] = f"{entry['record']}-{META_POOL.id}"
+    return markers
 
 
 def change_lines(plan):
@@ -103,10 +101,10 @@ def test_what_was_applied_needs_nothing_and_unknown_is_not_empty(guide_manifests
 
 def test_a_second_namespace_does_not_get_the_name_of_a_topic(guide_manifests):
     """Two topics of one name in different Kubernetes namespaces: only one of them is created."""
-    made = markers_after_run(guide_manifests)
+    markers = markers_after_run(guide_manifests)
     guide_manifests["rival"] = copy.deepcopy(guide_manifests["hook"])
     guide_manifests["rival"]["metadata"]["namespace"] = "another"
-    result = topics.plan(parse_resources(guide_manifests), make_facts(made))
+    result = topics.plan(parse_resources(guide_manifests), make_facts(markers))
     assert result.changes == ()
     assert [reason.message.split(" of ")[0] for reason in result.blocked] == ["topic another/hook"]
     assert len(topics.plan(parse_resources(guide_manifests), make_facts({})).changes) == 1
@@ -115,50 +113,50 @@ def test_a_second_namespace_does_not_get_the_name_of_a_topic(guide_manifests):
 def test_a_claim_in_another_namespace_does_not_join(guide_manifests):
     """A notification applies only to the claims in its own Kubernetes namespace."""
     guide_manifests["uploads"]["metadata"]["namespace"] = "another"
-    made = markers_after_run(
+    markers = markers_after_run(
         guide_manifests, {"ObjectBucketClaim/another/uploads": json.dumps(BINDING)}
     )
-    assert [key for key in made if key.startswith("CephBucketNotification")] == []
+    assert [key for key in markers if key.startswith("CephBucketNotification")] == []
 
 
 @pytest.mark.parametrize(
-    ("binding", "words"), [({"granted": True}, "does not own"), ({"store": "x"}, "use one store")]
+    ("binding", "message"), [({"granted": True}, "does not own"), ({"store": "x"}, "use one store")]
 )
-def test_a_bucket_of_another_owner_or_store_is_refused(guide_manifests, binding, words):
-    made = markers_after_run(
+def test_a_bucket_of_another_owner_or_store_is_refused(guide_manifests, binding, message):
+    markers = markers_after_run(
         guide_manifests, {"ObjectBucketClaim/default/uploads": json.dumps(BINDING | binding)}
     )
-    (reason,) = planning.plan(parse_resources(guide_manifests), make_facts(made)).blocked
-    assert words in reason.message
+    (reason,) = planning.plan(parse_resources(guide_manifests), make_facts(markers)).blocked
+    assert message in reason.message
 
 
 def test_a_label_with_another_value_does_not_count(guide_manifests):
-    made = markers_after_run(guide_manifests)
+    markers = markers_after_run(guide_manifests)
     guide_manifests["uploads"]["metadata"]["labels"]["bucket-notification-changes"] = "yes"
-    result = planning.plan(parse_resources(guide_manifests), make_facts(made))
+    result = planning.plan(parse_resources(guide_manifests), make_facts(markers))
     assert change_lines(result) == [f"remove {OUR_NOTIFICATION}"]
     assert [notice.code for notice in result.notices] == ["NotificationLabelIgnored"]
 
 
 def test_a_claim_keeps_its_notification_until_it_is_deleted(guide_manifests):
-    made = markers_after_run(guide_manifests)
+    markers = markers_after_run(guide_manifests)
     del guide_manifests["uploads"]
-    assert change_lines(planning.plan(parse_resources(guide_manifests), make_facts(made))) == []
-    del made["ObjectBucketClaim/default/uploads"]
-    assert change_lines(planning.plan(parse_resources(guide_manifests), make_facts(made))) == [
+    assert change_lines(planning.plan(parse_resources(guide_manifests), make_facts(markers))) == []
+    del markers["ObjectBucketClaim/default/uploads"]
+    assert change_lines(planning.plan(parse_resources(guide_manifests), make_facts(markers))) == [
         f"remove {OUR_NOTIFICATION}"
     ]
 
 
 def test_a_notification_leaves_its_topic_only_when_the_next_is_there(guide_manifests):
-    made = markers_after_run(guide_manifests)
+    markers = markers_after_run(guide_manifests)
     guide_manifests["changes"]["spec"]["topic"] = "next"
-    assert change_lines(planning.plan(parse_resources(guide_manifests), make_facts(made))) == []
+    assert change_lines(planning.plan(parse_resources(guide_manifests), make_facts(markers))) == []
     guide_manifests["next"] = guide_manifests["hook"] | {
         "metadata": {"name": "next", "namespace": "default"}
     }
-    made |= markers_after_run(guide_manifests, {})
-    assert change_lines(planning.plan(parse_resources(guide_manifests), make_facts(made))) == [
+    markers |= markers_after_run(guide_manifests, {})
+    assert change_lines(planning.plan(parse_resources(guide_manifests), make_facts(markers))) == [
         f"remove {OUR_NOTIFICATION}",
         f"create {OUR_NOTIFICATION}",
     ]
@@ -181,7 +179,7 @@ def test_a_missing_secret_is_named(guide_manifests):
 
 
 @pytest.mark.parametrize(
-    ("endpoint", "words"),
+    ("endpoint", "message"),
     [
         ({}, "exactly one of"),
         ("http://me:hidden@host", "spec.endpoint"),
@@ -192,25 +190,25 @@ def test_a_missing_secret_is_named(guide_manifests):
         ({"kafka": {"uri": "kafka://hidden@host"}}, "only one of user and password"),
     ],
 )
-def test_a_wrong_endpoint_is_refused_without_its_password(guide_manifests, endpoint, words):
+def test_a_wrong_endpoint_is_refused_without_its_password(guide_manifests, endpoint, message):
     guide_manifests["hook"]["spec"]["endpoint"] = endpoint
     errors = "\n".join(manifests.error_messages(manifest_text(guide_manifests), kinds=CHILDREN))
-    assert words in errors
+    assert message in errors
     assert "hidden" not in errors
 
 
 @pytest.mark.parametrize(
-    ("filters", "words"),
+    ("filters", "message"),
     [
         ({"keyFilters": [{"name": "regex", "value": "[a"}]}, "is not a regular expression"),
         ({"keyFilters": [{"name": "regex", "value": "(?i)a"}]}, "is not a regular expression"),
         ({"tagFilters": [{"name": "a", "value": digit} for digit in "12"]}, "comes twice"),
     ],
 )
-def test_a_wrong_filter_is_refused(guide_manifests, filters, words):
+def test_a_wrong_filter_is_refused(guide_manifests, filters, message):
     guide_manifests["changes"]["spec"]["filter"] = filters
     (problem,) = manifests.error_messages(manifest_text(guide_manifests), kinds=CHILDREN)
-    assert words in problem
+    assert message in problem
 
 
 @pytest.mark.parametrize(
@@ -221,7 +219,8 @@ def test_the_plan_promises_a_tenant_no_takeover(guide_manifests, pods, namespace
     """In Kubernetes, only a topic in the cluster's namespace may take over an existing topic."""
     annotations = {takeover.ANNOTATION: takeover.CONFIRMATION}
     guide_manifests["hook"]["metadata"] |= {"namespace": namespace, "annotations": annotations}
-    cluster_facts = with_extra_daemons(make_facts({}), *[gateway_pods("objects")] * pods)
+    gateways = [gateway_pods("objects")] if pods else []
+    cluster_facts = with_extra_daemons(make_facts({}), *gateways)
     hosts = {name: replace(host, pods=pods) for name, host in cluster_facts.hosts.items()}
     (change,) = topics.plan(
         parse_resources(guide_manifests), replace(cluster_facts, hosts=hosts)
@@ -230,13 +229,13 @@ def test_the_plan_promises_a_tenant_no_takeover(guide_manifests, pods, namespace
 
 
 def test_a_topic_of_another_store_does_not_end_the_working_notification(guide_manifests):
-    made = markers_after_run(guide_manifests)
+    markers = markers_after_run(guide_manifests)
     guide_manifests["far"] = copy.deepcopy(guide_manifests["hook"])
     guide_manifests["far"]["metadata"]["name"] = guide_manifests["changes"]["spec"]["topic"] = "far"
     guide_manifests["far"]["spec"]["objectStoreName"] = "other"
-    made["CephBucketTopic/other/default/far"] = made["CephBucketTopic/objects/default/hook"]
-    cluster_facts = make_facts(made)
-    pools = (*STORE_POOLS, replace(META, name="other.rgw.meta"))
+    markers["CephBucketTopic/other/default/far"] = markers["CephBucketTopic/objects/default/hook"]
+    cluster_facts = make_facts(markers)
+    pools = (*STORE_POOLS, replace(META_POOL, name="other.rgw.meta"))
 
     plan = planning.plan(
         parse_resources(guide_manifests),

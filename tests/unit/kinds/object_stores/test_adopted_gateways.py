@@ -52,9 +52,9 @@ def facts_with_foreign_gateway(**options):
     return with_host_fields(cluster_facts, "abc", binaries=(*facts.CEPH_PROGRAMS, "radosgw"))
 
 
-def adopted_resources(seen, *more, instances=2):
-    """Return the resources that adoption writes for the facts `seen`, with `instances` gateways."""
-    text = adoption.describe(seen, name="ceph").manifests + as_yaml(*more)
+def adopted_resources(cluster_facts, *documents, instances=2):
+    """Return the resources that adoption writes for these facts, with `instances` gateways."""
+    text = adoption.describe(cluster_facts, name="ceph").manifests + as_yaml(*documents)
     text = text.replace("instances: 1", f"instances: {instances}")
     manifest = parse_manifest(text, source="", kinds=CHILDREN)
     return Objects(cluster=manifest.cluster, children=manifest.children)
@@ -66,23 +66,24 @@ def test_an_added_gateway_has_the_zone_and_the_options_of_the_adopted_one(option
         rgw_frontends="beast endpoint=192.0.2.1:8080", **options
     )
     plan = planning.plan(adopted_resources(cluster_facts), cluster_facts)
-    (adopted,), (added,) = (plan.hosts[name]["rgw_daemons"] for name in ("store-a", "store-b"))
+    (adopted,) = plan.hosts["store-a"]["rgw_daemons"]
+    (added,) = plan.hosts["store-b"]["rgw_daemons"]
     assert adopted["settings"] == {}
     assert added["settings"] == {"rgw_frontends": "beast port=8080", "rgw_zone": "east", **options}
     assert "object_stores" not in plan.roles
 
 
-SECRET = facts_with_foreign_gateway(rgw_keystone_admin_password="sha256:12")  # noqa: S106 - a digest
-TLS = facts_with_foreign_gateway(
+FACTS_WITH_PASSWORD = facts_with_foreign_gateway(rgw_keystone_admin_password="sha256:12")  # noqa: S106 - a digest
+FACTS_WITH_TLS = facts_with_foreign_gateway(
     rgw_frontends="beast ssl_endpoint=[2001:db8::1]:443 ssl_certificate=/a.pem"
 )
 
 
 @pytest.mark.parametrize(
-    ("described", "seen", "words"),
+    ("described", "current", "message"),
     [
-        (SECRET, SECRET, "in rgw_keystone_admin_password;"),
-        (TLS, TLS, "in rgw_frontends;"),
+        (FACTS_WITH_PASSWORD, FACTS_WITH_PASSWORD, "in rgw_keystone_admin_password;"),
+        (FACTS_WITH_TLS, FACTS_WITH_TLS, "in rgw_frontends;"),
         (
             facts_with_foreign_gateway(**REALM),
             facts_with_foreign_gateway(),
@@ -100,19 +101,18 @@ TLS = facts_with_foreign_gateway(
         ),
     ],
 )
-def test_no_gateway_is_added_that_could_serve_differently(described, seen, words):
-    """The manifest was written for the facts `described`, and is planned against `seen`."""
-    plan = planning.plan(adopted_resources(described), seen)
+def test_no_gateway_is_added_that_could_serve_differently(described, current, message):
+    """The manifest was written for the facts `described`, and is planned against `current`."""
+    plan = planning.plan(adopted_resources(described), current)
     assert "create" not in {change.action for change in plan.changes}
-    assert words in (*plan.blocked, *plan.notices)[0].message
+    assert message in (*plan.blocked, *plan.notices)[0].message
 
 
 def test_only_an_added_gateway_is_removed():
     cluster_facts = facts_with_foreign_gateway()
     host_variables = planning.plan(adopted_resources(cluster_facts), cluster_facts).hosts
-    adopted_record, added_record = (
-        host_variables[name]["rgw_daemons"][0]["record"] for name in ("store-a", "store-b")
-    )
+    adopted_record = host_variables["store-a"]["rgw_daemons"][0]["record"]
+    added_record = host_variables["store-b"]["rgw_daemons"][0]["record"]
     with_both_gateways = facts.with_daemon_fields(
         cluster_facts, "store-a", model.DaemonType.RGW, record=adopted_record
     )
@@ -139,9 +139,9 @@ def test_users_are_made_read_and_removed_in_the_realm_of_the_gateways(options, n
 
 
 def test_credentials_name_the_endpoint_of_the_adopted_gateway():
-    wanted = adopted_resources(TLS, ALICE)
+    wanted = adopted_resources(FACTS_WITH_TLS, ALICE)
     (alice,) = wanted.of(users.KIND)
-    assert access.user_access(alice, wanted, TLS).values == {
+    assert access.user_access(alice, wanted, FACTS_WITH_TLS).values == {
         "endpoint": "https://[2001:db8::1]:443"
     }
 

@@ -38,9 +38,11 @@ from tests.unit.kinds.object_stores.test_pod_gateways import (
 )
 from tests.unit.planning.upgrades import test_turns
 
-SERVED = node_facts(*POD_STORE_POOLS, daemons=[running_gateway_pods()], config=GATEWAY_OPTIONS)
+SERVING_FACTS = node_facts(
+    *POD_STORE_POOLS, daemons=[running_gateway_pods()], config=GATEWAY_OPTIONS
+)
 IN_ITS_TURN = {("store-a", f"rgw.{GATEWAY_ID}"): Directive(upgrade_to="20.2.4")}
-LOGGING = spec_with_gateway(opsLogSidecar={})
+OPS_LOG_SPEC = spec_with_gateway(opsLogSidecar={})
 
 
 def test_gateways_are_upgraded_although_the_pools_of_their_store_are_refused():
@@ -55,14 +57,14 @@ def test_gateways_are_upgraded_although_the_pools_of_their_store_are_refused():
     ]
 
 
-def turn_after(monkeypatch, seen, resource, *done):
+def next_upgraded_type(monkeypatch, cluster_facts, resource, *done):
     """Return the daemon type that is upgraded next, after mons, mgrs, OSDs and the types `done`."""
     monkeypatch.setattr(target, "desired_version", lambda _spec, _facts: (20, 2, 4))
-    host = seen.hosts["store-a"]
+    host = cluster_facts.hosts["store-a"]
     nfs = facts.daemon(DaemonType.NFS, "home-a", record="r")
-    seen = facts.with_changes(seen, replace(host, daemons=(*host.daemons, nfs)))
-    seen = test_turns.with_upgraded(seen, *test_turns.CORE_TYPES, *done)
-    return plan_for(facts.make_spec(), seen, children=(resource,)).upgrade.current
+    cluster_facts = facts.with_changes(cluster_facts, replace(host, daemons=(*host.daemons, nfs)))
+    cluster_facts = test_turns.with_upgraded(cluster_facts, *test_turns.CORE_TYPES, *done)
+    return plan_for(facts.make_spec(), cluster_facts, children=(resource,)).upgrade.current
 
 
 @pytest.mark.parametrize(
@@ -71,22 +73,22 @@ def turn_after(monkeypatch, seen, resource, *done):
 def test_an_upgrade_goes_past_a_blocked_store_and_comes_back(monkeypatch, zone, done, current):
     """The zone `other` does not exist, which blocks the store."""
     store = make_pod_store({**MINIMAL_STORE_SPEC, "zone": {"name": zone}})
-    assert turn_after(monkeypatch, SERVED, store, *done) == current
+    assert next_upgraded_type(monkeypatch, SERVING_FACTS, store, *done) == current
 
 
 def test_an_upgrade_goes_past_a_filesystem_whose_takeover_is_refused(monkeypatch):
     cluster_facts = test_turns.with_filesystem(facts.healthy_cluster(), max_mds=2)
     files = filesystems.make_filesystem()
-    assert turn_after(monkeypatch, cluster_facts, files) == "mds"
+    assert next_upgraded_type(monkeypatch, cluster_facts, files) == "mds"
     foreign_pools = tuple(replace(pool, owner="") for pool in cluster_facts.cluster.pools)
     cluster_facts = replace(
         cluster_facts, cluster=replace(cluster_facts.cluster, pools=foreign_pools)
     )
-    assert turn_after(monkeypatch, cluster_facts, files) == "nfs"
+    assert next_upgraded_type(monkeypatch, cluster_facts, files) == "nfs"
 
 
 def test_a_field_that_an_earlier_release_ignored_restarts_no_gateway():
-    plan = plan_pod_store(SERVED, LOGGING)
+    plan = plan_pod_store(SERVING_FACTS, OPS_LOG_SPEC)
     assert (plan.changes, reason_codes(plan.notices)) == ((), ["ObjectStoreIncomplete"])
     assert "spec.gateway.opsLogSidecar" in plan.notices[0].message
 
@@ -94,11 +96,13 @@ def test_a_field_that_an_earlier_release_ignored_restarts_no_gateway():
 def test_such_a_field_comes_with_an_upgrade_or_with_consent():
     """A field that an earlier release ignored applies with an upgrade, or with the annotation."""
     consenting_store = replace(
-        make_pod_store(LOGGING), annotations={takeover.ANNOTATION: takeover.CONFIRMATION}
+        make_pod_store(OPS_LOG_SPEC), annotations={takeover.ANNOTATION: takeover.CONFIRMATION}
     )
     for plan in (
-        plan_pod_store(replace(SERVED, directives=IN_ITS_TURN), LOGGING),
-        planning.plan(Objects(cluster=make_ceph_cluster(), children=(consenting_store,)), SERVED),
+        plan_pod_store(replace(SERVING_FACTS, directives=IN_ITS_TURN), OPS_LOG_SPEC),
+        planning.plan(
+            Objects(cluster=make_ceph_cluster(), children=(consenting_store,)), SERVING_FACTS
+        ),
     ):
         (gateway,) = plan.hosts["store-a"]["rgw_daemons"]
         assert gateway["settings"]["rgw_enable_ops_log"] == "true"
@@ -108,7 +112,9 @@ def test_a_store_with_external_gateways_needs_nothing_and_replaces_none_of_ours(
     external = spec_with_gateway(externalRgwEndpoints=({"ip": "192.0.2.7"},))
     plan = plan_pod_store(node_facts(), external)
     assert (plan.changes, plan.blocked) == ((), ())
-    assert reason_codes(plan_pod_store(SERVED, external).blocked) == ["ObjectStoreImpossible"]
+    assert reason_codes(plan_pod_store(SERVING_FACTS, external).blocked) == [
+        "ObjectStoreImpossible"
+    ]
 
 
 def test_users_and_claims_of_an_external_store_wait_while_a_new_address_is_untried():
@@ -117,9 +123,8 @@ def test_users_and_claims_of_an_external_store_wait_while_a_new_address_is_untri
         node_facts(), replace(node_facts().hosts["store-a"], secrets=login)
     )
     cluster_facts = replace(cluster_facts, cluster=replace(cluster_facts.cluster, made={}))
-    old, new = (
-        spec_with_gateway(port=port, externalRgwEndpoints=({"ip": "::1"},)) for port in (80, 81)
-    )
+    old = spec_with_gateway(port=80, externalRgwEndpoints=({"ip": "::1"},))
+    new = spec_with_gateway(port=81, externalRgwEndpoints=({"ip": "::1"},))
     (entry,) = plan_pod_store(cluster_facts, old).roles["object_stores"]["object_stores_external"]
     cluster_facts = replace(
         cluster_facts,

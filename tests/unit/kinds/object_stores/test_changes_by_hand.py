@@ -37,9 +37,9 @@ TENANT = User(display_name=BUCKET_USER, keys=(contents.digest("S"),), max_object
 BUCKET = Bucket(owner=BUCKET_USER, max_size=1_000_000_512)
 
 
-def facts_with_store_contents(facts, **things):
+def facts_with_store_contents(facts, **fields):
     """Return the facts with these users and buckets in the store `objects`, or with an error."""
-    stores = ObjectStores(stores={"objects": Contents(**things)})
+    stores = ObjectStores(stores={"objects": Contents(**fields)})
     return replace(facts, cluster=replace(facts.cluster, object_stores=stores))
 
 
@@ -88,13 +88,14 @@ def test_the_plan_says_that_a_store_could_not_be_read():
 
 
 @pytest.mark.parametrize(
-    ("given", "wanted"), [("sha256:2", {}), ("sha256:3", {"objects/alice/secret_key": "sha256:1"})]
+    ("key_in_secret", "wanted"),
+    [("sha256:2", {}), ("sha256:3", {"objects/alice/secret_key": "sha256:1"})],
 )
-def test_a_secret_keeps_its_key_while_ceph_knows_it(given, wanted):
+def test_a_secret_keeps_its_key_while_ceph_knows_it(key_in_secret, wanted):
     facts = facts_with_store_contents(
         store_facts(), users={"alice": replace(ALICE, keys=("sha256:1", "sha256:2"))}
     )
-    secret = UserSecret(name="s", owner="u", values={"SecretKey": given})
+    secret = UserSecret(name="s", owner="u", values={"SecretKey": key_in_secret})
     hosts = {name: replace(host, user_secrets=(secret,)) for name, host in facts.hosts.items()}
     owner = replace(user_alice(), uid="u")
     assert secrets.key_digests(owner, "alice", replace(facts, hosts=hosts)) == wanted

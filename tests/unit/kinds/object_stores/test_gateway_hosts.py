@@ -19,8 +19,8 @@ ON_S3 = {
         "requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [TERM]}
     }
 }
-LABELLED = {"labels": {"role": "s3"}}
-CLOSED = {"closed_ports": ("23-3299/tcp",)}
+S3_LABEL = {"labels": {"role": "s3"}}
+CLOSED_PORTS = {"closed_ports": ("23-3299/tcp",)}
 
 
 def gateway_planner(gateway=None, **hosts):
@@ -50,24 +50,24 @@ def host_with_gateway(name):
     }
 
 
-def change_lines(found):
-    """Return the action, gateway and host of each change of the planner `found`."""
+def change_lines(planner):
+    """Return the action, gateway and host of each change of the planner."""
     return [
         f"{work.change.action} {work.id} on {work.host}"
-        for work in (*found.plan.to_set_up, *found.plan.to_remove)
+        for work in (*planner.plan.to_set_up, *planner.plan.to_remove)
     ]
 
 
 def test_only_hosts_that_match_the_placement_get_a_gateway():
-    planner = gateway_planner({"placement": ON_S3, "instances": 2}, c=LABELLED)
+    planner = gateway_planner({"placement": ON_S3, "instances": 2}, c=S3_LABEL)
     assert change_lines(planner) == ["create s.a on store-c"]
     assert "GatewayPlacement" in [reason.code for reason in planner.missing_gateway_reasons()]
 
 
 def test_a_gateway_leaves_a_host_only_after_it_was_replaced():
-    first = gateway_planner({"placement": ON_S3}, a=host_with_gateway("s.a"), c=LABELLED)
+    first = gateway_planner({"placement": ON_S3}, a=host_with_gateway("s.a"), c=S3_LABEL)
     then = gateway_planner(
-        {"placement": ON_S3}, a=host_with_gateway("s.a"), c={**LABELLED, **host_with_gateway("s.b")}
+        {"placement": ON_S3}, a=host_with_gateway("s.a"), c={**S3_LABEL, **host_with_gateway("s.b")}
     )
     assert change_lines(first) == ["create s.b on store-c"]
     assert change_lines(then) == ["remove s.a on store-a"]
@@ -81,15 +81,17 @@ def test_new_limits_restart_one_gateway_at_a_time():
 
 
 def test_equal_quantities_restart_nothing():
-    in_gibibytes, in_mebibytes = (
-        gateway_planner({"resources": {"limits": {"memory": m}}}) for m in ("2Gi", "2048Mi")
-    )
+    in_gibibytes = gateway_planner({"resources": {"limits": {"memory": "2Gi"}}})
+    in_mebibytes = gateway_planner({"resources": {"limits": {"memory": "2048Mi"}}})
     assert in_gibibytes.config_hash("s.a") == in_mebibytes.config_hash("s.a")
 
 
 def test_a_closed_port_is_named_on_the_hosts_of_present_and_new_gateways():
     planner = gateway_planner(
-        {"instances": 2}, a={**CLOSED, **host_with_gateway("s.a")}, b=CLOSED, c=CLOSED
+        {"instances": 2},
+        a={**CLOSED_PORTS, **host_with_gateway("s.a")},
+        b=CLOSED_PORTS,
+        c=CLOSED_PORTS,
     )
     messages = {
         reason.host: reason.message
@@ -102,7 +104,9 @@ def test_a_closed_port_is_named_on_the_hosts_of_present_and_new_gateways():
 
 
 def test_a_managed_firewall_is_opened_for_a_running_gateway():
-    planner = gateway_planner(a={**CLOSED, **host_with_gateway("s.a"), "firewall_managed": True})
+    planner = gateway_planner(
+        a={**CLOSED_PORTS, **host_with_gateway("s.a"), "firewall_managed": True}
+    )
     assert [work.change.reason for work in planner.plan.to_set_up] == ["open 80/tcp for rgw.s.a"]
     assert planner.role_input("s.a") == gateway_planner().role_input("s.a")
     assert list(planner.missing_gateway_reasons()) == []
@@ -110,7 +114,7 @@ def test_a_managed_firewall_is_opened_for_a_running_gateway():
 
 def test_the_ports_of_the_users_own_frontend_are_checked_in_the_firewall():
     planner = gateway_planner(
-        {"rgwConfig": {"rgw_frontends": "beast ssl_port=443 port=81"}}, a=CLOSED
+        {"rgwConfig": {"rgw_frontends": "beast ssl_port=443 port=81"}}, a=CLOSED_PORTS
     )
     assert "keeps 81/tcp, 443/tcp closed" in next(planner.missing_gateway_reasons()).message
     assert (planner.role_input("s.a")["port"], planner.role_input("s.a")["more_ports"]) == (

@@ -66,11 +66,11 @@ def test_an_advertised_address_wins():
 
 
 @pytest.mark.parametrize(
-    ("given", "text"),
+    ("overrides", "text"),
     [({"made": {}}, "has no user alice yet"), ({"active": "failed"}, "no RGW of object store")],
 )
-def test_what_is_missing_is_named(given, text):
-    assert text in access_of_alice(**given).problem
+def test_what_is_missing_is_named(overrides, text):
+    assert text in access_of_alice(**overrides).problem
 
 
 @pytest.mark.parametrize(("listens", "url"), [(True, "http://store-b:80"), (False, "")])

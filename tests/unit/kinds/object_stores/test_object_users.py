@@ -2,9 +2,8 @@
 
 `store_facts(*STORE_POOLS)` returns facts with the pools of the store `objects`, and
 MINIMAL_STORE_SPEC is its spec. `made` has our markers in the mons of what we created. A user's
-marker is `<record>-<id of the store's META_POOL
-pool>`, where `record` is the hash of its settings. A `transient` reason is one that ends by itself,
-so a run waits for it.
+marker is `<record>-<id of the store's META_POOL>`, where `record` is the hash of its settings. A
+`transient` reason is one that ends by itself, so a run waits for it.
 
 In a plan, `roles` and `hosts` have the Ansible variables by role and by host. `blocked` has the
 reasons why something cannot be done, and `notices` has warnings.
@@ -114,9 +113,12 @@ def test_the_stores_are_looked_at_once_for_all_users(monkeypatch):
     """The number of lookups with `Objects.of` must not grow with the number of users."""
     lookups = []
     original_of = Objects.of
-    monkeypatch.setattr(
-        Objects, "of", lambda one, kind: lookups.append(kind) or original_of(one, kind)
-    )
+
+    def counting_of(objects, kind):
+        lookups.append(kind)
+        return original_of(objects, kind)
+
+    monkeypatch.setattr(Objects, "of", counting_of)
     counts = []
     for number in (1, 20):
         many_users = [

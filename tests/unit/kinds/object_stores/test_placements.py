@@ -34,7 +34,9 @@ COLD = {"defaultPlacement": "archive", "defaultStorageClass": "COLD"}
 LAYOUT = dict.fromkeys(
     ("index of archive", "class STANDARD of archive", "class COLD of archive", "metadata"), "pool:"
 )
-ONLY = ", only archive/COLD, archive/STANDARD; correct it, or add it to sharedPools.poolPlacements"
+REMEDY = (
+    ", only archive/COLD, archive/STANDARD; correct it, or add it to sharedPools.poolPlacements"
+)
 
 
 def module_input_for_alice(**fields):
@@ -57,22 +59,22 @@ def test_a_wrong_placement_is_refused(spec, expected):
 
 
 @pytest.mark.parametrize(
-    ("asked", "layouts", "expected"),
+    ("wanted", "layouts", "expected"),
     [
         (("archive", "COLD"), {"objects": LAYOUT}, []),
         (("", "COLD"), {"objects": LAYOUT}, []),
         (("fast", ""), {"objects": LAYOUT}, [("placement fast yet", True)]),
-        (("slow", ""), {"objects": LAYOUT}, [(f"placement slow{ONLY}", False)]),
+        (("slow", ""), {"objects": LAYOUT}, [(f"placement slow{REMEDY}", False)]),
         (
             ("archive", "ICE"),
             {"objects": LAYOUT},
-            [(f"placement archive with storage class ICE{ONLY}", False)],
+            [(f"placement archive with storage class ICE{REMEDY}", False)],
         ),
         (("slow", ""), {}, []),
     ],
 )
-def test_the_zone_must_have_the_placement(asked, layouts, expected):
-    """`asked` is a placement and a class. True in `expected`: the manifest is about to add it."""
+def test_the_zone_must_have_the_placement(wanted, layouts, expected):
+    """`wanted` is a placement and a class. True in `expected`: the manifest is about to add it."""
     fast = {"name": "fast", "metadataPoolName": "ssd", "dataPoolName": "ssd"}
     store = make_store(
         "objects", {**MINIMAL_STORE_SPEC, "sharedPools": {"poolPlacements": (fast,)}}
@@ -82,7 +84,7 @@ def test_the_zone_must_have_the_placement(asked, layouts, expected):
         cluster_facts,
         cluster=replace(cluster_facts.cluster, object_stores=ObjectStores(layouts=layouts)),
     )
-    assert list(placements.blockers(*asked, store, cluster_facts)) == [
+    assert list(placements.blockers(*wanted, store, cluster_facts)) == [
         (f"object store objects has no {text}", is_coming) for text, is_coming in expected
     ]
 
@@ -126,8 +128,10 @@ def test_placement_and_class_are_set_together(spec, present, expected):
     assert bool(object_users.differences(module_input_for_alice(**spec), user)) == bool(expected)
 
 
-@pytest.mark.parametrize(("answer", "more"), [("COLD", []), ("", ["archive/COLD"])])
-def test_an_older_admin_api_gets_the_class_inside_the_placement(monkeypatch, answer, more):
+@pytest.mark.parametrize(("answer", "later_placements"), [("COLD", []), ("", ["archive/COLD"])])
+def test_an_older_admin_api_gets_the_class_inside_the_placement(
+    monkeypatch, answer, later_placements
+):
     """`answer` is the class that RGW reports back. If it is empty, a second request follows.
 
     `gateway.bucket` sends a request; its arguments are the method, the path and the query.
@@ -140,8 +144,10 @@ def test_an_older_admin_api_gets_the_class_inside_the_placement(monkeypatch, ans
 
     user_commands.run({"store": "objects", "external": True}, create_command)
 
-    first, *later = (call.args for call in gateway.bucket.mock_calls)
-    assert (first[2]["default-placement"], first[2]["default-storage-class"]) == ("archive", "COLD")
+    requests = [call.args for call in gateway.bucket.mock_calls]
+    query, later = requests[0][2], requests[1:]
+    assert (query["default-placement"], query["default-storage-class"]) == ("archive", "COLD")
     assert later == [
-        ("POST", "admin/user", {"uid": "alice", "default-placement": rule}) for rule in more
+        ("POST", "admin/user", {"uid": "alice", "default-placement": rule})
+        for rule in later_placements
     ]

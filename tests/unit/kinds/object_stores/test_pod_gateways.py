@@ -169,16 +169,16 @@ def test_an_option_of_the_manifest_reaches_running_gateways_through_the_mons():
 
 
 @pytest.mark.parametrize(
-    ("spec", "name", "word"),
+    ("spec", "name", "message"),
     [
         (spec_with_gateway(securePort=443), STORE_NAME, "sslCertificateRef"),
         (MINIMAL_STORE_SPEC, "my.store", "dots"),
     ],
 )
-def test_what_kubernetes_could_never_serve_is_refused(spec, name, word):
+def test_what_kubernetes_could_never_serve_is_refused(spec, name, message):
     plan = plan_pod_store(node_facts(), spec, name)
     assert reason_codes(plan.blocked) == ["ObjectStoreImpossible"]
-    assert word in plan.blocked[0].message
+    assert message in plan.blocked[0].message
     assert plan.roles == {}
 
 
@@ -219,9 +219,9 @@ def test_the_status_of_an_external_store_names_its_gateways():
     assert (status["replicas"], OBJECT_STORE.is_external(store.spec)) == (0, True)
 
 
-def deletion_entries(found, **more):
-    """Return the role's entries for deleting the store, given the facts `found`."""
-    plan = removal.plan(make_pod_store({**MINIMAL_STORE_SPEC, **more}), found)
+def deletion_entries(cluster_facts, **more):
+    """Return the role's entries for deleting the store, given these facts."""
+    plan = removal.plan(make_pod_store({**MINIMAL_STORE_SPEC, **more}), cluster_facts)
     return plan.roles.get("object_stores", {}).get("object_stores_removed", [])
 
 

@@ -53,13 +53,12 @@ def facts_with_secrets(*secrets, made=()):
     )
 
 
-def changes_and_variables(found):
-    """Return the changes as text, and the role's variables, for alice and the facts `found`."""
+def changes_and_variables(cluster_facts):
+    """Return the changes as text, and the role's variables, for alice and these facts."""
     store = make_store("objects", MINIMAL_STORE_SPEC)
-    plan = users.plan(Objects(cluster=make_ceph_cluster(), children=(store, ALICE)), found)
-    return [f"{change.action} {change.subject}" for change in plan.changes], plan.roles.get(
-        "object_users"
-    )
+    plan = users.plan(Objects(cluster=make_ceph_cluster(), children=(store, ALICE)), cluster_facts)
+    changes = [f"{change.action} {change.subject}" for change in plan.changes]
+    return changes, plan.roles.get("object_users")
 
 
 def test_a_new_user_gets_a_secret_with_rook_s_content():

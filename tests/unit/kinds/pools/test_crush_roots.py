@@ -24,7 +24,11 @@ def planned_crush_roots(wanted, facts):
     plans = all_resources.plan_each_kind(wanted, facts)
     assert [reason for plan in plans for reason in plan.blocked] == []
     variables = (plan.roles.get("pools", {}) for plan in plans)
-    return {pool["root"] for given in variables for pool in given.get("pools_wanted", ())}
+    return {
+        pool["root"]
+        for role_variables in variables
+        for pool in role_variables.get("pools_wanted", ())
+    }
 
 
 @pytest.mark.parametrize("kind", POOL_NAME_BY_KIND)
@@ -52,10 +56,10 @@ def test_a_pool_of_rook_in_that_root_is_taken_over():
     ) == {"fast"}
 
 
-@pytest.mark.parametrize(("own", "moves_to"), [("", set()), ("fast", {"fast"})])
-def test_a_pool_moves_only_if_it_names_the_root_itself(own, moves_to):
+@pytest.mark.parametrize(("pool_root", "moves_to"), [("", set()), ("fast", {"fast"})])
+def test_a_pool_moves_only_if_it_names_the_root_itself(pool_root, moves_to):
     wanted = objects_with_pool_settings(
-        "CephBlockPool", {"enableCrushUpdates": True, "crushRoot": own}, root="fast"
+        "CephBlockPool", {"enableCrushUpdates": True, "crushRoot": pool_root}, root="fast"
     )
     assert planned_crush_roots(wanted, facts_with_pools(IMAGES_POOL, root="fast")) == moves_to
 

@@ -26,7 +26,7 @@ from tests.fakes.pools import (
     objects_with_pool_settings,
 )
 
-POOL = objects_with_pool_settings("CephBlockPool", {})
+BLOCK_POOL_OBJECTS = objects_with_pool_settings("CephBlockPool", {})
 
 
 def reported_losses(wanted, facts):
@@ -37,10 +37,10 @@ def reported_losses(wanted, facts):
     return {loss.owner: loss.cost for loss in losses.planned(changes)}
 
 
-def beside_the_pool(kind, spec):
+def pool_and_resource(kind, spec):
     """Return the block pool's resources, and one more of this kind named `team`."""
     child = Child(key=ObjectKey(kind, "rook-ceph", "team"), spec=spec)
-    return replace(POOL, children=(*POOL.children, child))
+    return replace(BLOCK_POOL_OBJECTS, children=(*BLOCK_POOL_OBJECTS.children, child))
 
 
 @pytest.mark.parametrize(("kind", "pool"), POOL_NAME_BY_KIND.items())
@@ -53,10 +53,11 @@ def test_a_pool_is_lost_only_if_its_creation_had_succeeded(kind, pool):
 
 
 def test_without_records_the_crush_rule_tells_of_a_lost_pool():
-    assert reported_losses(POOL, facts_with_pools(intents={}))
-    assert not reported_losses(POOL, facts_with_pools(intents={}, crush_rules=()))
+    assert reported_losses(BLOCK_POOL_OBJECTS, facts_with_pools(intents={}))
+    assert not reported_losses(BLOCK_POOL_OBJECTS, facts_with_pools(intents={}, crush_rules=()))
     assert not reported_losses(
-        POOL, facts_with_pools(intents={}, made={"NewPool/images": "CephBlockPool=images"})
+        BLOCK_POOL_OBJECTS,
+        facts_with_pools(intents={}, made={"NewPool/images": "CephBlockPool=images"}),
     )
 
 
@@ -64,7 +65,7 @@ def test_the_data_of_a_renamed_pool_is_not_called_lost():
     facts = facts_with_pools(
         replace(IMAGES_POOL, name="old"), intents={"earlier/pool/images": {"id": 1}}
     )
-    assert reported_losses(POOL, facts) == {
+    assert reported_losses(BLOCK_POOL_OBJECTS, facts) == {
         "CephBlockPool/images": "its data is in the pool now named old"
     }
 
@@ -78,12 +79,12 @@ def test_the_pool_tells_whether_a_namespace_is_there(record, listed, is_lost):
     facts = facts_with_pools(
         IMAGES_POOL, made={f"{kind}/images/team": record}, rados_namespaces={"images": listed}
     )
-    wanted = beside_the_pool(kind, NamespaceSpec(block_pool_name="images"))
-    assert list(reported_losses(wanted, facts)) == [f"{kind}/images/team"] * is_lost
+    wanted = pool_and_resource(kind, NamespaceSpec(block_pool_name="images"))
+    assert list(reported_losses(wanted, facts)) == ([f"{kind}/images/team"] if is_lost else [])
 
 
 def test_a_lost_user_has_a_new_key():
-    wanted = beside_the_pool("CephClient", ClientSpec(caps={"mon": "allow r"}))
+    wanted = pool_and_resource("CephClient", ClientSpec(caps={"mon": "allow r"}))
     auth = (AuthEntity(entity="client.admin", caps={}),)
     assert not reported_losses(wanted, facts_with_pools(IMAGES_POOL, auth=auth))
     assert reported_losses(
@@ -91,17 +92,17 @@ def test_a_lost_user_has_a_new_key():
     ) == {"CephClient/team": "its old key no longer works, and applications need the new one"}
 
 
-def after_dropping(name, before, ours, pool):
+def after_dropping(name, before, our_value, pool):
     """Return the pool's role entry after the setting `name` left the manifest, or None."""
-    record = {"id": 1, "values": {name: {"before": before, "ours": [ours]}}}
+    record = {"id": 1, "values": {name: {"before": before, "ours": [our_value]}}}
     (plan,) = all_resources.plan_each_kind(
-        POOL, facts_with_pools(pool, intents={"earlier/pool/images": record})
+        BLOCK_POOL_OBJECTS, facts_with_pools(pool, intents={"earlier/pool/images": record})
     )
     return plan.roles["pools"]["pools_wanted"][0] if plan.changes else None
 
 
 @pytest.mark.parametrize(
-    ("name", "before", "ours", "back"),
+    ("name", "before", "our_value", "restored"),
     [
         ("compression_mode", "", "force", "unset"),
         ("compression_mode", "passive", "force", "passive"),
@@ -110,10 +111,12 @@ def after_dropping(name, before, ours, pool):
         ("min_size", "1", "3", "2"),
     ],
 )
-def test_a_dropped_parameter_goes_back(name, before, ours, back):
-    """`back` is the value that is set. `released` lists the settings that we stop managing."""
-    given = after_dropping(name, before, ours, replace(IMAGES_POOL, parameters={name: ours}))
-    assert (given["parameters"], given["released"]) == ({name: back}, [name])
+def test_a_dropped_parameter_goes_back(name, before, our_value, restored):
+    """`restored` is the value that is set. `released` lists the settings that we stop managing."""
+    entry = after_dropping(
+        name, before, our_value, replace(IMAGES_POOL, parameters={name: our_value})
+    )
+    assert (entry["parameters"], entry["released"]) == ({name: restored}, [name])
 
 
 def test_a_dropped_quota_goes_back_only_if_it_is_ours():

@@ -22,7 +22,7 @@ from tests.unit.kinds.pools.test_pool_planning import pool_facts
 
 IMAGES = Pool(id=7, name="images", rule="images", applications=("rbd",))
 NAMESPACE_MARKERS = {"CephBlockPoolRadosNamespace/images/team-a": "7"}
-PLACE = {"pool": "images", "name": "team-a"}
+NAMESPACE_ENTRY = {"pool": "images", "name": "team-a"}
 
 
 def make_pool(**spec):
@@ -43,12 +43,12 @@ def facts_with_markers(*pools, made=None):
     return replace(cluster_facts, cluster=replace(cluster_facts.cluster, made=made or {}))
 
 
-def plan_resources(found, *children):
-    """Plan these resources, by default a pool and its namespace, against the facts `found`."""
+def plan_resources(cluster_facts, *children):
+    """Plan these resources, by default a pool and its namespace, against these facts."""
     wanted = Objects(
         cluster=make_ceph_cluster(), children=children or (make_pool(), make_namespace())
     )
-    return namespaces.plan(wanted, found)
+    return namespaces.plan(wanted, cluster_facts)
 
 
 def blocker_codes(plan):
@@ -59,7 +59,7 @@ def blocker_codes(plan):
 def test_a_namespace_is_made_in_the_run_that_makes_its_pool():
     for cluster_facts in (facts_with_markers(), facts_with_markers(IMAGES)):
         plan = plan_resources(cluster_facts)
-        assert plan.roles == {"rados_namespaces": {"rados_namespaces_wanted": [PLACE]}}
+        assert plan.roles == {"rados_namespaces": {"rados_namespaces_wanted": [NAMESPACE_ENTRY]}}
         assert [change.subject for change in plan.changes] == ["namespace team-a of pool images"]
 
 
@@ -109,7 +109,7 @@ def test_a_deleted_namespace_goes_unless_the_records_are_unknown():
     plan = namespaces.plan_removal(
         make_namespace(), facts_with_markers(IMAGES, made=NAMESPACE_MARKERS)
     )
-    assert plan.roles == {"rados_namespaces": {"rados_namespaces_removed": [PLACE]}}
+    assert plan.roles == {"rados_namespaces": {"rados_namespaces_removed": [NAMESPACE_ENTRY]}}
     assert (
         namespaces.plan_removal(
             make_namespace(), facts_with_markers(made=NAMESPACE_MARKERS)

@@ -169,7 +169,7 @@ def test_a_pool_beyond_the_limit_of_placement_groups_is_not_made():
 
 
 @pytest.mark.parametrize(
-    ("version", "told", "is_refused"),
+    ("version", "pg_limit", "is_refused"),
     [
         ("20.2.4", 500, False),
         ("21.2.0", 250, True),
@@ -178,15 +178,14 @@ def test_a_pool_beyond_the_limit_of_placement_groups_is_not_made():
     ],
 )
 def test_the_limit_that_the_mons_tell_counts_before_that_of_their_release(
-    version, told, is_refused
+    version, pg_limit, is_refused
 ):
-    """`told` is the mons' mon_max_pg_per_osd. If it is None, the release's default counts."""
-    full, versions = (
-        replace(IMAGES_POOL, name="other", pg_num=400),
-        {"mon": {f"ceph version {version}": 3}},
-    )
-    plan = plan_pool({}, pool_facts(full, versions=versions, pg_limit=told))
-    assert [reason.code for reason in plan.blocked] == ["TooManyPlacementGroups"] * is_refused
+    """`pg_limit` is the mons' mon_max_pg_per_osd. If it is None, the release's default counts."""
+    full = replace(IMAGES_POOL, name="other", pg_num=400)
+    versions = {"mon": {f"ceph version {version}": 3}}
+    plan = plan_pool({}, pool_facts(full, versions=versions, pg_limit=pg_limit))
+    expected = ["TooManyPlacementGroups"] if is_refused else []
+    assert [reason.code for reason in plan.blocked] == expected
 
 
 def test_what_ceph_did_not_tell_is_not_taken_for_nothing():
@@ -292,10 +291,15 @@ def test_statistics_of_images_are_turned_on_and_off(listed, wanted, line):
 
 def test_a_note_follows_the_manifest_and_only_in_our_own_pools():
     """The owner tag gets `=stays` (preserve on deletion) only if this resource owns the pool."""
-    stays = owners.build_tag("CephFilesystem", "files", stays=True)
-    ours = replace(IMAGES_POOL, owner=owners.build_tag("CephFilesystem", "files"))
-    assert owners.next_tag(stays, ours, pool_facts().cluster) == "CephFilesystem=files=stays"
-    assert owners.next_tag(stays, IMAGES_POOL, pool_facts().cluster) == "CephBlockPool=images"
+    preserving_tag = owners.build_tag("CephFilesystem", "files", stays=True)
+    our_pool = replace(IMAGES_POOL, owner=owners.build_tag("CephFilesystem", "files"))
+    assert (
+        owners.next_tag(preserving_tag, our_pool, pool_facts().cluster)
+        == "CephFilesystem=files=stays"
+    )
+    assert (
+        owners.next_tag(preserving_tag, IMAGES_POOL, pool_facts().cluster) == "CephBlockPool=images"
+    )
 
 
 def test_the_rule_never_changes_without_a_line_in_the_plan():
@@ -318,7 +322,7 @@ def test_a_pool_does_not_move_to_a_class_without_osds():
 
 
 @pytest.mark.parametrize(
-    ("spec", "there", "refused"),
+    ("spec", "existing", "refused"),
     [
         ({"parameters": {"pg_num": "256"}}, (), True),
         ({"parameters": {"pg_num": "256"}}, (IMAGES_POOL,), True),
@@ -328,8 +332,8 @@ def test_a_pool_does_not_move_to_a_class_without_osds():
     ],
     ids=["new", "more", "copies", "autoscaled", "fewer"],
 )
-def test_placement_groups_are_counted_with_their_copies(spec, there, refused):
-    codes = [reason.code for reason in plan_pool(spec, pool_facts(*there)).blocked]
+def test_placement_groups_are_counted_with_their_copies(spec, existing, refused):
+    codes = [reason.code for reason in plan_pool(spec, pool_facts(*existing)).blocked]
     assert codes == (["TooManyPlacementGroups"] if refused else [])
 
 
@@ -341,14 +345,16 @@ def test_ceph_21_allows_twice_as_many_placement_groups():
     ).blocked
 
 
-@pytest.mark.parametrize(("each", "made"), [("1", 50), ("64", 3)])
-def test_new_pools_count_together(each, made):
-    """Of 50 pools with `each` PGs, only `made` fit under the limit of PGs per OSD."""
-    spec = BlockPoolSpec.model_validate({"replicated": {"size": 3}, "parameters": {"pg_num": each}})
+@pytest.mark.parametrize(("pg_num", "created"), [("1", 50), ("64", 3)])
+def test_new_pools_count_together(pg_num, created):
+    """Of 50 pools with `pg_num` PGs, only `created` fit under the limit of PGs per OSD."""
+    spec = BlockPoolSpec.model_validate(
+        {"replicated": {"size": 3}, "parameters": {"pg_num": pg_num}}
+    )
     wanted = [
         planning.WantedPool(name=f"p{index}", application="rbd", spec=spec) for index in range(50)
     ]
-    assert len(planning.plan_pools(wanted, pool_facts().cluster, "default").changes) == made
+    assert len(planning.plan_pools(wanted, pool_facts().cluster, "default").changes) == created
 
 
 @pytest.mark.parametrize(

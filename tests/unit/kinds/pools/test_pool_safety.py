@@ -33,10 +33,10 @@ ONE_COPY = "any failed disk loses data for good (now it takes 3)"
 TWO_COPIES = "2 failed disks can lose data (now it takes 3)"
 ONE_HOST = "one host may hold more of each object: 1 failed host can lose data (now it takes 3)"
 TWO_HOSTS = "one host may hold more of each object: 2 failed hosts can lose data (now it takes 3)"
-WRITES = "it takes writes with only 1 replica, so 1 failed disk can lose those writes"
-MOVES = {"enableCrushUpdates": True}
+UNSAFE_WRITES = "it takes writes with only 1 replica, so 1 failed disk can lose those writes"
+ALLOW_MOVES = {"enableCrushUpdates": True}
 HYBRID = {"primaryDeviceClass": "hdd", "secondaryDeviceClass": "hdd"}
-PAIRS = {"size": 4, "replicasPerFailureDomain": 2, "subFailureDomain": "osd"}
+TWO_PER_HOST = {"size": 4, "replicasPerFailureDomain": 2, "subFailureDomain": "osd"}
 
 
 def changes_for_settings(spec, pool=IMAGES_POOL, kind="CephBlockPool", **view):
@@ -55,17 +55,17 @@ def risks_for_settings(*arguments, **view):
 @pytest.mark.parametrize(
     ("spec", "risk"),
     [
-        ({"replicated": {"size": 2}}, f"{TWO_COPIES}, and {WRITES}"),
-        ({"parameters": {"size": "2"}}, f"{TWO_COPIES}, and {WRITES}"),
-        ({"parameters": {"min_size": "1"}}, WRITES),
+        ({"replicated": {"size": 2}}, f"{TWO_COPIES}, and {UNSAFE_WRITES}"),
+        ({"parameters": {"size": "2"}}, f"{TWO_COPIES}, and {UNSAFE_WRITES}"),
+        ({"parameters": {"min_size": "1"}}, UNSAFE_WRITES),
         (
             {"parameters": {"min_size": "3"}},
             "any disk that fails or restarts stops reads and writes",
         ),
-        ({"failureDomain": "osd", **MOVES}, ONE_HOST),
+        ({"failureDomain": "osd", **ALLOW_MOVES}, ONE_HOST),
         ({"parameters": {"crush_rule": "by-osd"}}, ONE_HOST),
-        ({"replicated": {"size": 3, "hybridStorage": HYBRID}, **MOVES}, TWO_HOSTS),
-        ({"replicated": PAIRS, **MOVES}, TWO_HOSTS),
+        ({"replicated": {"size": 3, "hybridStorage": HYBRID}, **ALLOW_MOVES}, TWO_HOSTS),
+        ({"replicated": TWO_PER_HOST, **ALLOW_MOVES}, TWO_HOSTS),
         (
             {"parameters": {"nodeep-scrub": "true"}},
             "damaged replicas go unnoticed without deep scrubs",
@@ -85,7 +85,8 @@ def test_one_copy_needs_consent_in_each_kind_with_pools(kind):
     planned = changes_for_settings(
         {"replicated": {"size": 1}}, pool, kind, filesystems=(filesystem,)
     )
-    (change,) = (change for change in planned if change.needs_consent)
+    needing_consent = [change for change in planned if change.needs_consent]
+    (change,) = needing_consent
     assert change.warning == f"with the new size of pool {pool.name}, {ONE_COPY}"
     assert change.reason == "1 replica instead of 3"
 
@@ -94,7 +95,7 @@ def test_one_copy_needs_consent_in_each_kind_with_pools(kind):
     "spec",
     [
         {"replicated": {"size": 4}},
-        {"deviceClass": "hdd", **MOVES},
+        {"deviceClass": "hdd", **ALLOW_MOVES},
         {"parameters": {"crush_rule": "by-rack"}},
     ],
 )
@@ -104,7 +105,8 @@ def test_other_changes_have_no_warning(spec):
 
 def test_a_pool_is_empty_only_if_ceph_says_so():
     """`df` is Ceph's usage report. If it is missing or counts objects, the pool may have data."""
-    spec, empty = {"replicated": {"size": 1}}, replace(IMAGES_POOL, stored=0)
+    spec = {"replicated": {"size": 1}}
+    empty = replace(IMAGES_POOL, stored=0)
     assert risks_for_settings(spec, empty) == []
     assert risks_for_settings(spec, empty, df={}) == [ONE_COPY]
     assert risks_for_settings(spec, empty, df={"pools": {"images": 11}}) == [ONE_COPY]
@@ -112,17 +114,18 @@ def test_a_pool_is_empty_only_if_ceph_says_so():
 
 def test_the_widest_domain_that_is_given_up_is_named():
     """The pool moves from the failure domain rack, or the unknown type shelf, to host."""
-    assert risks_for_settings(MOVES, replace(IMAGES_POOL, rule="by-rack")) == [
+    assert risks_for_settings(ALLOW_MOVES, replace(IMAGES_POOL, rule="by-rack")) == [
         ONE_HOST.replace("host", "rack")
     ]
     assert (
-        "cannot be compared" in risks_for_settings(MOVES, replace(IMAGES_POOL, rule="by-shelf"))[0]
+        "cannot be compared"
+        in risks_for_settings(ALLOW_MOVES, replace(IMAGES_POOL, rule="by-shelf"))[0]
     )
 
 
 def test_min_size_follows_the_option_of_the_mons():
     option = Setting(section="global", name="osd_pool_default_min_size", value="1")
-    assert risks_for_settings({"replicated": {"size": 4}}, config=(option,)) == [WRITES]
+    assert risks_for_settings({"replicated": {"size": 4}}, config=(option,)) == [UNSAFE_WRITES]
 
 
 def test_chunks_without_a_spare_one():
@@ -135,7 +138,7 @@ def test_chunks_without_a_spare_one():
 
 
 def test_parameters_and_fields_do_not_undo_each_other():
-    spec = {"parameters": {"size": "2", "crush_rule": "by-osd"}, **MOVES}
+    spec = {"parameters": {"size": "2", "crush_rule": "by-osd"}, **ALLOW_MOVES}
     assert changes_for_settings(spec, replace(IMAGES_POOL, size=2, rule="by-osd")) == []
 
 
@@ -161,7 +164,9 @@ def test_the_status_names_weak_pools_first():
 def test_a_resource_has_the_condition_while_its_pool_has_data():
     """The condition `Redundant` is True, False for one replica, and absent for an empty pool."""
     kind = next(kind for kind in CHILDREN if kind.name == "CephBlockPool")
-    (child,), status, condition_values = objects_with_pool_settings(kind.name, {}).children, {}, []
+    (child,) = objects_with_pool_settings(kind.name, {}).children
+    status = {}
+    condition_values = []
     for pool in (
         IMAGES_POOL,
         replace(IMAGES_POOL, size=1, min_size=1),
@@ -170,7 +175,11 @@ def test_a_resource_has_the_condition_while_its_pool_has_data():
         state = states.ready_state(kind, child, facts_with_pools(pool))
         status = states.build_status(state, status, 1, datetime.now(UTC))
         condition_values.append(
-            [c["status"] for c in status["conditions"] if c["type"] == "Redundant"]
+            [
+                condition["status"]
+                for condition in status["conditions"]
+                if condition["type"] == "Redundant"
+            ]
         )
     assert condition_values == [["True"], ["False"], []]
 
@@ -190,6 +199,7 @@ def test_a_pool_that_left_data_pools_gets_a_note(attached, way_out):
         objects_with_pool_settings("CephFilesystem", {}),
         facts_with_pools(*pools, filesystems=(filesystem,)),
     )
-    (note,) = (note for note in plan.notices if note.code == "DataPoolNotInManifest")
+    notes = [note for note in plan.notices if note.code == "DataPoolNotInManifest"]
+    (note,) = notes
     assert note.message.startswith("pool images-old is no longer in the dataPools")
     assert way_out in note.message

@@ -24,9 +24,9 @@ def lab(tmp_path, monkeypatch):
         (tmp_path / folder).mkdir(parents=True)
     calls = []
 
-    def run(*words, **_settings):
-        calls.append(words)
-        return f"id-of-{words[-1]}" if words[:2] == ("image", "inspect") else ""
+    def run(*arguments, **_settings):
+        calls.append(arguments)
+        return f"id-of-{arguments[-1]}" if arguments[:2] == ("image", "inspect") else ""
 
     monkeypatch.setattr(pods.podman, "run", run)
     return lab, calls
@@ -47,23 +47,22 @@ def test_an_image_goes_to_the_nodes_that_lack_it(lab):
     lab, calls = lab
     assert pods.load(lab, ["node-1"], "one") == ["node-1"]
     assert pods.load(lab, ["node-1", "node-2"], "one") == ["node-2"]
-    # The container of a node is called LAB-node-N, so the split at "-n" leaves "ode-N".
-    assert [words[1].rpartition("-n")[2] for words in calls if words[0] == "exec"] == [
-        "ode-1",
-        "ode-2",
-    ]
+    containers = [arguments[1] for arguments in calls if arguments[0] == "exec"]
+    assert containers == [lab.container("node-1"), lab.container("node-2")]
 
 
 def test_a_rebuilt_image_goes_to_all_nodes(lab, monkeypatch):
     lab, _calls = lab
     pods.load(lab, ["node-1", "node-2"], "one")
-    monkeypatch.setattr(pods.podman, "run", lambda *_words, **_settings: "another id")
+    monkeypatch.setattr(pods.podman, "run", lambda *_arguments, **_settings: "another id")
     assert pods.load(lab, ["node-1", "node-2"], "one") == ["node-1", "node-2"]
 
 
 def test_nodes_share_layers_but_no_database(tmp_path):
-    lab, state = Lab(tmp_path), tmp_path / "state"
-    first, second = (state / node / "containerd/overlayfs" for node in ("node-1", "node-2"))
+    lab = Lab(tmp_path)
+    state = tmp_path / "state"
+    first = state / "node-1/containerd/overlayfs"
+    second = state / "node-2/containerd/overlayfs"
     first.mkdir(parents=True)
     for name in ("layer", "metadata.db"):
         (first / name).write_text(name)

@@ -59,7 +59,7 @@ TOPIC = resource_yaml(
 
 
 @pytest.mark.parametrize(
-    ("text", "words"),
+    ("text", "expected"),
     [
         (POOL, "must be given together with its CephCluster; remedy: add the file"),
         ("resources: [a.yaml]", "remedy: give the output of `kustomize build`"),
@@ -78,12 +78,12 @@ TOPIC = resource_yaml(
     ],
     ids=lambda text: text[:20],
 )
-def test_a_file_alone(text, words):
-    assert words in only_error(a=text)
+def test_a_file_alone(text, expected):
+    assert expected in only_error(a=text)
 
 
 @pytest.mark.parametrize(
-    ("text", "words"),
+    ("text", "expected"),
     [
         ("service_type: osd", "remedy: write it as spec.storage"),
         (resource_yaml("CephFileSystem", ""), "remedy: did you mean CephFilesystem?"),
@@ -97,11 +97,11 @@ def test_a_file_alone(text, words):
         (TOPIC, 'or set rgw_relaxed_topic_names: "true"'),
     ],
 )
-def test_what_is_refused_beside_a_cluster(text, words):
+def test_what_is_refused_beside_a_cluster(text, expected):
     message = only_error(a=cluster_yaml(), b=text)
 
     assert message.startswith("b.yaml:")
-    assert words in message
+    assert expected in message
 
 
 @pytest.mark.parametrize(
@@ -131,12 +131,9 @@ def test_an_object_in_two_files_names_both():
 
 
 def test_a_user_may_be_in_another_namespace_and_must_name_that_of_its_cluster():
-    right, wrong = (
-        resource_yaml(
-            "CephObjectStoreUser", f"store: a, clusterNamespace: {namespace}", namespace="app"
-        )
-        for namespace in ("ceph", "rook")
-    )
+    kind = "CephObjectStoreUser"
+    right = resource_yaml(kind, "store: a, clusterNamespace: ceph", namespace="app")
+    wrong = resource_yaml(kind, "store: a, clusterNamespace: rook", namespace="app")
 
     assert only_warning(a=cluster_yaml(), b=right, c=wrong).startswith(
         "c.yaml:4: spec: leads to the namespace rook, which has no CephCluster"
@@ -144,7 +141,8 @@ def test_a_user_may_be_in_another_namespace_and_must_name_that_of_its_cluster():
 
 
 def test_a_topic_may_have_dots_if_its_gateways_allow_them():
-    on, off = (f"{{rgw relaxed topic names: '{value}'}}" for value in ("true", "false"))
+    on = "{rgw relaxed topic names: 'true'}"
+    off = "{rgw relaxed topic names: 'false'}"
     relaxed = cluster_yaml(f"cephConfig: {{global: {on}}}")
 
     assert (

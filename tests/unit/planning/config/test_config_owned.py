@@ -96,14 +96,14 @@ def test_our_option_is_recognised_in_cephs_own_form():
 
 
 @pytest.mark.parametrize(
-    ("present", "words"),
+    ("present", "reason"),
     [
         ([make_setting("osd", "x", "9")], "somebody else has set it to 9, and it stays so"),
         ([make_setting("osd", "x", "")], "somebody else has set it to empty, and it stays so"),
         ([], "it is not set"),
     ],
 )
-def test_a_value_that_somebody_has_changed_stays_and_is_no_longer_ours(present, words):
+def test_a_value_that_somebody_has_changed_stays_and_is_no_longer_ours(present, reason):
     cluster_facts = facts_with_settings(*present, owned=owned_options_record(x="3"))
 
     (step,) = config.steps(facts.planner_context(cluster_facts))
@@ -111,7 +111,7 @@ def test_a_value_that_somebody_has_changed_stays_and_is_no_longer_ours(present, 
     assert step.removed == ()
     assert [(option.section, option.name) for option in step.released] == [("osd", "x")]
     assert change_lines(cluster_facts) == [
-        f"release config osd/x: {words}; the orchestrator no longer manages it"
+        f"release config osd/x: {reason}; the orchestrator no longer manages it"
     ]
 
 
@@ -151,7 +151,7 @@ def test_the_plan_names_a_secret_option_and_hides_its_value():
 
 
 @pytest.mark.parametrize(
-    ("value", "given", "stored", "same"),
+    ("value", "value_we_set", "stored", "same"),
     [
         ("hunter2", None, None, True),
         ("hunter3", None, None, False),
@@ -160,9 +160,11 @@ def test_the_plan_names_a_secret_option_and_hides_its_value():
     ],
     ids=["equal", "other", "stored in another form", "another was given"],
 )
-def test_secrets_are_compared_by_digests(value, given, stored, same):
-    kept = OwnedSecret(given=digest(given), stored=digest(stored)) if given else None
-    owned = Owned(secrets={"client": {"rgw_dns": kept}}) if kept else Owned()
+def test_secrets_are_compared_by_digests(value, value_we_set, stored, same):
+    owned_secret = (
+        OwnedSecret(given=digest(value_we_set), stored=digest(stored)) if value_we_set else None
+    )
+    owned = Owned(secrets={"client": {"rgw_dns": owned_secret}}) if owned_secret else Owned()
     cluster_facts = facts_with_settings(
         make_setting("client", "rgw_dns", digest(value)), owned=owned, secrets=SECRETS
     )
