@@ -72,7 +72,7 @@ class Jobs:
     def run(self, jobs: Iterable[Job]) -> list[Ended]:
         """Start the jobs in their order. A failure holds up only the jobs that need this one."""
         waiting = list(jobs)
-        ended = []
+        ended: list[Ended] = []
         while True:
             passed = {result.name for result in ended if result.code == 0}
             for job in list(waiting):

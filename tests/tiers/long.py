@@ -35,9 +35,8 @@ def note(part: str, *, passed: bool | None, seconds: float) -> None:
 def results() -> dict[str, dict[str, Any]]:
     """Return the last result of each part with the present runtime."""
     lines = RESULTS.read_text().splitlines() if RESULTS.exists() else []
-    all_results = (
-        json.loads(line) for line in lines if line.endswith("}")
-    )  # else the disk was full
+    # A line may be cut off if the disk was full.
+    all_results = (json.loads(line) for line in lines if line.endswith("}"))
     return {result["part"]: result for result in all_results if result["runtime"] == _runtime()}
 
 
