@@ -54,26 +54,29 @@ def install(site: Site, host: str) -> None:
 
 
 def configure(site: Site, host: str, manifest: Path) -> None:
-    """Write the manifest, the inventory and an SSH key to the places that the unit uses."""
+    """Write the manifest and the inventory to the places that the unit uses."""
     lab = yaml.safe_load(site.inventory.read_text())["all"]
     variables = {name: value for name, value in lab["vars"].items() if "ssh" not in name}
     variables = {name: value for name, value in variables.items() if "control" not in name}
     inventory = yaml.safe_dump({"all": {**lab, "vars": variables}})
     replace_file(site, host, "/etc/orchestrator/demo/inventory", inventory)
     replace_file(site, host, "/etc/orchestrator/demo/cluster.yaml", manifest.read_text())
+
+
+def provide_login(site: Site, host: str) -> None:
+    """Give the user of the service the lab's SSH key."""
     for name in ("id_ed25519", "known_hosts"):
         replace_file(site, host, f"{HOME}/.ssh/{name}", (site.folder / "ssh" / name).read_text())
     site.ssh(host, f"chown -R ceph-orchestrator: {HOME} && chmod -R go= {HOME}")
 
 
-def replace_with_folder_of_init(site: Site, host: str) -> None:
-    """Let `orchestrator init` write the service's folder, as the user of the service."""
-    folder, address = "/etc/orchestrator/demo", Admin(site).address(host)
-    init = f"{PROGRAM}/bin/orchestrator init {address} --user=root --allow-loop-devices"
+def init(site: Site, host: str, folder: str) -> None:
+    """Let `orchestrator init` write a folder for this host alone, as the user of the service."""
+    command = f"{PROGRAM}/bin/orchestrator init {Admin(site).address(host)} --name=demo"
     site.ssh(
         host,
-        f"set -e; rm -r {folder}; install -d -o ceph-orchestrator {folder}; cd {folder};"
-        f"runuser -u ceph-orchestrator -- {init}",
+        f"set -e; install -d -o ceph-orchestrator {folder}; cd {folder};"
+        f"runuser -u ceph-orchestrator -- {command} --user=root --allow-loop-devices",
     )
 
 

@@ -5,7 +5,6 @@ The module `service` installs the orchestrator as a systemd service on a host.
 
 import json
 import re
-import shlex
 import signal
 import subprocess
 import time
@@ -23,13 +22,16 @@ from tests.waiting import eventually
 pytestmark = pytest.mark.long
 
 UNIT = ROOT / "deploy" / "systemd" / "orchestrator@.service"
-PROGRAM = "/opt/ceph-orchestrator/bin/orchestrator"
+FOLDER_OF_INIT = "/srv/ceph"
 
 
 @pytest.fixture(scope="module")
 def one_host_lab() -> Iterator[Site]:
-    """Yield a lab with one host and two disks."""
+    """Yield a lab with one host. It has the service, and what `init` wrote while it was empty."""
     with temporary_lab("watch", "--hosts", "1") as site:
+        service.install(site, "ceph-1")
+        service.provide_login(site, "ceph-1")
+        service.init(site, "ceph-1", FOLDER_OF_INIT)
         yield site
 
 
@@ -139,11 +141,6 @@ def test_sigterm_ends_it_in_order(running_watch: Watched) -> None:
 
 def test_systemd_understands_the_unit(one_host_lab: Site) -> None:
     unit = Path("/etc/systemd/system") / UNIT.name
-    text = shlex.quote(UNIT.read_text())
-    one_host_lab.ssh(
-        "ceph-1", f"install -D -m 755 /bin/true {PROGRAM} && printf %s {text} > {unit}"
-    )
-
     verified = f"systemd-analyze verify --man=no {unit.parent}/orchestrator@demo.service 2>&1"
     complaints = one_host_lab.ssh("ceph-1", verified).splitlines()
     assert not [line for line in complaints if "orchestrator" in line]  # others' units are not ours
@@ -155,9 +152,8 @@ def test_systemd_understands_the_unit(one_host_lab: Site) -> None:
 
 @pytest.fixture(scope="module")
 def installed_service(one_host_lab: Site, running_watch: Watched) -> Site:
-    """Install the service on the host that has the cluster of the earlier tests."""
+    """Give the service the files of the cluster that the earlier tests have made."""
     running_watch.write(osd_max_scrubs="5")
-    service.install(one_host_lab, "ceph-1")
     service.configure(one_host_lab, "ceph-1", running_watch.manifest)
     return one_host_lab
 
@@ -224,9 +220,10 @@ def test_the_service_reads_the_folder_that_init_writes(
 ) -> None:
     site, folder = installed_service, "/etc/orchestrator/demo"
     converged = service.read_journal(site, "ceph-1").count("converged")
-    service.replace_with_folder_of_init(site, "ceph-1")
     running_watch.write(osd_max_scrubs="6")
-    site.ssh("ceph-1", f"rm {folder}/manifests/*")
+    site.ssh(
+        "ceph-1", f"rm -r {folder} && cp -a {FOLDER_OF_INIT} {folder} && rm {folder}/manifests/*"
+    )
     manifest = running_watch.manifest.read_text()
     service.replace_file(site, "ceph-1", f"{folder}/manifests/cluster.yaml", manifest)
 
