@@ -37,8 +37,10 @@ def _ports(change: Change, spec: CephClusterSpec, mons: Sequence[PlacedMon]) -> 
     if _created_daemon_type(change) is DaemonType.MGR:
         yield from (HeldPort(port=port) for _, port in module_options.ports(spec).values())
     if _created_daemon_type(change) is DaemonType.MON:
-        for mon in (mon for mon in mons if mon.name == change.subject.name):
-            numbers = filter(None, (mon.ports.v2, mon.ports.v1))
+        for mon in mons:
+            if mon.name != change.subject.name:
+                continue
+            numbers = [number for number in (mon.ports.v2, mon.ports.v1) if number]
             yield from (HeldPort(port=number, address=mon.address) for number in numbers)
 
 

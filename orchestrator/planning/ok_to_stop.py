@@ -32,7 +32,7 @@ node drain can continue.
 STOPPED_STATES = ("down", "incomplete", "stale", "peered")
 """A placement group in one of these states serves no client, because it lacks OSDs."""
 
-SHOWN_STATES = 5
+MAX_STATES_IN_MESSAGE = 5
 
 ASKED_AT_ONCE = 500
 """About this many waiting OSDs are sent to the hosts for one ok-to-stop check."""
@@ -68,7 +68,7 @@ def have_all_copies(pgmap: PgMap) -> bool:
 
 def count_stopped_pgs(pgmap: PgMap) -> int:
     stopped = set(STOPPED_STATES)
-    return sum(count for name, count in _pgs_by_state(pgmap) if stopped & {*name.split("+")})
+    return sum(count for name, count in _pgs_by_state(pgmap) if stopped & set(name.split("+")))
 
 
 def are_pgs_healthy(pgmap: PgMap, pattern: str = "") -> bool:
@@ -77,7 +77,7 @@ def are_pgs_healthy(pgmap: PgMap, pattern: str = "") -> bool:
     If `pattern` is empty, Rook's default is used.
     """
     states = _pgs_by_state(pgmap)
-    healthy = sum(n for name, n in states if patterns.search(pattern or HEALTHY_PGS, name))
+    healthy = sum(count for name, count in states if patterns.search(pattern or HEALTHY_PGS, name))
     return healthy == _total(pgmap)
 
 
@@ -116,7 +116,7 @@ def describe_states(pgmap: PgMap) -> str:
     if _total(pgmap) is None:
         return "Ceph did not tell their states"
     states = _pgs_by_state(pgmap)
-    listed = ", ".join(f"{count} {name}" for name, count in states[:SHOWN_STATES] if name)
+    listed = ", ".join(f"{count} {name}" for name, count in states[:MAX_STATES_IN_MESSAGE] if name)
     return f"{listed or 'no state known'}, of {pgmap['num_pgs']}"
 
 
@@ -141,11 +141,10 @@ def restart_policy(spec: CephClusterSpec, osd_count: int | None) -> RestartPolic
     """
     has_too_few_osds = osd_count is not None and osd_count < MIN_OSDS_FOR_OK_TO_STOP
     continues_anyway = spec.continue_upgrade_after_checks_even_if_not_healthy
+    timeout_seconds = 60.0 * spec.wait_timeout_for_healthy_osd_in_minutes
     return RestartPolicy(
         checks_ok_to_stop=not (spec.skip_upgrade_checks or has_too_few_osds),
-        force_after_seconds=60.0 * spec.wait_timeout_for_healthy_osd_in_minutes
-        if continues_anyway
-        else None,
+        force_after_seconds=timeout_seconds if continues_anyway else None,
         max_parallel=spec.storage.osd_max_updates_in_parallel,
     )
 
@@ -208,10 +207,10 @@ def next_batch(
 def proposed_batch(
     osds: Sequence[OsdId], spec: CephClusterSpec, cluster: Cluster
 ) -> tuple[OsdId, ...]:
-    """Choose which of these running OSDs of one host a request or a key rotation restarts next.
+    """Choose which of these running OSDs of one host restart next, on request or for a new key.
 
-    If Ceph has not allowed any yet, return as many as may restart in parallel. The gate then delays
-    their step and has Ceph asked about them. No time limit forces these restarts.
+    If Ceph has not allowed any yet, return as many as may restart in parallel. gate.py then delays
+    their step until Ceph has checked them. No time limit forces these restarts.
     """
     policy = replace(restart_policy(spec, len(cluster.osds)), force_after_seconds=None)
     allowed = next_batch(osds, cluster.ok_to_stop, policy).osds

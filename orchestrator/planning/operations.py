@@ -31,7 +31,9 @@ from orchestrator.planning.packages import conversions
 from orchestrator.planning.upgrades import autoscaler, releases, upgrade_blockers, upgrade_reasons
 from orchestrator.shared.wording import join_limited, pluralize
 
-_RUN, _RESUME, _MANIFEST = "orchestrator run", "orchestrator move resume", "the manifest"
+_RUN_COMMAND = "orchestrator run"
+_RESUME_MOVE_COMMAND = "orchestrator move resume"
+_MANIFEST = "the manifest"
 _OWNERS = {
     Source.HOST_DRAIN: "host drain",
     Source.ANNOTATION: "an annotation",
@@ -53,7 +55,7 @@ class Operation:
     subject: str
     progress: str
     owner: str
-    resume: str = _RUN
+    resume: str = _RUN_COMMAND
     cancel: str = ""
     blocks_release: bool = True
 
@@ -67,11 +69,11 @@ class _State:
 
 
 def _decommissioning(state: _State) -> Iterator[Operation]:
-    yield from _hosts(state)
-    yield from _osds(state)
+    yield from _host_operations(state)
+    yield from _osd_operations(state)
 
 
-def _hosts(state: _State) -> Iterator[Operation]:
+def _host_operations(state: _State) -> Iterator[Operation]:
     """Yield the drains, maintenances and returns to service of hosts."""
     for request in decommissioning.host_requests(state.view):
         host = state.view.hosts.get(request.host)
@@ -92,7 +94,7 @@ def _hosts(state: _State) -> Iterator[Operation]:
             subject=request.host,
             progress=progress,
             owner="host reboot" if request.for_reboot else f"host {request.goal}",
-            resume="" if request.done or request.goal is HostGoal.MAINTENANCE else _RUN,
+            resume="" if request.done or request.goal is HostGoal.MAINTENANCE else _RUN_COMMAND,
             cancel=f"orchestrator host return {request.host}",
             blocks_release=not request.done,
         )
@@ -105,7 +107,7 @@ def _power_off_advice(host: HostName, state: _State) -> str:
     return f"keep it on for now: {obstacle}" if obstacle else "it may be switched off"
 
 
-def _osds(state: _State) -> Iterator[Operation]:
+def _osd_operations(state: _State) -> Iterator[Operation]:
     """Yield the unfinished requests to drain, remove, replace or keep an OSD.
 
     `osd.old_osd` is the requested OSD while it still exists, and `osd.successor` is its
@@ -130,7 +132,7 @@ def _osds(state: _State) -> Iterator[Operation]:
             progress = "it waits for a new disk"
         else:
             progress = "it is destroyed"
-        resume = _RESUME if is_paused else _RUN
+        resume = _RESUME_MOVE_COMMAND if is_paused else _RUN_COMMAND
         is_drained = request.goal is OsdGoal.DRAIN and not osd.is_moving
         verb = "cancel" if request.goal is OsdGoal.KEEP else request.goal
         can_cancel = is_leaving and request.source is not Source.REBUILD
@@ -158,15 +160,16 @@ def _rebuild(state: _State) -> Iterator[Operation]:
     rebuild = rebuilds.Rebuild(spec=state.spec, view=state.view, cluster=state.cluster)
     current = [rebuild.current.name] if rebuild.current else []
     left = len(rebuild.waiting) + len(current)
-    is_paused, is_migration = rebuild.request.paused, not rebuild.request.uuids
+    is_paused = rebuild.request.paused
+    is_migration = not rebuild.request.uuids  # the manifest asks for it, and no command named OSDs
     if left or is_paused:
+        names = [*current, *(f"osd.{osd.id}" for osd in rebuild.waiting)]
         yield Operation(
             kind="rebuild",
-            subject=join_limited([*current, *(f"osd.{osd.id}" for osd in rebuild.waiting)])
-            or "OSDs",
+            subject=join_limited(names) or "OSDs",
             progress=f"{left} left{'; it is paused' if is_paused else ''}",
             owner=_MANIFEST if is_migration else "osd rebuild",
-            resume=rebuilds.RESUME if is_paused else _RUN,
+            resume=rebuilds.RESUME if is_paused else _RUN_COMMAND,
             cancel=f"orchestrator osd rebuild --{'pause' if is_migration else 'cancel'}",
             blocks_release=not is_migration,
         )
@@ -229,8 +232,10 @@ def _with_pause(upgrade: Operation, state: _State) -> Operation:
     pause = next(upgrade_blockers.pauses(state.annotations, state.cluster), None)
     if pause is None:
         return upgrade
-    before, remedy = pause
-    progress = f"{upgrade.progress}; it is paused{before and f' before the next {before}'}"
+    next_stage, remedy = pause
+    progress = f"{upgrade.progress}; it is paused"
+    if next_stage:
+        progress += f" before the next {next_stage}"
     return replace(upgrade, progress=f"{progress} until you {remedy}", cancel="")
 
 
@@ -241,7 +246,8 @@ def _key_rotation(state: _State) -> Iterator[Operation]:
     the rotation is finished when the last group has the wanted generation. A key without a record
     of its own has the generation of its group.
     """
-    facts, stored = state.view, state.cluster.requests.cephx_keys
+    facts = state.view
+    stored = state.cluster.requests.cephx_keys
     wanted = key_generations.wanted_generation(state.spec.security.cephx.daemon)
 
     def is_rotated(record: KeyRecord) -> bool:
@@ -289,7 +295,7 @@ def _move(state: _State) -> Iterator[Operation]:
             subject="",
             progress=pace.progress_text(move, state.cluster, state.view.pace),
             owner=_MANIFEST,
-            resume=_RESUME if requested_state in {"pause", "undo"} else _RUN,
+            resume=_RESUME_MOVE_COMMAND if requested_state in {"pause", "undo"} else _RUN_COMMAND,
             cancel="" if requested_state == "undo" else "orchestrator move undo",
         )
 
@@ -378,7 +384,9 @@ def into_status(
     if (operations := find_open(spec, facts, annotations)) is None:
         return dict(status)
     operations = [
-        replace(operation, resume="") if by_operator and operation.resume == _RUN else operation
+        replace(operation, resume="")
+        if by_operator and operation.resume == _RUN_COMMAND
+        else operation
         for operation in operations
     ]
     fields = ("kind", "subject", "progress", "owner", "resume", "cancel")

@@ -40,9 +40,12 @@ class Outlook:
     devices: tuple[Decision, ...] = ()
 
     def after(self, proposal: Proposal) -> "Outlook":
+        """Return this outlook, extended by the effects of one more proposal."""
         steps = proposal.steps
         changes = [change for step in steps for change in step.changes]
-        modules = (name for step in steps if isinstance(step, ConfigStep) for name in step.restarts)
+        config_steps = [step for step in steps if isinstance(step, ConfigStep)]
+        modules = {name for step in config_steps for name in step.restarts}
+        taken_over = {change.subject for change in changes if change.takes_over}
         restarts_osds = any(isinstance(step, OsdStep) and step.stops for step in steps)
         return Outlook(
             has_steps=self.has_steps or bool(steps),
@@ -52,9 +55,8 @@ class Outlook:
                 *self.new_daemons,
                 *new_daemons.daemon_creations((*changes, *proposal.postponed)),
             ),
-            taken_over=self.taken_over
-            | {change.subject for change in changes if change.takes_over},
-            restarted_modules=self.restarted_modules.union(modules),
+            taken_over=self.taken_over | taken_over,
+            restarted_modules=self.restarted_modules | modules,
             restarts_osds=self.restarts_osds or restarts_osds,
             devices=(*self.devices, *proposal.devices),
         )

@@ -51,27 +51,32 @@ def combine(proposals: Sequence[Proposal], layout: Layout) -> Plan:
     plan = Plan(
         fsid=layout.fsid,
         blocked=tuple(dict.fromkeys(_blocking_reasons(proposals))),
-        upgrade=next((part.upgrade for part in proposals if part.upgrade), None),
+        upgrade=next((proposal.upgrade for proposal in proposals if proposal.upgrade), None),
     )
-    if any(part.blocks_all_steps for part in proposals):
+    if any(proposal.blocks_all_steps for proposal in proposals):
         return plan
-    steps = (step for part in proposals for step in part.steps)
-    queries = (query for part in reversed(proposals) for query in part.package_queries.items())
+    steps = (step for proposal in proposals for step in proposal.steps)
+    queries = (
+        query for proposal in reversed(proposals) for query in proposal.package_queries.items()
+    )
     return replace(
         plan,
         mons=layout.mons,
         admin_host=layout.admin_host,
         steps=in_order(steps),
-        postponed=tuple(change for part in proposals for change in part.postponed),
-        notices=tuple(notice for part in proposals for notice in part.notices),
+        postponed=tuple(change for proposal in proposals for change in proposal.postponed),
+        notices=tuple(notice for proposal in proposals for notice in proposal.notices),
         replan_seconds=min(
-            (part.replan_seconds for part in proposals if part.replan_seconds), default=None
+            (proposal.replan_seconds for proposal in proposals if proposal.replan_seconds),
+            default=None,
         ),
-        needs_ok_to_stop=any(part.needs_ok_to_stop for part in proposals),
-        restarts=next((part.restarts for part in proposals if part.restarts), None),
-        devices=tuple(device for part in proposals for device in part.devices),
+        needs_ok_to_stop=any(proposal.needs_ok_to_stop for proposal in proposals),
+        restarts=next((proposal.restarts for proposal in proposals if proposal.restarts), None),
+        devices=tuple(device for proposal in proposals for device in proposal.devices),
         package_queries=dict(queries),  # a host answers one query, and the first planner's wins
-        resources={key: planned for part in proposals for key, planned in part.resources.items()},
+        resources={
+            key: planned for proposal in proposals for key, planned in proposal.resources.items()
+        },
     )
 
 
@@ -80,10 +85,10 @@ def in_order(steps: Iterable[Step]) -> tuple[Step, ...]:
 
 
 def _blocking_reasons(proposals: Sequence[Proposal]) -> Iterator[Reason]:
-    for part in sorted(proposals, key=lambda part: not part.report_first):
+    for proposal in sorted(proposals, key=lambda proposal: not proposal.report_first):
         suppressed = {
-            key for other in proposals if other is not part for key in other.hidden_reasons
+            key for other in proposals if other is not proposal for key in other.hidden_reasons
         }
-        for reason in part.blocked:
+        for reason in proposal.blocked:
             if suppressed.isdisjoint({(reason.code, reason.host), (ANY_CODE, reason.host)}):
                 yield reason

@@ -46,7 +46,7 @@ def in_order(names: Collection[str], facts: Facts) -> list[tuple[Host, Daemon]]:
     }
 
     def rank(placed: tuple[Host, Daemon]) -> tuple[int, bool, bool, int]:
-        daemon = placed[1]
+        _, daemon = placed
         serves, position = sort_keys[daemon.name]
         return (
             list(DaemonType).index(daemon.type),
@@ -56,15 +56,19 @@ def in_order(names: Collection[str], facts: Facts) -> list[tuple[Host, Daemon]]:
         )
 
     daemons = ((host, daemon) for host in facts.hosts.values() for daemon in host.daemons)
-    return sorted((placed for placed in daemons if placed[1].name in names), key=rank)
+    return sorted(((host, daemon) for host, daemon in daemons if daemon.name in names), key=rank)
 
 
 def propose(inputs: Inputs) -> Proposal:
     """Propose the restart of the next requested daemon, or of the next batch of OSDs."""
-    spec, layout, facts = inputs.spec, inputs.layout, inputs.views.all_in_service
-    if not (names := facts.requests.restarts) or facts.cluster is None or layout.admin_host is None:
+    spec = inputs.spec
+    layout = inputs.layout
+    facts = inputs.views.all_in_service
+    names = facts.requests.restarts
+    admin_host = layout.admin_host
+    if not names or facts.cluster is None or admin_host is None:
         return NOTHING
-    queue, admin_host = in_order(names, facts), layout.admin_host
+    queue = in_order(names, facts)
     # Two hosts may have a mgr of the same name.
     changes = {
         (host.name, str(daemon.name)): Change(
@@ -106,17 +110,17 @@ def _batch(queue: Sequence[tuple[Host, Daemon]], gate: Gate, cluster: Cluster) -
     That is the first of the queue. If it is an OSD that is up, it is a batch of its host's OSDs.
     """
     first_host, first = queue[0]
-    up = {f"osd.{osd.id}": osd.id for osd in cluster.osds if osd.up}
-    if first.name not in up:
+    up_id_by_name = {f"osd.{osd.id}": osd.id for osd in cluster.osds if osd.up}
+    if first.name not in up_id_by_name:
         return [str(first.name)]
-    others = [
-        up[daemon.name]
-        for host, daemon in queue[1:]
-        if host.name == first_host.name
-        and daemon.name in up
-        and not (any(_blockers(host, daemon, gate.view)) or gate.blocker(daemon.name))
-    ]
-    osds = ok_to_stop.proposed_batch([up[first.name], *others], gate.spec, cluster)
+    others = []
+    for host, daemon in queue[1:]:
+        if host.name != first_host.name or daemon.name not in up_id_by_name:
+            continue
+        is_blocked = any(_blockers(host, daemon, gate.view)) or gate.blocker(daemon.name)
+        if not is_blocked:
+            others.append(up_id_by_name[daemon.name])
+    osds = ok_to_stop.proposed_batch([up_id_by_name[first.name], *others], gate.spec, cluster)
     return [f"osd.{osd}" for osd in osds]
 
 
@@ -154,19 +158,20 @@ def _blockers(host: Host, daemon: Daemon, view: View) -> Iterator[str]:
     if daemon.type is DaemonType.OSD:  # OSDs have no standbys
         return
     rows = roster.rows(view)
-    own_row = next(row for row in rows if (row.name, row.host) == (daemon.name, host.name))
+    daemon_row = next(row for row in rows if (row.name, row.host) == (daemon.name, host.name))
     # A daemon that may be serving restarts only if its peers can take over.
-    if own_row.serves is not False and (idle := _idle_peers(own_row, rows)):
+    may_be_serving = daemon_row.serves is not False
+    if may_be_serving and (idle := _idle_peers(daemon_row, rows)):
         yield f"{join_limited(idle)} cannot stand in for it"
 
 
-def peers(own_row: Row, rows: Sequence[Row]) -> list[Row]:
+def peers(daemon_row: Row, rows: Sequence[Row]) -> list[Row]:
     """Return the other daemons that can stand in for this one, such as the other mgrs."""
-    return [row for row in rows if row.set_name == own_row.set_name and row != own_row]
+    return [row for row in rows if row.set_name == daemon_row.set_name and row != daemon_row]
 
 
-def _idle_peers(own_row: Row, rows: Sequence[Row]) -> list[str]:
+def _idle_peers(daemon_row: Row, rows: Sequence[Row]) -> list[str]:
     """Return the peers that are not serving. An unreachable peer counts only if no peer serves."""
-    others = peers(own_row, rows)
+    others = peers(daemon_row, rows)
     any_peer_serves = any(row.serves for row in others)
     return [row.name for row in others if row.serves is False or not any_peer_serves]

@@ -47,25 +47,25 @@ def drop_failed_steps(plan: Plan, given_up: Mapping[ChangeKey, str]) -> Plan:
     # A step lists in `prepared_by` the steps that must run before it. `expand` lists those as steps
     # of their own, and empties `prepared_by`. So that field is emptied for the comparison below.
     all_steps = preparations.expand(plan.steps)
-    failed = tuple(step for step in all_steps if given_up.keys() >= set(change_keys(step)))
-    has_mon_step_failed = any(changes_mons(step) for step in failed)
+    failed = tuple(step for step in all_steps if all(key in given_up for key in change_keys(step)))
     steps = tuple(
-        replace(
-            step,
-            prepared_by=tuple(
-                preparation for preparation in step.prepared_by if preparation not in failed
-            ),
-        )
+        _without_preparations(step, failed)
         for step in plan.steps
         if replace(step, prepared_by=()) not in failed
-        and not (has_mon_step_failed and changes_mons(step))
     )
+    if any(changes_mons(step) for step in failed):
+        steps = tuple(step for step in steps if not changes_mons(step))
     if any(isinstance(step, KeyStep) for step in failed):
         steps = tuple(step for step in steps if not isinstance(step, KeyStep))
     # A MoveStep throttles backfill. Without it, new OSDs would start backfilling at full speed.
     if any(isinstance(step, MoveStep) for step in failed):
         steps = tuple(step for step in steps if not makes_osds(step))
     return replace(plan, steps=steps, blocked=(*plan.blocked, *_reasons(failed, given_up)))
+
+
+def _without_preparations(step: Step, failed: tuple[Step, ...]) -> Step:
+    remaining = tuple(preparation for preparation in step.prepared_by if preparation not in failed)
+    return replace(step, prepared_by=remaining)
 
 
 def changes_mons(step: Step) -> bool:

@@ -20,17 +20,22 @@ def has_data(cluster: Cluster) -> bool:
 
 def edits_of_steps(steps: Iterable[Step], facts: Facts) -> list[Edit]:
     """Return the edits of these steps. The result is empty if the cluster has no data to move."""
-    has_any = facts.cluster is not None and has_data(facts.cluster)
-    return [edit for step in steps for edit in step.moves] if has_any else []
+    if facts.cluster is None or not has_data(facts.cluster):
+        return []
+    return [edit for step in steps for edit in step.moves]
 
 
 def without(steps: Iterable[Step], dropped: Collection[Edit]) -> tuple[Step, ...]:
     """Return the steps without the work for these edits. Steps that become empty are omitted."""
-    pairs = ((step, _without(step, dropped) if dropped else step) for step in steps)
-    return tuple(new for old, new in pairs if new is old or new.changes)
+    remaining = []
+    for step in steps:
+        reduced = _step_without(step, dropped) if dropped else step
+        if reduced is step or reduced.changes:
+            remaining.append(reduced)
+    return tuple(remaining)
 
 
-def _without(step: Step, dropped: Collection[Edit]) -> Step:
+def _step_without(step: Step, dropped: Collection[Edit]) -> Step:
     removed = [change for change in step.changes if any(edit in dropped for edit in change.moves)]
     if not removed:
         return step

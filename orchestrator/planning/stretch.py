@@ -26,7 +26,8 @@ COPIES_IN_ZONE = 2
 _POOLS_OF_MGR = (".mgr", "device_health_metrics")
 _WEIGHT_UNITS = 0x10000
 """CRUSH stores weights as fixed-point numbers: a weight of 1.0 is this many units."""
-_TOLERANCE, _DEFAULT_TOLERANCE = "mon_stretch_max_bucket_weight_delta", 0.1
+_TOLERANCE_OPTION = "mon_stretch_max_bucket_weight_delta"
+_DEFAULT_TOLERANCE = 0.1
 
 NOT_IN_MANIFEST = Reason(
     code="StretchNotInManifest",
@@ -56,8 +57,11 @@ def _has_pools_of_users(cluster: Cluster) -> bool:
 
 def propose(inputs: Inputs) -> Proposal:
     """Propose the step that turns stretch mode on, or say what that waits for."""
-    spec, layout, facts = inputs.spec, inputs.layout, inputs.views.cluster_hosts
-    zones, cluster = mon_zones.stretch_zones(spec), facts.cluster
+    spec = inputs.spec
+    layout = inputs.layout
+    facts = inputs.views.cluster_hosts
+    zones = mon_zones.stretch_zones(spec)
+    cluster = facts.cluster
     if cluster and cluster.tiebreaker:  # stretch mode is already on
         return NOTHING if zones else Proposal(notices=(NOT_IN_MANIFEST,))
     if zones is None or layout.admin_host is None:
@@ -106,7 +110,9 @@ def _unequal_weights(cluster: Cluster, zones: Zones) -> Iterator[str]:
     """Yield the unmet condition, with a remedy, if the sites' CRUSH weights differ too much."""
     osds = {zone: _weights_in(cluster, zones.level, zone) for zone in zones.data_zones}
     by_weight = sorted((sum(osds[zone].values()), zone) for zone in osds)
-    (lower_weight, lighter_zone), *_, (higher_weight, heavier_zone) = by_weight
+    lightest, *_, heaviest = by_weight
+    lower_weight, lighter_zone = lightest
+    higher_weight, heavier_zone = heaviest
     tolerance = _weight_tolerance(cluster)
     if higher_weight - lower_weight <= tolerance * lower_weight:
         return
@@ -138,7 +144,9 @@ def _weight_tolerance(cluster: Cluster) -> float:
     # `UNEQUAL_SITES` has the Ceph versions that tolerate a difference at all.
     if any(mon not in known_versions.UNEQUAL_SITES for mon in mons):
         return 0.0
-    values = {option.who: option.value for option in cluster.config if option.name == _TOLERANCE}
+    values = {
+        option.who: option.value for option in cluster.config if option.name == _TOLERANCE_OPTION
+    }
     return float(values.get("mon") or values.get("global") or _DEFAULT_TOLERANCE)
 
 

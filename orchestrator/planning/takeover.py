@@ -12,13 +12,14 @@ from orchestrator.planning.context import Context
 from orchestrator.planning.crush import crush_line
 from orchestrator.planning.handover import as_found
 
-KEYRINGS = "/etc/ceph/ceph.mon.keyring and /etc/ceph/ceph.client.admin.keyring"
-RECORDS = "notes in /var/lib/ceph-orchestrator"
-STAYING = (
+KEYRINGS_TEXT = "/etc/ceph/ceph.mon.keyring and /etc/ceph/ceph.client.admin.keyring"
+NOTES_TEXT = "notes in /var/lib/ceph-orchestrator"
+UNCHANGED_TEXT = (
     "A copy of ceph.conf is kept. Names, addresses, keys, caps, option values and places in the "
     "CRUSH map stay as they are, and so do MDS and RGWs that no manifest names"
 )
-PROGRAM = "a program in /usr/local/libexec/ceph-orchestrator that finds the disks of OSDs"
+PROGRAM_TEXT = "a program in /usr/local/libexec/ceph-orchestrator that finds the disks of OSDs"
+MAX_NAMED_OSDS = 2
 
 
 def notices(context: Context, facts: Facts) -> Iterator[Reason]:
@@ -27,8 +28,8 @@ def notices(context: Context, facts: Facts) -> Iterator[Reason]:
     `facts` must describe the cluster as it is now, before any step of the plan has run.
 
     If another tool has built the cluster and we have not yet changed a host (`is_untouched`), all
-    its daemons are adopted. There is no notice in Kubernetes (`owns_all_daemons`), or for a host
-    whose whole ceph.conf we have written.
+    its daemons are adopted. There is no notice in Kubernetes, or for a host whose
+    whole ceph.conf we have written.
     """
     if not facts.cluster:
         return
@@ -43,20 +44,23 @@ def notices(context: Context, facts: Facts) -> Iterator[Reason]:
             daemon for daemon in candidates if daemon.running and not daemon.config_hash
         ]
         is_conf_ours = host.conf.ours == "all"
-        if newly_adopted and not host.platform.owns_all_daemons and not is_conf_ours:
-            written = "; ".join((*_files_to_write(context, host, newly_adopted), RECORDS))
+        is_kubernetes = host.platform.owns_all_daemons
+        if newly_adopted and not is_kubernetes and not is_conf_ours:
+            written = "; ".join((*_files_to_write(context, host, newly_adopted), NOTES_TEXT))
             text = (
                 f"a run takes over {_format_daemons(newly_adopted)} without a restart. "
                 f"What is written there: {written}. "
-                f"{STAYING if adopts_all_types else 'All else stays as it is'}"
+                f"{UNCHANGED_TEXT if adopts_all_types else 'All else stays as it is'}"
             )
             yield Reason(code="TakenOver", host=host.name, message=text)
 
 
 def _format_daemons(daemons: Sequence[Daemon]) -> str:
-    osds = [daemon.name for daemon in daemons if daemon.type is DaemonType.OSD]
+    osds: list[str] = [daemon.name for daemon in daemons if daemon.type is DaemonType.OSD]
     others = [daemon.name for daemon in daemons if daemon.type is not DaemonType.OSD]
-    return ", ".join((*others, *(osds if len(osds) < 3 else [f"{len(osds)} OSDs"])))  # noqa: PLR2004
+    if len(osds) > MAX_NAMED_OSDS:
+        osds = [f"{len(osds)} OSDs"]
+    return ", ".join((*others, *osds))
 
 
 def _files_to_write(
@@ -71,9 +75,9 @@ def _files_to_write(
         yield "a file unit.more for each, which its unit.run reads"
     kinds = {daemon.type for daemon in adopted_daemons}
     if DaemonType.MON in kinds:
-        yield KEYRINGS
+        yield KEYRINGS_TEXT
     if DaemonType.OSD in kinds:
-        yield PROGRAM
+        yield PROGRAM_TEXT
 
 
 def _changed_conf_options(context: Context, host: Host) -> Iterator[str]:

@@ -11,8 +11,12 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 
-SETS = "OSDs on PVCs are made only for device sets; use spec.storage.storageClassDeviceSets"
-MULTUS = "pods can only use the network of Kubernetes or of their host; leave it out, or say host"
+USE_DEVICE_SETS = (
+    "OSDs on PVCs are made only for device sets; use spec.storage.storageClassDeviceSets"
+)
+NO_MULTUS = (
+    "pods can only use the network of Kubernetes or of their host; leave it out, or say host"
+)
 
 
 def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
@@ -30,8 +34,8 @@ def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
 def _unsupported_fields(spec: CephClusterSpec) -> Iterator[tuple[str, str]]:
     storage = spec.storage
     if storage.volume_claim_templates:
-        yield "spec.storage.volumeClaimTemplates", SETS
+        yield "spec.storage.volumeClaimTemplates", USE_DEVICE_SETS
     if any(node.volume_claim_templates for node in storage.nodes):
-        yield "spec.storage.nodes[].volumeClaimTemplates", SETS
+        yield "spec.storage.nodes[].volumeClaimTemplates", USE_DEVICE_SETS
     if spec.network.provider == "multus":
-        yield "spec.network.provider: multus", MULTUS
+        yield "spec.network.provider: multus", NO_MULTUS

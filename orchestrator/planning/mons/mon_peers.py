@@ -18,7 +18,7 @@ from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Daemon, DaemonType, Facts
 from orchestrator.model.plan import PlacedMon, Reason
 
-GRACE = 20.0
+GRACE_SECONDS = 20.0
 """How many seconds a mon may need after its start to find the other mons."""
 
 MAX_OUTAGE_DELAY_SECONDS = 300.0
@@ -35,7 +35,7 @@ such a failure. Until then, it reports the pod as running.
 """
 
 PROBING = "probing"
-OUTSIDE = (PROBING, "electing")
+STATES_OUTSIDE_QUORUM = (PROBING, "electing")
 """The states that a mon shows while other mons keep it out of the quorum.
 
 In `probing`, the mon looks for the other mons. In `electing`, it has reached some mons,
@@ -73,9 +73,7 @@ def find_rejected_mon(
     replaced.
     """
     quorum = facts.cluster.quorum_names if facts.cluster else ()
-    mons_in_quorum = [
-        (mon, daemon) for mon in members if mon.name in quorum for daemon in _daemon(facts, mon)
-    ]
+    mons_in_quorum = _with_daemons(facts, [mon for mon in members if mon.name in quorum])
     monmap_age = min(
         (daemon.monmap_age for _, daemon in mons_in_quorum if daemon.monmap_age >= 0), default=None
     )
@@ -92,23 +90,26 @@ def find_rejected_mon(
     rejected = next(excluded_mons, None)
     if rejected is None:
         return None
-    unreached = {name for daemon in _daemon(facts, rejected) for name in daemon.unreached}
+    unreached = {name for daemon in _daemons_of(facts, rejected) for name in daemon.unreached}
     reachable = [peer for peer in started_before_change if peer.name not in unreached]
     leader = quorum[0]
     peers = tuple(sorted(reachable, key=lambda peer: peer.name == leader))
     if not peers:
         return None
-    involved_daemons = [daemon for _, daemon in mons_in_quorum] + list(_daemon(facts, rejected))
-    certain = monmap_age >= GRACE and all(
-        daemon.running_seconds >= GRACE for daemon in involved_daemons
+    involved_daemons = [daemon for _, daemon in mons_in_quorum] + list(_daemons_of(facts, rejected))
+    is_overdue = monmap_age >= GRACE_SECONDS and all(
+        daemon.running_seconds >= GRACE_SECONDS for daemon in involved_daemons
     )
-    return RejectedMon(mon=rejected, peers=peers, is_overdue=certain)
+    return RejectedMon(mon=rejected, peers=peers, is_overdue=is_overdue)
 
 
 def _is_out_since_map_change(facts: Facts, mon: PlacedMon, monmap_age: float) -> bool:
     """Return whether a running mon has been out of quorum since about the last monmap change."""
     outage = decommissioning.unexpected_outages(facts).get(mon.name)
-    running = any(daemon.running and daemon.mon_state in OUTSIDE for daemon in _daemon(facts, mon))
+    running = any(
+        daemon.running and daemon.mon_state in STATES_OUTSIDE_QUORUM
+        for daemon in _daemons_of(facts, mon)
+    )
     if outage is None or outage.seconds < _min_outage_seconds(facts, mon):
         return False
     return running and outage.seconds + MAX_OUTAGE_DELAY_SECONDS >= monmap_age
@@ -117,7 +118,8 @@ def _is_out_since_map_change(facts: Facts, mon: PlacedMon, monmap_age: float) ->
 def _min_outage_seconds(facts: Facts, mon: PlacedMon) -> float:
     """Return how long a mon must be out of quorum before we suspect its peers."""
     host = facts.hosts.get(mon.host) if mon.host else None
-    return POD_OUTAGE_SECONDS if host is not None and host.platform.places_daemons else 0.0
+    is_in_kubernetes = host is not None and host.platform.places_daemons
+    return POD_OUTAGE_SECONDS if is_in_kubernetes else 0.0
 
 
 def network_problem_reasons(facts: Facts, members: Sequence[PlacedMon]) -> Iterator[Reason]:
@@ -127,9 +129,8 @@ def network_problem_reasons(facts: Facts, members: Sequence[PlacedMon]) -> Itera
     """
     quorum = facts.cluster.quorum_names if facts.cluster else ()
     for mon in members:
-        unreached = {
-            name for daemon in _daemon(facts, mon) if daemon.running for name in daemon.unreached
-        }
+        running = [daemon for daemon in _daemons_of(facts, mon) if daemon.running]
+        unreached = {name for daemon in running for name in daemon.unreached}
         names = ", ".join(f"mon.{name}" for name in quorum if name in unreached)
         if names:
             text = (
@@ -145,7 +146,7 @@ def find_deadlocked_mons(facts: Facts, members: Sequence[PlacedMon]) -> tuple[Pl
     A restart does no harm then, because there is no quorum to lose. Only the mons that started
     before the last monmap change are returned.
     """
-    daemons = [(mon, daemon) for mon in members for daemon in _daemon(facts, mon)]
+    daemons = _with_daemons(facts, members)
     if facts.cluster or len(daemons) < len(members):
         return ()
     if not all(
@@ -154,12 +155,18 @@ def find_deadlocked_mons(facts: Facts, members: Sequence[PlacedMon]) -> tuple[Pl
     ):
         return ()
     ages = [daemon.monmap_age for _, daemon in daemons]
-    if min(ages) < GRACE or any(daemon.running_seconds < GRACE for _, daemon in daemons):
+    if min(ages) < GRACE_SECONDS or any(
+        daemon.running_seconds < GRACE_SECONDS for _, daemon in daemons
+    ):
         return ()
     return tuple(mon for mon, daemon in daemons if daemon.running_seconds > min(ages))
 
 
-def _daemon(facts: Facts, mon: PlacedMon) -> Iterator[Daemon]:
+def _with_daemons(facts: Facts, mons: Sequence[PlacedMon]) -> list[tuple[PlacedMon, Daemon]]:
+    return [(mon, daemon) for mon in mons for daemon in _daemons_of(facts, mon)]
+
+
+def _daemons_of(facts: Facts, mon: PlacedMon) -> Iterator[Daemon]:
     """Yield the facts of the mon's daemon, or nothing if its host is unknown or unreachable."""
     host = facts.hosts.get(mon.host) if mon.host else None
     if host is not None and host.reachable:

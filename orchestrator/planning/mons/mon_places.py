@@ -63,7 +63,7 @@ class Mons:
     - `monmap_changes`: in the order in which they are made
     - `removed`: mons that will be removed from the monmap
     - `readdressed`: mons that get new ports
-    - `postponed`: the changes of ports that the admin's terms hold back
+    - `postponed`: the changes of ports that must wait until the admin allows restarts
     - `rejected_mon`: a mon that cannot join the quorum, because the other mons reject it
     - `is_new_cluster`: whether the cluster is new, so that its mons have never had a quorum
     - `external`: the mons in quorum that somebody else manages
@@ -146,7 +146,7 @@ def _mons_of_new_cluster(places: Places) -> Mons:
         return Mons(blocked=(places.ambiguous_network_reason,))
     count = places.spec.mon.count
     planned: list[PlacedMon] = []
-    for name in _unused_ids(places.spec, count, ()):
+    for name in _unused_ids(places.spec, count, used=()):
         mon = places.place(name, planned)
         if mon is None:
             why = places.exclusion_reasons(planned, ())
@@ -216,8 +216,7 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
     """Plan which mons to add, remove or change, so that the monmap matches the manifest.
 
     `transitions` yields the additions and removals in a safe order, and a `Reason` for what it
-    cannot do. A mon gets new ports only if the `Gate`, which guards all stops of daemons, lets it
-    restart now.
+    cannot do.
     """
     spec, facts = places.spec, View.of(places.facts)
     without_address = tuple(mon.name for mon in members if not mon.address)
@@ -249,24 +248,14 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
     reasons = tuple(outcome for outcome in outcomes if isinstance(outcome, Reason))
     removed = {move.mon.name for move in moves if isinstance(move, Remove)}
     staying = tuple(mon for mon in members if mon.name not in removed)
-    gate = Gate(spec=spec, view=facts)
-    with_new_ports = tuple(
-        _with_wanted_ports(spec, mon)
-        if _may_change_ports(monmap, mon)
-        and not gate.blocker(f"mon.{mon.name}")
-        and not waiting_edits.blocker(facts, port_change(_with_wanted_ports(spec, mon)))
-        and not mon_pvcs.forbids_new_pod(facts, mon.name)
-        else mon
-        for mon in staying
-    )
+    with_new_ports = _with_allowed_port_changes(spec, facts, monmap, staying)
     rejected_mon = mon_peers.find_rejected_mon(facts, staying, faults)
     added = tuple(move.mon for move in moves if isinstance(move, Add))
     lacks_hosts = len(members) + len(added) < spec.mon.count and not reasons
     stuck = lacks_hosts or any(reason.code == "MonNotReplaced" for reason in reasons)
     too_few_hosts: tuple[Reason, ...] = ()
-    host_reasons = (
-        places.missing_label_reasons() if stuck else ()
-    )  # a missing label explains everything
+    # A missing label explains everything, so no other reason is given then.
+    host_reasons = places.missing_label_reasons() if stuck else ()
     if stuck and not host_reasons:
         if lacks_hosts:
             too_few_hosts = (_too_few_hosts_reason(spec, len(members) + len(added)),)
@@ -279,12 +268,7 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
         readdressed=tuple(mon for mon in with_new_ports if mon not in staying),
         missing=tuple(mon for mon in added if mon.name not in removed),
         removed=tuple(mon for mon in members if mon.name in removed),
-        postponed=tuple(
-            port_change(wanted)
-            for mon in staying
-            if (wanted := _with_wanted_ports(spec, mon)) != mon and mon.host
-            if waiting_edits.blocker(facts, port_change(wanted))
-        ),
+        postponed=tuple(_postponed_port_changes(spec, facts, staying)),
         monmap_changes=moves,
         rejected_mon=rejected_mon,
         blocked=(
@@ -299,6 +283,31 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
             *(reason for reason in reasons if reason.code == "MonSurplus"),
         ),
     )
+
+
+def _with_allowed_port_changes(
+    spec: CephClusterSpec, view: View, monmap: Monmap, mons: Sequence[PlacedMon]
+) -> tuple[PlacedMon, ...]:
+    """Return the mons. Those that may restart now get the ports that the manifest asks for."""
+    gate = Gate(spec=spec, view=view)  # it guards all stops of daemons
+
+    def may_restart(mon: PlacedMon) -> bool:
+        if not _may_change_ports(monmap, mon) or gate.blocker(f"mon.{mon.name}"):
+            return False
+        if waiting_edits.blocker(view, port_change(_with_wanted_ports(spec, mon))):
+            return False
+        return not mon_pvcs.forbids_new_pod(view, mon.name)
+
+    return tuple(_with_wanted_ports(spec, mon) if may_restart(mon) else mon for mon in mons)
+
+
+def _postponed_port_changes(
+    spec: CephClusterSpec, view: View, mons: Sequence[PlacedMon]
+) -> Iterator[Change]:
+    for mon in mons:
+        wanted = _with_wanted_ports(spec, mon)
+        if wanted != mon and mon.host and waiting_edits.blocker(view, port_change(wanted)):
+            yield port_change(wanted)
 
 
 def _unreadable_monmap_reason(names: Sequence[str]) -> Reason:
@@ -321,12 +330,13 @@ def _with_wanted_ports(spec: CephClusterSpec, mon: PlacedMon) -> PlacedMon:
     offset = (mon.ports.v2 or MSGR2_PORT) - MSGR2_PORT
     v1 = mon.ports.v1 or MSGR1_PORT + offset
     if spec.network.connections.only_msgr2:
-        v1 = 0
+        v1 = 0  # no port
     return replace(mon, ports=Ports(v2=MSGR2_PORT + offset, v1=v1))
 
 
 def port_change(mon: PlacedMon) -> Change:
-    subject, reason = Subject(DaemonType.MON, mon.name), f"its addresses become {mon.addrs}"
+    subject = Subject(DaemonType.MON, mon.name)
+    reason = f"its addresses become {mon.addrs}"
     return Change(action=Action.UPDATE, subject=subject, host=mon.host, reason=reason)
 
 
@@ -381,6 +391,7 @@ def _place_next_mon(
     for name, host in unjoined_mons:
         if placed := places.place(name, occupying_mons, places.members, host, monmap.faults):
             return placed
+    # The mon is placed without a name, so that no name is used up if there is no host.
     placed = places.place("", occupying_mons, places.members, leaving=monmap.faults)
     return replace(placed, name=next(unused_names)) if placed else None
 
@@ -389,8 +400,8 @@ def _unjoined_mons(facts: Facts, members: Sequence[PlacedMon]) -> Iterator[tuple
     """Yield the mons of this cluster that were created, but never joined the other mons."""
     member_names = {mon.name for mon in members}
     for host, mon in facts.daemons(DaemonType.MON):
-        ours = facts.cluster is not None and mon.fsid == facts.cluster.fsid
-        if ours and mon.monmap_epoch == 0 and mon.id not in member_names:
+        is_of_this_cluster = facts.cluster is not None and mon.fsid == facts.cluster.fsid
+        if is_of_this_cluster and mon.monmap_epoch == 0 and mon.id not in member_names:
             yield mon.id, host
 
 
@@ -432,7 +443,7 @@ def _too_few_hosts_reason(spec: CephClusterSpec, possible: int) -> Reason:
     why = (
         "no other host is fit"
         if spec.mon.allow_multiple_per_node
-        else ("allowMultiplePerNode is false")
+        else "allowMultiplePerNode is false"
     )
     return Reason(
         code="MonPlacement",
@@ -466,7 +477,9 @@ def _is_quorum_outdated(facts: Facts, quorum: Collection[str]) -> bool:
     For example, the quorum still lists a mon that has stopped. The leader needs about ten
     seconds to notice that. Meanwhile, queries wait for the next election and can time out.
     """
-    return any(
-        mon.mon_state not in ("leader", "peon") if mon.id in quorum else mon.mon_state == "electing"
-        for _, mon in facts.daemons(DaemonType.MON)
-    )
+    for _, mon in facts.daemons(DaemonType.MON):
+        if mon.id in quorum and mon.mon_state not in ("leader", "peon"):
+            return True
+        if mon.id not in quorum and mon.mon_state == "electing":
+            return True
+    return False

@@ -31,9 +31,8 @@ def without_store(spec: CephClusterSpec, view: View) -> frozenset[str]:
 def _lacks_store(spec: CephClusterSpec, view: View, host: Host, mon: Daemon) -> bool:
     if mon.running:
         # A mon that is suspended, as during a maintenance, is left alone.
-        return not view.directive(host, mon).suspension and bool(
-            deleted_pvcs.missing_pvcs(view, mon)
-        )
+        is_suspended = bool(view.directive(host, mon).suspension)
+        return not is_suspended and bool(deleted_pvcs.missing_pvcs(view, mon))
     # The mon's Deployment is gone, so only the manifest shows whether its store is on a PVC.
     claim = _pvc_of(view, mon.id)
     return claim.unbound if claim else claim_templates.for_mon(spec, host.labels) is not None
@@ -47,16 +46,16 @@ def forbids_new_pod(facts: Facts, mon: str) -> bool:
 
 def steps(context: Context) -> Iterator[PvcStep]:
     """Delete the unbound PVCs whose template has changed. The mon's own step creates new ones."""
-    outdated = (
-        claim
-        for mon in context.mons
-        if mon.host and (claim := _pvc_of(context.view, mon.name))
-        if claim_templates.is_outdated(
-            claim, claim_templates.for_mon(context.spec, context.view.hosts[mon.host].labels)
-        )
-    )
-    deletions = map(pvc_tasks.unbound_pvc_deletion, outdated)
+    deletions = map(pvc_tasks.unbound_pvc_deletion, _outdated_pvcs(context))
     yield from pvc_tasks.step(Phase.MONS, deletions, context.fsid, context.admin_host)
+
+
+def _outdated_pvcs(context: Context) -> Iterator[VolumeClaim]:
+    for mon in context.mons:
+        if mon.host and (claim := _pvc_of(context.view, mon.name)):
+            template = claim_templates.for_mon(context.spec, context.view.hosts[mon.host].labels)
+            if claim_templates.is_outdated(claim, template):
+                yield claim
 
 
 def blocking_reasons(context: Context, *, is_new_cluster: bool) -> Iterator[Reason]:

@@ -27,7 +27,8 @@ def step(
 
     The daemon is stopped only if its host answers.
     """
-    mon, subject = move.mon, Subject(DaemonType.MON, move.mon.name)
+    mon = move.mon
+    subject = Subject(DaemonType.MON, mon.name)
     removals = [
         (host, daemon, move.reason)
         for host, daemon in facts.daemons(DaemonType.MON)
@@ -37,8 +38,8 @@ def step(
     removal = daemon_removal.step(
         Phase.MONS, removals, DataPolicy.ASIDE, fsid, mons.wanted, admin_host
     )
-    # `ends` (the daemon that stops for good) is empty, because gate.py checks the new monmap
-    # instead. A mon that has left the monmap has no clients.
+    # `ends` normally names the daemon that stops for good, so that gate.py checks that stop. Here
+    # it is empty: a mon that has left the monmap has no clients, and gate.py checks the new monmap.
     change = Change(
         action=Action.REMOVE, subject=subject, host=mon.host, reason=move.reason, ends=""
     )

@@ -2,8 +2,7 @@
 
 `Zones.mon_limits` maps each zone to the number of mons that it may have. `Zones.arbiter` is the
 zone of the tiebreaker mon, and is set only in a stretch cluster. `Zones.zone_of` reads a zone from
-host
-labels.
+host labels.
 """
 
 from collections import Counter
@@ -35,10 +34,10 @@ def with_zone(zones: Zones | None, facts: Facts, mon: PlacedMon) -> PlacedMon:
         {member.name: member.location for member in facts.cluster.mons} if facts.cluster else {}
     )
     zone_by_location = {_location(zones, zone): zone for zone in zones.mon_limits}
-    zone = zone_by_location.get(monmap_locations.get(mon.name, "")) or (
-        zones.zone_of(host.labels) if host else ""
-    )
-    in_stretch = zones.arbiter and zone in zones.mon_limits
+    zone = zone_by_location.get(monmap_locations.get(mon.name, ""), "")
+    if not zone and host:
+        zone = zones.zone_of(host.labels)
+    in_stretch = bool(zones.arbiter) and zone in zones.mon_limits
     return replace(mon, zone=zone, location=_location(zones, zone) if in_stretch else "")
 
 
@@ -68,7 +67,8 @@ def misplaced(
     mon_counts: Counter[str] = Counter()
     # Mons are named a to z, then aa, ab and so on, so this order puts the oldest first.
     for mon in sorted(mons, key=lambda mon: (len(mon.name), mon.name)):
-        if zones is None or mon.name in faults or not (mon.zone or mon.host):
+        is_place_known = bool(mon.zone or mon.host)
+        if zones is None or mon.name in faults or not is_place_known:
             continue
         mon_counts[mon.zone] += 1
         if mon.zone not in zones.mon_limits:
@@ -84,7 +84,7 @@ def spec_for_host(spec: CephClusterSpec, host: Host) -> CephClusterSpec:
     In the arbiter's zone, `placement.arbiter` replaces `placement.mon` and `placement.all`.
     """
     zones = mon_zones.stretch_zones(spec)
-    if not (zones and ARBITER in spec.placement and zones.zone_of(host.labels) == zones.arbiter):
+    if not zones or ARBITER not in spec.placement or zones.zone_of(host.labels) != zones.arbiter:
         return spec
     placement = {**spec.placement, placing.ALL: placing.NONE, "mon": spec.placement[ARBITER]}
     return spec.model_copy(update={"placement": placement})

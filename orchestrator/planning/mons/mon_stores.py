@@ -39,14 +39,11 @@ def without_damaged_mons(view: View) -> View:
     """
     if not any(_needs_recreation(view, mon) for _, mon in view.daemons(DaemonType.MON)):
         return view
-    hosts = {
-        name: replace(
-            host,
-            daemons=tuple(daemon for daemon in host.daemons if not _needs_recreation(view, daemon)),
-        )
-        for name, host in view.hosts.items()
-    }
-    cluster = view.cluster and replace(view.cluster, quorum_names=_real_quorum(view))
+    hosts = {}
+    for name, host in view.hosts.items():
+        undamaged = tuple(daemon for daemon in host.daemons if not _needs_recreation(view, daemon))
+        hosts[name] = replace(host, daemons=undamaged)
+    cluster = replace(view.cluster, quorum_names=_real_quorum(view)) if view.cluster else None
     return replace(view.with_hosts(hosts), cluster=cluster)
 
 
@@ -71,6 +68,7 @@ def _real_quorum(facts: Facts) -> tuple[str, ...]:
     mons = [mon for _, mon in facts.daemons(DaemonType.MON)]
     stopped = {mon.id for mon in mons if mon.store or is_starting(mon)}
     working = {mon.id for mon in mons if not (mon.store or is_starting(mon))}
+    # A mon can be in both sets, because another host may have a leftover mon of the same name.
     listed = facts.cluster.quorum_names if facts.cluster else ()
     return tuple(name for name in listed if name not in stopped - working)
 
@@ -100,7 +98,8 @@ def store_problem_reasons(facts: Facts) -> Iterator[Reason]:
             continue
         if mon.store:
             text = f"{mon.name} cannot start: {mon.problem}"
-            text += ". All other work continues" if quorum else ""
+            if quorum:
+                text += ". All other work continues"
             yield Reason(code="MonStoreUnusable", host=host.name, message=text)
         else:
             text = f"{mon.name} does not answer yet: {mon.problem}"

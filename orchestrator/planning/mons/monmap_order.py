@@ -13,7 +13,9 @@ from dataclasses import dataclass, replace
 from orchestrator.model.plan import PlacedMon, Reason
 
 PAIR = 2
-SHOWN = 3
+"""A monmap with this many mons never loses one."""
+
+MAX_NAMED_MONS = 3
 """The maximum number of faulty mons that a message names."""
 
 
@@ -60,7 +62,7 @@ class Monmap:
 class Add:
     """A monmap change that adds a mon.
 
-    `seats` is the monmap before this change.
+    `monmap` is the monmap before this change.
     """
 
     mon: PlacedMon
@@ -71,7 +73,7 @@ class Add:
 class Remove:
     """A monmap change that removes a mon. After that, the mon's daemon is stopped.
 
-    `seats` is the monmap before this change.
+    `monmap` is the monmap before this change.
     """
 
     mon: PlacedMon
@@ -80,16 +82,18 @@ class Remove:
 
 
 Transition = Add | Remove
-Place = Callable[[Monmap], PlacedMon | None]
+PlaceNextMon = Callable[[Monmap], PlacedMon | None]
 """A function that chooses the host of the next mon. It returns None if no host is left."""
 
 
-def transitions(seats: Monmap, count: int, place: Place) -> Iterator[Transition | Reason]:
+def transitions(
+    current_monmap: Monmap, count: int, place: PlaceNextMon
+) -> Iterator[Transition | Reason]:
     """Yield the monmap changes, in order, that lead to the desired number of healthy mons.
 
-    If that is impossible, the last item is the reason. `seats` is the present monmap.
+    If that is impossible, the last item is the reason.
     """
-    monmap = seats
+    monmap = current_monmap
     while True:
         transition = _next_transition(monmap, count, place)
         if transition is None:
@@ -104,7 +108,7 @@ def transitions(seats: Monmap, count: int, place: Place) -> Iterator[Transition 
                 monmap = monmap.without(transition.mon)
 
 
-def _next_transition(monmap: Monmap, count: int, place: Place) -> Transition | Reason | None:
+def _next_transition(monmap: Monmap, count: int, place: PlaceNextMon) -> Transition | Reason | None:
     if len(monmap.members) > count:
         return _removal(monmap, count)
     if len(monmap.healthy_members) < count:
@@ -112,7 +116,7 @@ def _next_transition(monmap: Monmap, count: int, place: Place) -> Transition | R
     return None
 
 
-def _addition(monmap: Monmap, count: int, place: Place) -> Transition | Reason | None:
+def _addition(monmap: Monmap, count: int, place: PlaceNextMon) -> Transition | Reason | None:
     if len(monmap.voters) == 1 and count == 1:
         return _single_mon_reason(monmap)
     if monmap.out_of_quorum:
@@ -159,15 +163,15 @@ def _mon_to_remove(monmap: Monmap) -> PlacedMon:
     faulty = [mon for mon in monmap.members if mon.name in monmap.faults]
     # Mons are named a, b … z, aa, so the newest has the longest and last name.
     newest = max(monmap.members, key=lambda mon: (len(mon.name), mon.name))
-    replaced = [mon for mon in faulty if mon.zone and mon.zone == newest.zone]
-    candidates = replaced or faulty or list(monmap.members)
+    faulty_in_newest_zone = [mon for mon in faulty if mon.zone and mon.zone == newest.zone]
+    candidates = faulty_in_newest_zone or faulty or list(monmap.members)
     hosts = [mon.host for mon in monmap.members]
 
-    def order(mon: PlacedMon) -> tuple[bool, bool, tuple[int, str]]:
-        shares = mon.host is not None and hosts.count(mon.host) > 1
-        return mon.name not in monmap.quorum, shares, (len(mon.name), mon.name)
+    def removal_priority(mon: PlacedMon) -> tuple[bool, bool, tuple[int, str]]:
+        shares_host = mon.host is not None and hosts.count(mon.host) > 1
+        return mon.name not in monmap.quorum, shares_host, (len(mon.name), mon.name)
 
-    return max(candidates, key=order)
+    return max(candidates, key=removal_priority)
 
 
 def _single_mon_reason(monmap: Monmap) -> Reason | None:
@@ -180,7 +184,7 @@ def _single_mon_reason(monmap: Monmap) -> Reason | None:
 
 
 def _no_replacement_reason(monmap: Monmap) -> Reason:
-    faulty = [f"mon.{name} ({why})" for name, why in list(monmap.faults.items())[:SHOWN]]
+    faulty = [f"mon.{name} ({why})" for name, why in list(monmap.faults.items())[:MAX_NAMED_MONS]]
     text = f"no other host may hold a mon in place of {', '.join(faulty)}; add a host"
     return Reason(code="MonNotReplaced", message=text)
 

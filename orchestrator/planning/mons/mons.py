@@ -7,7 +7,7 @@ running mons are restarted one at a time. So a majority is always left.
 `Mons` holds the decisions that these steps carry out. `existing` are the mons that exist, `wanted`
 adds those that will be created, and `monmap_changes` are the additions to and removals from the
 monmap. A `View` is the facts, plus what an upgrade or a maintenance requires of each daemon
-(`directive`). The `record` of a daemon is the hash of its configuration.
+(`directive`).
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -84,9 +84,8 @@ def steps(
     else:
         main_steps += _restarts_of_deadlocked(view, fsid, mons)
     hosts_with_new_conf: set[str] = set()
-    if (
-        deferred_conf_changes
-    ):  # a mon does not listen on msgr2 yet, so these steps write its old ports
+    if deferred_conf_changes:
+        # A mon does not listen on msgr2 yet, so these steps write its old ports.
         yield from (replace(step, mons=with_current_ports) for step in main_steps)
     else:
         yield from main_steps
@@ -148,16 +147,10 @@ def _new_cluster_steps(
 ) -> Iterator[MonStep]:
     ordered = sorted(mons.wanted, key=lambda mon: (len(mon.name), mon.name))
     begun = {mon.name for mon in mons.existing}
-    creates = tuple(
-        Change(
-            action=Action.CREATE,
-            subject=Subject(DaemonType.MON, mon.name),
-            host=mon.host,
-            reason=f"{'begun earlier, never in quorum' if mon.name in begun else 'new cluster'}, "
-            f"{_format_address(mon)}",
-        )
-        for mon in ordered
-    )
+    creates = []
+    for mon in ordered:
+        why = "begun earlier, never in quorum" if mon.name in begun else "new cluster"
+        creates.append(_change(Action.CREATE, mon, f"{why}, {_format_address(mon)}"))
     sets = tuple(
         Change(
             action=Action.SET,
@@ -171,7 +164,7 @@ def _new_cluster_steps(
             *creates,
             *sets,
             *initial_settings.muting.changes,
-            *full_ratios.changes(initial_settings.full_ratios, None),
+            *full_ratios.changes(initial_settings.full_ratios, cluster=None),
         ),
         fsid=fsid,
         mons=tuple(ordered),
@@ -196,8 +189,9 @@ def _repairs(view: View, fsid: Fsid | None, mons: Mons) -> Batches:
     waiting: list[str] = []
     has_a_restart_failed = any(_has_failed_restart(view, mons, mon) for mon in mons.existing)
     for mon in sorted(mons.existing, key=lambda mon: _is_upgraded_last(view, mon)):
-        for host, daemon in _daemon(view, mon):
-            directive, wanted_hash = view.directive(host, daemon), mon_config_hash(mon, mons.limits)
+        for host, daemon in _daemon_if_reachable(view, mon):
+            directive = view.directive(host, daemon)
+            wanted_hash = mon_config_hash(mon, mons.limits)
             repair = needed_repair(
                 host, daemon, directive, record=wanted_hash, fsid=fsid, mons=mons.wanted
             )
@@ -237,7 +231,7 @@ def _is_upgraded_last(view: View, mon: PlacedMon) -> bool:
     """
     return any(
         view.directive(host, daemon).upgrade_to
-        for host, daemon in _daemon(view, mon)
+        for host, daemon in _daemon_if_reachable(view, mon)
         if daemon.mon_state == "leader" and not supervisor.runs_image(host)
     )
 
@@ -263,8 +257,9 @@ def postponed_restart_reasons(view: View, fsid: Fsid | None, mons: Mons) -> Iter
         outside = [
             f"mon.{member.name}" for member in view.cluster.mons if member.name not in quorum
         ]
+        waiting = [f"mon.{name}" for name in names]
         text = (
-            f"{', '.join(f'mon.{name}' for name in names)} cannot start again while "
+            f"{', '.join(waiting)} cannot start again while "
             f"{', '.join(outside)} is out of quorum: bring it back, or let it be replaced"
         )
         yield Reason(code="MonOutOfQuorum", message=text, transient=True)
@@ -281,7 +276,7 @@ def _repair_step(facts: Facts, fsid: Fsid | None, mons: Mons, batch: Batch) -> M
     )
 
 
-def _daemon(facts: Facts, mon: PlacedMon) -> Iterator[tuple[Host, Daemon]]:
+def _daemon_if_reachable(facts: Facts, mon: PlacedMon) -> Iterator[tuple[Host, Daemon]]:
     for host, daemon in facts.daemons(DaemonType.MON):
         if host.name == mon.host and daemon.id == mon.name and host.reachable:
             yield host, daemon
@@ -289,7 +284,7 @@ def _daemon(facts: Facts, mon: PlacedMon) -> Iterator[tuple[Host, Daemon]]:
 
 def _recreate_step(facts: Facts, fsid: Fsid | None, mons: Mons, mon: PlacedMon) -> MonStep:
     change = _change(Action.CREATE, mon, f"its data is gone, {mon.address}")
-    return _step(facts, fsid, mons, mon, change)
+    return _single_mon_step(facts, fsid, mons, mon, change)
 
 
 def _monmap_change_step(
@@ -301,11 +296,12 @@ def _monmap_change_step(
         )
     # `move.monmap` is the monmap at this point of the plan. Its `faults` say why members must be
     # replaced.
-    count, wanted = len(move.monmap.members), len(mons.wanted)
-    why = next(iter(move.monmap.faults.values()), "")
-    reason = f"{count} of {wanted} mons exist" if count < wanted else f"a mon goes: {why}"
+    count = len(move.monmap.members)
+    wanted = len(mons.wanted)
+    first_fault = next(iter(move.monmap.faults.values()), "")
+    reason = f"{count} of {wanted} mons exist" if count < wanted else f"a mon goes: {first_fault}"
     change = _change(Action.CREATE, move.mon, f"{reason}, {_format_address(move.mon)}")
-    return _step(facts, fsid, mons, move.mon, change)
+    return _single_mon_step(facts, fsid, mons, move.mon, change)
 
 
 def _restart_of_peer(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
@@ -366,7 +362,9 @@ def _format_address(mon: PlacedMon) -> str:
 def _port_change_steps(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
     """Yield one step for each mon whose ports must change to match the manifest."""
     for mon in mons.readdressed:
-        yield replace(_step(facts, fsid, mons, mon, port_change(mon)), readdressed=(mon.name,))
+        yield replace(
+            _single_mon_step(facts, fsid, mons, mon, port_change(mon)), readdressed=(mon.name,)
+        )
 
 
 def _change(action: Action, mon: PlacedMon, reason: str) -> Change:
@@ -374,7 +372,9 @@ def _change(action: Action, mon: PlacedMon, reason: str) -> Change:
     return Change(action=action, subject=subject, host=mon.host, reason=reason)
 
 
-def _step(facts: Facts, fsid: Fsid | None, mons: Mons, mon: PlacedMon, change: Change) -> MonStep:
+def _single_mon_step(
+    facts: Facts, fsid: Fsid | None, mons: Mons, mon: PlacedMon, change: Change
+) -> MonStep:
     return MonStep(
         changes=(change,),
         fsid=fsid,

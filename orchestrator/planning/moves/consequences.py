@@ -6,6 +6,7 @@ and the second plan uses the answer. Each edit's `key` names its group, such as 
 
 The groups `edits.NEW`, `edits.OUT` and `edits.OF_OSDS` have the edits that add OSDs, that drain
 them, and that change their weights or device classes. An edit with `forced` is never blocked.
+`forecast.asked` has the edits that the forecast is about.
 `cluster.move` is the throttled backfill that is under way, if there is one.
 """
 
@@ -33,7 +34,8 @@ def forecast_moves(plan: Plan, inputs: Inputs) -> Plan:
     ]
     # New OSDs come first, because the other edits may need their capacity.
     planned.sort(key=lambda edit: edit["key"] != edits.NEW)
-    plan, forecast = replace(plan, map_edits=tuple(planned)), cluster.forecast
+    plan = replace(plan, map_edits=tuple(planned))
+    forecast = cluster.forecast
     # Without a forecast that covers all these edits, this is the first of the two plans.
     if not (forecast and forecast.asked and forecast.answers(planned)):
         return plan
@@ -71,16 +73,20 @@ def forecast_request(plan: Plan) -> dict[str, object]:
 
     The edits are checked against the full ratios that the same plan sets.
     """
-    steps = (step for step in plan.steps if isinstance(step, ConfigStep))
-    ratios = {
-        f"{name}_ratio": step.full_ratios[name] for step in steps for name in step.full_ratios
-    }
+    ratios: dict[str, float] = {}
+    for step in plan.steps:
+        if isinstance(step, ConfigStep):
+            ratios |= {f"{name}_ratio": ratio for name, ratio in step.full_ratios.items()}
     return {"edits": list(plan.map_edits), "ratios": ratios}
 
 
 def blocking_reasons(key: str, cluster: Cluster) -> Iterator[Reason]:
     """Yield the blocker for the edits of the group `key`, if the forecast shows one."""
-    if not (forecast := cluster.forecast) or not (why := forecast.blocker(key)):
+    forecast = cluster.forecast
+    if not forecast:
+        return
+    why = forecast.blocker(key)
+    if not why:
         return
     if forecast.transient:
         yield Reason(code="ConsequencesUnknown", message=f"{key}: {why}", transient=True)

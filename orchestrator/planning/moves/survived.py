@@ -38,7 +38,7 @@ def summary(facts: Facts, cluster: Cluster) -> dict[str, Any]:
     evaluator = LossEvaluator(facts, cluster)
     # `rules.alike` groups the pools that have the same CRUSH rule and sizes. `domain` is a group's
     # failure domain.
-    rule_domains = {group.domain for group in evaluator.rules.alike} - {""}
+    rule_domains = {group.domain for group in evaluator.rules.alike if group.domain}
     without_loss = evaluator.estimate_from_rules([])
     # For each level, narrowest first, the result of losing each of its buckets.
     results_by_level = {}
@@ -47,35 +47,38 @@ def summary(facts: Facts, cluster: Cluster) -> dict[str, Any]:
             evaluator.estimate_from_rules([part]) for part in evaluator.representatives(level)
         ]
         results_by_level[level] = results or [without_loss]
-    widest_survived, unknown = "", ""
+    widest_survived, unknown = _widest_survived_level(results_by_level)
+    warnings: list[str] = []
+    levels_without_quorum = []
     for level, results in results_by_level.items():
-        if not all(result.survives for result in results):
-            is_known_to_fail = any(result.stops or result.damage.may_stop for result in results)
-            if not is_known_to_fail:
-                unknown = next(text for result in results for text in result.unknown)
-            break
-        widest_survived = level
+        warnings += _warnings(evaluator, level, results)
+        if not all(result.has_quorum for result in results):
+            levels_without_quorum.append(level)
     return {
         "level": widest_survived,
-        "warning": "; ".join(
-            warning
-            for level in results_by_level
-            for warning in _warnings(evaluator, level, results_by_level[level])
-        ),
-        "noQuorum": [
-            level
-            for level in results_by_level
-            if not all(result.has_quorum for result in results_by_level[level])
-        ],
+        "warning": "; ".join(warnings),
+        "noQuorum": levels_without_quorum,
         **({"unknown": unknown} if unknown else {}),
     }
 
 
+def _widest_survived_level(results_by_level: Mapping[str, Sequence[LossResult]]) -> tuple[str, str]:
+    """Return the `level` and the `unknown` of the summary."""
+    widest_survived = ""
+    for level, results in results_by_level.items():
+        if any(not result.survives for result in results):
+            if any(result.stops or result.damage.may_stop for result in results):
+                return widest_survived, ""
+            return widest_survived, next(text for result in results for text in result.unknown)
+        widest_survived = level
+    return widest_survived, ""
+
+
 def _warnings(evaluator: LossEvaluator, level: str, results: Sequence[LossResult]) -> Iterator[str]:
     """Yield what one loss can stop, if this level is the failure domain of a redundant pool."""
-    pools = (
-        pool for group in evaluator.rules.alike if group.domain == level for pool in group.pools
-    )
+    groups = [group for group in evaluator.rules.alike if group.domain == level]
+    pools = [pool for group in groups for pool in group.pools]
+    # A pool is redundant with more than one replica, or with more chunks than its data chunks.
     redundant_pools = [pool.name for pool in pools if pool.size > (pool.data_chunks or 1)]
     if not redundant_pools:
         return
@@ -84,11 +87,9 @@ def _warnings(evaluator: LossEvaluator, level: str, results: Sequence[LossResult
     stopped = {name for result in results for name in result.damage.may_stop}
     if names := join_limited([name for name in redundant_pools if name in stopped]):
         yield f"the loss of one {level} can stop the pools {names}"
-    stopped_services = (
-        name
-        for result in results
-        if result.has_quorum
-        for name in (*result.filesystems, *result.gateways)
-    )
-    if names := join_limited(sorted(set(stopped_services))):
+    stopped_services: set[str] = set()
+    for result in results:
+        if result.has_quorum:
+            stopped_services.update(result.filesystems, result.gateways)
+    if names := join_limited(sorted(stopped_services)):
         yield f"the loss of one {level} can stop {names}"

@@ -41,8 +41,10 @@ def throttle_moves(plan: Plan, inputs: Inputs) -> Plan:
     New OSDs and OSDs that come back in get a "hold" step first. A drain is taken out of its step,
     because "advance" carries it out.
     """
-    wanted, facts = inputs.objects.cluster, inputs.views.in_service
-    cluster, requested_pace = facts.cluster, pace.wanted_pace(wanted.annotations)
+    ceph_cluster = inputs.objects.cluster
+    facts = inputs.views.in_service
+    cluster = facts.cluster
+    requested_pace = pace.wanted_pace(ceph_cluster.annotations)
     if not cluster or not plan.admin_host:
         return plan
     needs_throttle = cluster.move or (requested_pace and step_edits.has_data(cluster))
@@ -52,7 +54,8 @@ def throttle_moves(plan: Plan, inputs: Inputs) -> Plan:
     serving = {osd.id for osd in cluster.osds if osd.up and osd.in_}
     drains = [edit for edit in planned if edit["key"] == edits.OUT and edit["osd"] in serving]
     new_osd_edits = [edit for edit in planned if edit["key"] == edits.NEW and requested_pace]
-    move, effective_pace = cluster.move or Move(), requested_pace or Pace()
+    move = cluster.move or Move()
+    effective_pace = requested_pace or Pace()
     upmap_obstacle = plan.forecast.no_upmaps if plan.forecast else ""
     if (drains or new_osd_edits) and upmap_obstacle:
         text = (
@@ -69,31 +72,50 @@ def throttle_moves(plan: Plan, inputs: Inputs) -> Plan:
         plan = replace(
             plan, forecast=replace(plan.forecast, pace=facts.pace * effective_pace.part_of_day)
         )
-    up = {osd.id for osd in cluster.osds if osd.up}
-    # These edits mark a running OSD `in` again, and leave its CRUSH weight as it is.
-    returning = [
-        edit
-        for edit in planned
-        if edit.get("reweight") and "weight" not in edit and edit["osd"] in up
-    ]
+    returning = _edits_of_returning_osds(planned, cluster)
     if requested_pace and returning and not upmap_obstacle:
         plan = _without(plan, returning)
         hold = _hold_step(plan.layout, effective_pace, [edit["osd"] for edit in returning])
         return _with_step(plan, replace(hold, phase=Phase.RETURNING_OSDS))
-    expects_osds = bool(new_osd_edits or (requested_pace and _awaits_pvcs(wanted.spec, facts)))
+    expects_osds = bool(
+        new_osd_edits or (requested_pace and _awaits_pvcs(ceph_cluster.spec, facts))
+    )
     if expects_osds:
         plan = _with_hold_step(
             plan, cluster, effective_pace, [edit["osd"] for edit in new_osd_edits if "osd" in edit]
         )
+    plan = _with_advance(plan, cluster, effective_pace, drains, expects_osds=expects_osds)
+    has_pace_changed = pace.stored_pace(cluster) != effective_pace
+    is_progress_outdated = has_pace_changed and move.osds and not move.error
+    return plan if is_progress_outdated else _with_progress(plan, cluster, facts.pace)
+
+
+def _edits_of_returning_osds(planned: Collection[Edit], cluster: Cluster) -> list[Edit]:
+    """Return the edits that mark a running OSD `in` again, and leave its CRUSH weight as it is."""
+    up = {osd.id for osd in cluster.osds if osd.up}
+    reweights = [edit for edit in planned if edit.get("reweight") and "weight" not in edit]
+    return [edit for edit in reweights if edit["osd"] in up]
+
+
+def _with_advance(
+    plan: Plan,
+    cluster: Cluster,
+    effective_pace: Pace,
+    drains: Collection[Edit],
+    *,
+    expects_osds: bool,
+) -> Plan:
+    """Return the plan with an "advance" step if one is due."""
+    move = cluster.move or Move()
     has_new_drain = any(edit["osd"] not in move.osds for edit in drains)
     has_pace_changed = pace.stored_pace(cluster) != effective_pace
     must_advance = move.due or (cluster.move and has_pace_changed)
     waits_for_first_osd = expects_osds and not move.osds
-    if not move.error and (has_new_drain or (must_advance and not waits_for_first_osd)):
+    is_due = has_new_drain or (must_advance and not waits_for_first_osd)
+    if is_due and not move.error:
         advance = _advance_step(plan.layout, move, effective_pace, is_new=has_new_drain)
-        plan = _with_step(plan, advance)
-    is_progress_outdated = has_pace_changed and move.osds and not move.error
-    return plan if is_progress_outdated else _with_progress(plan, cluster, facts.pace)
+        return _with_step(plan, advance)
+    return plan
 
 
 def _without(plan: Plan, dropped: Collection[Edit]) -> Plan:
@@ -111,16 +133,16 @@ def _awaits_pvcs(spec: CephClusterSpec, facts: Facts) -> bool:
     return facts.claims is not None and len(existing_osds) < wanted
 
 
-def _with_hold_step(plan: Plan, cluster: Cluster, speed: Pace, replaced: list[int]) -> Plan:
+def _with_hold_step(plan: Plan, cluster: Cluster, backfill_pace: Pace, replaced: list[int]) -> Plan:
     """Return the plan in which the throttle is set before each step that creates OSDs.
 
     `replaced` has the ids that new OSDs take over from replaced ones. The plan stays as it is if
     the throttle is set already, and its stored state has all of these ids.
     """
     is_set = any(option.name == "osd_crush_initial_weight" for option in cluster.config)
-    if cluster.move and is_set and {*replaced} <= {*pace.stored_move(cluster).replaced}:
+    if cluster.move and is_set and set(replaced) <= set(pace.stored_move(cluster).replaced):
         return plan
-    hold = _hold_step(plan.layout, speed, replaced)
+    hold = _hold_step(plan.layout, backfill_pace, replaced)
     if not any(map(makes_osds, plan.steps)):
         return _with_step(plan, hold)  # the OSDs on PVCs come in a later plan
     steps = (
@@ -132,11 +154,16 @@ def _with_hold_step(plan: Plan, cluster: Cluster, speed: Pace, replaced: list[in
     return replace(plan, steps=tuple(steps))
 
 
-def _hold_step(layout: Layout, speed: Pace, replaced: list[int]) -> MoveStep:
-    why = f"OSDs that come in start empty, and then get {speed}"
+def _hold_step(layout: Layout, backfill_pace: Pace, replaced: list[int]) -> MoveStep:
+    why = f"OSDs that come in start empty, and then get {backfill_pace}"
     change = Change(action=Action.SET, subject=Subject(Noun.PART, "backfill throttle"), reason=why)
     return step(
-        layout, change, action="hold", share=speed.share, hours=speed.hours, replaced=replaced
+        layout,
+        change,
+        action="hold",
+        share=backfill_pace.share,
+        hours=backfill_pace.hours,
+        replaced=replaced,
     )
 
 
@@ -144,19 +171,24 @@ def makes_osds(step: Step) -> bool:
     return any(change.action is Action.PREPARE for change in step.changes)
 
 
-def _advance_step(layout: Layout, move: Move, speed: Pace, *, is_new: bool) -> MoveStep:
-    action, what, why = Action.UPDATE, "throttled backfill", f"{speed}; the balancer rests"
+def _advance_step(layout: Layout, move: Move, backfill_pace: Pace, *, is_new: bool) -> MoveStep:
+    why = f"{backfill_pace}; the balancer rests"
     if is_new:
         action, what = Action.START, "throttled drain"
     elif move.next_pgs:
         action, what = Action.RELEASE, f"{move.next_pgs} of {pluralize(move.waiting_pgs, 'PG')}"
     elif not (move.waiting_pgs or move.moving_pgs):
-        action, what, why = Action.UNSET, "backfill throttle", "all PGs are in their places"
+        action, what = Action.UNSET, "backfill throttle"
+        why = "all PGs are in their places"
+    else:
+        action, what = Action.UPDATE, "throttled backfill"
     change = Change(action=action, subject=Subject(Noun.PART, what), reason=why)
-    return step(layout, change, action="advance", share=speed.share, hours=speed.hours)
+    return step(
+        layout, change, action="advance", share=backfill_pace.share, hours=backfill_pace.hours
+    )
 
 
-def step(layout: Layout, change: Change, **given: object) -> MoveStep:
+def step(layout: Layout, change: Change, **variables: object) -> MoveStep:
     """Return a step that runs the role `move`. Each keyword becomes a variable `move_NAME`."""
     return MoveStep(
         phase=Phase.BACKFILL,
@@ -164,7 +196,7 @@ def step(layout: Layout, change: Change, **given: object) -> MoveStep:
         fsid=layout.fsid,
         mons=layout.mons,
         admin_host=layout.admin_host or HostName(""),
-        roles={"move": {f"move_{name}": value for name, value in given.items()}},
+        roles={"move": {f"move_{name}": value for name, value in variables.items()}},
     )
 
 
@@ -182,7 +214,8 @@ def _with_progress(plan: Plan, cluster: Cluster, rate: float) -> Plan:
     is_paused = pace.requested_state(cluster) == "pause" or not move.is_time or move.maintenances
     # `move.unborn` has the new OSDs that were out or not started when the backfill was inspected.
     is_starting = any(osd.up and osd.in_ and osd.id in move.unborn for osd in cluster.osds)
-    if move.error or ((move.waiting_pgs or move.moving_pgs or is_starting) and not is_paused):
+    has_work_left = move.waiting_pgs or move.moving_pgs or is_starting
+    if move.error or (has_work_left and not is_paused):
         reason = Reason(code="DataMoving", message=text, transient=move.transient or not move.error)
         return replace(plan, blocked=(*plan.blocked, reason))
     return replace(plan, notices=(*plan.notices, Reason(code="DataHeld", message=text)))

@@ -24,7 +24,7 @@ from orchestrator.model.daemons import roster, survival
 from orchestrator.model.derived import grouped
 from orchestrator.model.disks.forecast import Damage, Edit, Forecast, Healing
 from orchestrator.model.disks.rule_places import leaf
-from orchestrator.model.facts import Cluster, DaemonType, Facts
+from orchestrator.model.facts import Cluster, DaemonType, Facts, Host
 from orchestrator.model.formats.numbers import is_whole
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.planning.crush import topology
@@ -182,14 +182,19 @@ class _Server(NamedTuple):
 
 def _servers(facts: Facts) -> Iterator[_Server]:
     # `roster.rows` lists Ceph's own daemons, and `roster.addons` others, such as NFS and HAProxy.
-    for row in (row for row in roster.rows(facts) if row.type is not DaemonType.OSD):
-        yield _Server(row.type, row.id, row.set_name, row.host, bool(row.serves))
+    for row in roster.rows(facts):
+        if row.type is not DaemonType.OSD:
+            yield _Server(row.type, row.id, row.set_name, row.host, bool(row.serves))
     for addon in roster.addons(facts):
         if addon.type not in _CLIENT_FACING_DAEMON_TYPES or not addon.host:
             continue
         service = facts.hosts[HostName(addon.host)].containers.services.get(addon.name)
         serves = addon.state == "running" and addon.serves is not False
         yield _Server(addon.type, addon.id, service or addon.service, addon.host, serves)
+
+
+def _osd_ids(host: Host) -> set[OsdId]:
+    return {OsdId(int(osd.id)) for osd in host.daemons_of(DaemonType.OSD) if is_whole(osd.id)}
 
 
 def _risks(damage: Damage) -> Iterator[str]:
@@ -228,20 +233,13 @@ class LossEvaluator:
             yield Part(level="osd", name=f"osd.{osd}", item=f"osd.{osd}", osds=frozenset({osd}))
         cluster, hosts = self._cluster, self._facts.hosts
         locations = {name: survival.location(host, cluster) for name, host in hosts.items()}
-        osds_by_host = {
-            name: {
-                OsdId(int(osd.id)) for osd in host.daemons_of(DaemonType.OSD) if is_whole(osd.id)
-            }
-            for name, host in hosts.items()
-        }
-        osds_by_bucket = grouped(
-            ((pair, osd) for osd in self._leaves.values() for pair in osd.location.items()),
-            lambda entry: entry[0],
-        )
-        osds_on_known_hosts, hosts_outside_crush = (
-            set().union(*osds_by_host.values()),
-            self._unplaced(locations),
-        )
+        osds_by_host = {name: _osd_ids(host) for name, host in hosts.items()}
+        osds_by_bucket: dict[tuple[str, str], set[OsdId]] = {}
+        for osd_id, osd_leaf in self._leaves.items():
+            for bucket in osd_leaf.location.items():
+                osds_by_bucket.setdefault(bucket, set()).add(osd_id)
+        osds_on_known_hosts: set[OsdId] = set().union(*osds_by_host.values())
+        hosts_outside_crush = self._hosts_outside_crush(locations)
         known_host_buckets = {place["host"] for place in locations.values()}
         # These OSDs are up, on hosts for which no facts were gathered.
         osds_on_unseen_hosts = {
@@ -259,8 +257,10 @@ class LossEvaluator:
             bucket_hosts = frozenset(
                 name for name in locations if locations[name].get(level) == item
             )
-            osds = {osd.id for _, osd in osds_by_bucket.get((level, item), ())}
+            osds = osds_by_bucket.get((level, item), set())
             osds_on_hosts = {osd for name in bucket_hosts for osd in osds_by_host[name]}
+            unseen_osds = osds & osds_on_unseen_hosts
+            unseen_hosts = {self._leaves[osd].location["host"] for osd in unseen_osds}
             yield Part(
                 level=level,
                 name=min(bucket_hosts) if level == "host" and bucket_hosts else item,
@@ -270,18 +270,12 @@ class LossEvaluator:
                 possible_hosts=frozenset(
                     name for name in hosts_outside_crush if level not in locations[name]
                 ),
-                hosts_without_facts=tuple(
-                    sorted(
-                        {
-                            self._leaves[osd_id].location["host"]
-                            for osd_id in osds & osds_on_unseen_hosts
-                        }
-                    )
-                ),
+                hosts_without_facts=tuple(sorted(unseen_hosts)),
             )
 
-    def _unplaced(self, locations: Mapping[HostName, Mapping[str, str]]) -> list[HostName]:
-        """Return the hosts that are not in the CRUSH map."""
+    def _hosts_outside_crush(
+        self, locations: Mapping[HostName, Mapping[str, str]]
+    ) -> list[HostName]:
         return [
             name for name in locations if locations[name]["host"] not in self._cluster.crush_hosts
         ]
@@ -336,14 +330,12 @@ class LossEvaluator:
 
         `groups` lists the CRUSH items that fail together, for the parts that consist of several.
         """
-        groups = {
-            level: {
-                part.item: items
-                for part in self._of_level(level)
-                if len(items := self.items(part)) > 1
-            }
-            for level in levels
-        }
+        groups: dict[str, dict[str, list[str]]] = {level: {} for level in levels}
+        for level in levels:
+            for part in self._parts_of_level(level):
+                items = self.items(part)
+                if len(items) > 1:
+                    groups[level][part.item] = items
         return {"each": list(levels), "groups": groups}
 
     def evaluate_each(self, level: str, forecast: Forecast) -> list[LossResult]:
@@ -357,10 +349,10 @@ class LossEvaluator:
                 [part], damage_by_item.get(part.item, Damage()), forecast.estimate
             )
 
-        parts = self.representatives(level) if forecast.error else self._of_level(level)
+        parts = self.representatives(level) if forecast.error else self._parts_of_level(level)
         return sorted(map(evaluate, parts), key=lambda result: result.rank, reverse=True)
 
-    def _of_level(self, level: str) -> list[Part]:
+    def _parts_of_level(self, level: str) -> list[Part]:
         return [part for part in self.parts.values() if part.level == level]
 
     def representatives(self, level: str) -> list[Part]:
@@ -369,7 +361,7 @@ class LossEvaluator:
         The CRUSH rules treat such OSDs alike.
         """
         if level != "osd":
-            return self._of_level(level)
+            return self._parts_of_level(level)
         return [parts[0] for parts in self.osds_by_representative.values()]
 
     @cached_property
@@ -442,7 +434,10 @@ class LossEvaluator:
         """Yield what we do not know. `at_worst` also loses the daemons whose place is unknown."""
         if names := join_limited([host for part in lost for host in part.hosts_without_facts]):
             yield f"which daemons run on {names}, as the inventory lacks these hosts"
-        if 2 * at_worst.mons_left <= len(self._cluster.mons) < 2 * stopped.mons_left:
+        is_quorum_unknown = (
+            2 * at_worst.mons_left <= len(self._cluster.mons) < 2 * stopped.mons_left
+        )
+        if is_quorum_unknown:
             mons = (
                 server
                 for server in self._servers
@@ -457,8 +452,9 @@ class LossEvaluator:
             groups = pluralize(damage.recovering_pgs, "PG")
             yield f"which replicas are whole, with {groups} in recovery"
         if OTHER_SERVICES in self._cluster.failed_queries and ".nfs" in self._pools:
-            # One text if any lost part has hosts; the set removes the repetitions.
-            yield from {"where the NFS servers are" for part in lost if part.hosts}
+            has_lost_hosts = any(part.hosts for part in lost)
+            if has_lost_hosts:
+                yield "where the NFS servers are"
 
     def _surviving_servers(self, lost: Sequence[Part]) -> Iterator[_Server]:
         hosts = {host for part in lost for host in part.hosts}
@@ -532,8 +528,8 @@ class LossEvaluator:
             )
             standbys = [*dedicated, *others][: max(0, vacant_ranks)]
             free_standbys -= {*standbys}
-            own_pools = {filesystem.metadata_pool, *filesystem.data_pools}
-            if len(standbys) < vacant_ranks or not own_pools.isdisjoint(pools):
+            filesystem_pools = {filesystem.metadata_pool, *filesystem.data_pools}
+            if len(standbys) < vacant_ranks or not filesystem_pools.isdisjoint(pools):
                 yield filesystem.name
 
     def _gateways(

@@ -47,12 +47,14 @@ def permanent_addresses(host: Host) -> tuple[Interface, ...]:
         else host.addresses
     )
     usable = [
-        interface for interface in map(_interface, texts) if interface and is_usable(interface.ip)
+        interface
+        for interface in map(_parse_interface, texts)
+        if interface and is_usable(interface.ip)
     ]
     if is_kubernetes_node:
         return tuple(usable)
     temporary_ips = {
-        interface.ip for interface in map(_interface, host.moving_addresses) if interface
+        interface.ip for interface in map(_parse_interface, host.moving_addresses) if interface
     }
     permanent = [
         interface
@@ -69,12 +71,15 @@ def is_reached_on(host: Host, network: Network) -> bool:
     host does not have that address. Then we check the IP at which Ansible's connection
     arrived (`host.reached_at`).
     """
-    reported = {str(interface.ip) for interface in map(_interface, host.addresses) if interface}
-    reached = _parse(host.address if host.address in reported else host.reached_at)
+    reported = {
+        str(interface.ip) for interface in map(_parse_interface, host.addresses) if interface
+    }
+    reached = _parse_ip(host.address if host.address in reported else host.reached_at)
     return reached is not None and is_in_network(reached, network)
 
 
 def _rank(host: Host, interface: Interface) -> int:
+    """Return a sort key: first the inventory's address, then the one that Ansible arrived at."""
     known = (host.address, host.reached_at)
     return known.index(str(interface.ip)) if str(interface.ip) in known else len(known)
 
@@ -103,8 +108,9 @@ def host_ips(host: Host, *, own: bool = False) -> Iterator[str]:
     Loopback and link-local addresses are left out. If `own=True`, the address in the inventory is
     included only if the host itself reports it.
     """
-    for text in host.addresses if own else (host.address, *host.addresses):
-        address = _parse(text)
+    texts = host.addresses if own else (host.address, *host.addresses)
+    for text in texts:
+        address = _parse_ip(text)
         if address and is_usable(address):
             yield str(address)
 
@@ -114,7 +120,7 @@ def is_allowed_ip(text: str, ranges: Sequence[str], family: str | None) -> bool:
 
     If the family or the list of ranges is empty, that check is skipped.
     """
-    address = _parse(text)
+    address = _parse_ip(text)
     if address is None or (family and address.version != FAMILIES[family]):
         return False
     networks = [ipaddress.ip_network(cidr, strict=False) for cidr in ranges]
@@ -126,12 +132,16 @@ def is_usable(address: Address) -> bool:
 
     Loopback addresses, for example, are not usable.
     """
-    special = (address.is_loopback, address.is_link_local, address.is_unspecified)
-    return not any((*special, address.is_multicast))
+    return not (
+        address.is_loopback
+        or address.is_link_local
+        or address.is_unspecified
+        or address.is_multicast
+    )
 
 
 def is_reachable(text: str) -> bool:
-    address = _parse(text)
+    address = _parse_ip(text)
     return address is not None and is_usable(address)
 
 
@@ -140,17 +150,17 @@ def family_of(text: str) -> str:
 
     The result is empty if the text is not an address.
     """
-    address = _parse(text)
+    address = _parse_ip(text)
     return f"IPv{address.version}" if address else ""
 
 
-def _parse(text: str) -> Address | None:
-    interface = _interface(text)
+def _parse_ip(text: str) -> Address | None:
+    interface = _parse_interface(text)
     return interface.ip if interface else None
 
 
 @lru_cache(maxsize=4096)  # each plan parses the same addresses for each daemon
-def _interface(text: str) -> Interface | None:
+def _parse_interface(text: str) -> Interface | None:
     try:
         return ipaddress.ip_interface(text)
     except ValueError:

@@ -20,7 +20,8 @@ def missing_address(spec: CephClusterSpec, facts: Facts, host: Host) -> str:
 
     Return "" if the addresses are fine, or if we cannot tell.
     """
-    if host.platform.assigns_addresses or not host.addresses:
+    is_kubernetes_node = host.platform.assigns_addresses
+    if is_kubernetes_node or not host.addresses:
         return ""
     for name, ranges in (("public", spec.public_ranges), ("cluster", spec.cluster_ranges)):
         family = _missing_family(spec, host, ranges) if ranges else ""
@@ -48,35 +49,49 @@ def restart_notices(facts: Facts, options: Mapping[tuple[str, str], str]) -> Ite
     `options` has Ceph's options as they will be after this run, no matter who has set them.
     """
     for network in ("public", "cluster"):
-        name, addr_option = f"{network}_network", f"{network}_addr"
-        ranges = options.get(("osd", name), options.get((network_options.GLOBAL, name), ""))
+        network_option = f"{network}_network"
+        addr_option = f"{network}_addr"
+        ranges = options.get(
+            ("osd", network_option), options.get((network_options.GLOBAL, network_option), "")
+        )
         has_fixed_address = any(option == addr_option for _, option in options)
         differs_by_osd = any(
-            option == name and (who.startswith("osd.") or "/" in who) for who, option in options
+            option == network_option and (section.startswith("osd.") or "/" in section)
+            for section, option in options
         )
         if not ranges or has_fixed_address or differs_by_osd:
             continue
         for host in facts.hosts.values():
+            sections = host.conf.sections.values()
             in_conf = {
-                with_underscores(line) for lines in host.conf.sections.values() for line in lines
+                with_underscores(option)
+                for options_in_file in sections
+                for option in options_in_file
             }
-            if _runs_osds(host) and not in_conf & {name, addr_option} and _is_outside(host, ranges):
+            is_overridden = network_option in in_conf or addr_option in in_conf
+            if (
+                _is_bare_host_with_running_osds(host)
+                and not is_overridden
+                and _has_no_address_in(host, ranges)
+            ):
                 text = (
                     "the OSDs of this host run, but would not start again: it has no address in "
-                    f"Ceph's option {name} ({ranges}); give it one, or correct the option"
+                    f"Ceph's option {network_option} ({ranges}); give it one, or correct the option"
                 )
                 yield Reason(code="NoOsdAddress", host=host.name, message=text)
 
 
-def _runs_osds(host: Host) -> bool:
+def _is_bare_host_with_running_osds(host: Host) -> bool:
     osds = host.daemons_of(DaemonType.OSD)
-    return not host.platform.assigns_addresses and any(osd.running for osd in osds)
+    is_kubernetes_node = host.platform.assigns_addresses
+    return not is_kubernetes_node and any(osd.running for osd in osds)
 
 
-def _is_outside(host: Host, ranges: str) -> bool:
+def _has_no_address_in(host: Host, ranges: str) -> bool:
     try:
         networks = [
-            ipaddress.ip_network(word, strict=False) for word in re.findall(r"[^,;\s]+", ranges)
+            ipaddress.ip_network(cidr_text, strict=False)
+            for cidr_text in re.findall(r"[^,;\s]+", ranges)
         ]
         ips = [ipaddress.ip_interface(address).ip for address in host.addresses]
     except ValueError:
@@ -101,8 +116,8 @@ def _families(spec: CephClusterSpec, ranges: tuple[str, ...]) -> tuple[str, ...]
         return tuple(addresses.FAMILIES)
     if spec.network.ip_family:
         return (spec.network.ip_family,)
-    named = {addresses.family_of(cidr) for cidr in spec.public_ranges or ranges}
-    return tuple(named) if len(named) == 1 else ()
+    families_of_ranges = {addresses.family_of(cidr) for cidr in spec.public_ranges or ranges}
+    return tuple(families_of_ranges) if len(families_of_ranges) == 1 else ()
 
 
 def _is_overridden(network: str, spec: CephClusterSpec, facts: Facts, host: Host) -> bool:

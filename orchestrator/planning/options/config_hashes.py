@@ -22,10 +22,10 @@ FORMAT = 1
 Then all daemons are set up again.
 """
 
-_WRAPPERS = frozenset({"settings", "object", "gateway", "own", "resources", "cluster"})
+_GROUPING_KEYS = frozenset({"settings", "object", "gateway", "own", "resources", "cluster"})
 """Keys that only group other settings. They are omitted from the names of flattened settings."""
-_IDENTITY = frozenset({"type", "id", "service", "kind", "name", "uid"})
-_BYTES = frozenset({"memory_limit", "memory_request"})
+_IDENTITY_KEYS = frozenset({"type", "id", "service", "kind", "name", "uid"})
+_KEYS_IN_BYTES = frozenset({"memory_limit", "memory_request"})
 
 
 def config_hash(**description: object) -> str:
@@ -54,33 +54,34 @@ def _flatten(name: str, value: object) -> Iterator[tuple[str, str]]:
     if isinstance(value, list | tuple):
         value = dict(enumerate(value))
     if isinstance(value, Mapping):
-        prefix = f"{name}." if name and name not in _WRAPPERS else ""
+        prefix = f"{name}." if name and name not in _GROUPING_KEYS else ""
         for key, inner in value.items():
             yield from _flatten(f"{prefix}{key}", inner)
-    elif isinstance(value, int) and name in _BYTES:
+    elif isinstance(value, int) and name in _KEYS_IN_BYTES:
         yield name, wording.format_bytes(value)
     elif name == "cpu_limit":
-        yield name, f"{value}m"
+        yield name, f"{value}m"  # millicores
     elif value not in (None, ""):
         yield name, str(value).lower() if isinstance(value, bool) else str(value)
 
 
-def setting_deltas(wanted: Mapping[str, str], was: Mapping[str, str]) -> tuple[Delta, ...]:
+def setting_deltas(wanted: Mapping[str, str], stored: Mapping[str, str]) -> tuple[Delta, ...]:
     """Return the differences between two results of `as_texts`.
 
-    If `was` is empty, the old settings are unknown, so every wanted setting is listed.
+    If `stored` is empty, the old settings are unknown, so every wanted setting is listed.
     """
-    wanted, was = _collapse_added_probes(wanted, was), _collapse_added_probes(was, wanted)
+    # Both calls must see the original settings.
+    wanted, stored = _collapse_added_probes(wanted, stored), _collapse_added_probes(stored, wanted)
     differences = []
-    for name in {**wanted, **was}:
-        if wanted.get(name) == was.get(name):
+    for name in {**wanted, **stored}:
+        if wanted.get(name) == stored.get(name):
             continue
-        if not was and name in _IDENTITY:
+        if not stored and name in _IDENTITY_KEYS:
             continue  # the daemon's own name is no news
         if redact.is_secret(name):
-            differences.append(Delta(name, redact.UNSHOWN, None))
+            differences.append(Delta(name, redact.UNSHOWN, was=None))
         else:
-            old_value = was.get(name, "") if was else None
+            old_value = stored.get(name, "") if stored else None
             differences.append(Delta(name, wanted.get(name, ""), old_value))
     return tuple(differences)
 
@@ -106,12 +107,12 @@ def _probe_of(name: str) -> str:
     return name.partition("probes.")[2].partition(".")[0]
 
 
-def compare(record: str, stored: Mapping[str, str]) -> tuple[str, tuple[Delta, ...]]:
+def compare(wanted_hash: str, stored: Mapping[str, str]) -> tuple[str, tuple[Delta, ...]]:
     """Return the differences between the wanted and the `stored` settings, as text and deltas.
 
-    `record` is the wanted config hash, which carries the settings if it is a `Description`.
+    `wanted_hash` carries the settings if it is a `Description`.
     """
-    wanted = record.settings if isinstance(record, Description) else {}
+    wanted = wanted_hash.settings if isinstance(wanted_hash, Description) else {}
     return _compare(json.dumps([dict(wanted), dict(stored)]))
 
 
@@ -119,7 +120,10 @@ def compare(record: str, stored: Mapping[str, str]) -> tuple[str, tuple[Delta, .
 def _compare(both_as_json: str) -> tuple[str, tuple[Delta, ...]]:
     """Compare two sets of settings. Thousands of OSDs have the same two, so results are kept."""
     wanted, stored = json.loads(both_as_json)
-    differs = setting_deltas(wanted, stored)
-    if stored and differs:
-        return deltas.text(differs), differs
-    return f"{deltas.text(differs) or 'default settings'} (earlier settings unknown)", differs
+    differences = setting_deltas(wanted, stored)
+    if stored and differences:
+        return deltas.text(differences), differences
+    return (
+        f"{deltas.text(differences) or 'default settings'} (earlier settings unknown)",
+        differences,
+    )

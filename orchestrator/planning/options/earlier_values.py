@@ -58,18 +58,20 @@ def dropped(
     """
     values = stored.values
     names = tuple(name for name in sorted(values) if name not in in_manifest)
-    back = {
+    values_to_restore = {
         name: values[name].before
         for name in names
         if _should_restore(values[name], str(current.get(name, "0")))
     }
-    return Dropped(names=names, values_to_restore=back)
+    return Dropped(names=names, values_to_restore=values_to_restore)
 
 
-def _should_restore(entry: EarlierValue, present: str) -> bool:
+def _should_restore(entry: EarlierValue, current_value: str) -> bool:
     """Return whether the setting still has a value that we set, and had another one before.
 
     `entry.ours` lists the values that we have set, and `entry.before` is the original value.
     """
-    is_ours = any(option_values.are_equivalent(present, ours) for ours in entry.ours)
-    return is_ours and not option_values.are_equivalent(present, entry.before)
+    is_ours = any(
+        option_values.are_equivalent(current_value, our_value) for our_value in entry.ours
+    )
+    return is_ours and not option_values.are_equivalent(current_value, entry.before)

@@ -25,8 +25,12 @@ def ratios_from_spec(spec: CephClusterSpec) -> dict[str, float]:
 
     Keys are Ceph's names, such as `nearfull`.
     """
-    named = {kind: getattr(spec.storage, name) for kind, name in FULL_RATIOS.items()}
-    return {kind: round(value, RATIO_DIGITS) for kind, value in named.items() if value is not None}
+    ratio_by_kind = {kind: getattr(spec.storage, name) for kind, name in FULL_RATIOS.items()}
+    return {
+        kind: round(value, RATIO_DIGITS)
+        for kind, value in ratio_by_kind.items()
+        if value is not None
+    }
 
 
 def dropped(spec: CephClusterSpec, cluster: Cluster | None) -> Dropped:
@@ -34,8 +38,8 @@ def dropped(spec: CephClusterSpec, cluster: Cluster | None) -> Dropped:
     if cluster is None or not cluster.full_ratios:
         return earlier_values.NOTHING
     # The stored values that the ratios had before we first set them.
-    record = earlier_values.stored_values("full-ratios", cluster)
-    return earlier_values.dropped(record, ratios_from_spec(spec), cluster.full_ratios)
+    stored = earlier_values.stored_values("full-ratios", cluster)
+    return earlier_values.dropped(stored, ratios_from_spec(spec), cluster.full_ratios)
 
 
 def released(dropped_ratios: Dropped, to_set: Ratios) -> tuple[str, ...]:
@@ -75,21 +79,20 @@ def ratios_to_set(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, f
 
 
 def changes(
-    ratios: Ratios, cluster: Cluster | None, left: Dropped = earlier_values.NOTHING
+    ratios: Ratios, cluster: Cluster | None, dropped_ratios: Dropped = earlier_values.NOTHING
 ) -> Iterator[Change]:
     """Yield the plan's lines for the ratios that are set, and for those we stop managing.
 
-    `left` has the ratios that were removed from the manifest. Those in `left.values_to_restore` get
-    their earlier value back. `left.releases` yields a line for each of the others, which keep
-    theirs.
+    `dropped_ratios` were removed from the manifest. Those in its `values_to_restore` get their
+    earlier value back. Its `releases` yields a line for each of the others, which keep theirs.
     """
     for kind, value in ratios.items():
         before = cluster.full_ratios[kind] if cluster else None
         reason = f"{value:g}, new cluster" if before is None else f"{value:g} instead of {before:g}"
-        if kind in left.values_to_restore:
+        if kind in dropped_ratios.values_to_restore:
             reason += f": {earlier_values.WHY}"
         yield Change(action=Action.SET, subject=Subject(Noun.RATIO, kind), reason=reason)
-    yield from left.releases(lambda kind: Subject(Noun.RATIO, kind))
+    yield from dropped_ratios.releases(lambda kind: Subject(Noun.RATIO, kind))
 
 
 def notices(cluster: Cluster | None) -> Iterator[Reason]:
@@ -137,7 +140,7 @@ def _highest_use(cluster: Cluster) -> float:
     return max(shares, default=average if isinstance(average, float) else 0.0)
 
 
-def _misordered_pairs(desired: Ratios, current: Ratios) -> list[tuple[str, str, Ratios]]:
+def _misordered_pairs(wanted: Ratios, current: Ratios) -> list[tuple[str, str, Ratios]]:
     """Find full ratios that would be in the wrong order, such as `nearfull` above `full`.
 
     Each item looks like `("nearfull", "backfillfull", all_ratios)`. We check only the pairs in
@@ -145,9 +148,9 @@ def _misordered_pairs(desired: Ratios, current: Ratios) -> list[tuple[str, str, 
     """
     if not current:
         return []
-    values = {**current, **desired}
+    values = {**current, **wanted}
     return [
         (lower, higher, values)
         for lower, higher in pairwise(FULL_RATIOS)
-        if {lower, higher} & set(desired) and values[lower] > values[higher]
+        if {lower, higher} & set(wanted) and values[lower] > values[higher]
     ]

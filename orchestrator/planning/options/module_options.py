@@ -14,7 +14,9 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.options import option_values
 
 SECTION = "mgr"
-PROMETHEUS, DASHBOARD, BALANCER = "prometheus", "dashboard", "balancer"
+PROMETHEUS = "prometheus"
+DASHBOARD = "dashboard"
+BALANCER = "balancer"
 PROMETHEUS_PORT = 9283
 HTTP_PORT, HTTPS_PORT = 7000, 8443
 """Rook's default ports for the dashboard. Ceph's own default for HTTP is 8080."""
@@ -23,7 +25,7 @@ LOWEST_PORT = 1024
 """The lowest port that a mgr may use, because it runs as the unprivileged user `ceph`."""
 
 BALANCER_MODE = "upmap"
-LIVE = ("mgr/dashboard/PROMETHEUS_API_", "mgr/balancer/", "mgr/crash/")
+PREFIXES_WITHOUT_RESTART = ("mgr/dashboard/PROMETHEUS_API_", "mgr/balancer/", "mgr/crash/")
 """Options that a mgr module reads at every use. Changing them needs no restart."""
 
 
@@ -32,8 +34,11 @@ SERVING = (DASHBOARD, PROMETHEUS)
 
 def enabled_web_modules(spec: CephClusterSpec) -> set[str]:
     """Return the enabled mgr modules that run a web server (`dashboard` and `prometheus`)."""
-    on = {DASHBOARD: spec.dashboard.enabled, PROMETHEUS: not spec.monitoring.metrics_disabled}
-    return {name for name in SERVING if on[name]}
+    is_enabled = {
+        DASHBOARD: spec.dashboard.enabled,
+        PROMETHEUS: not spec.monitoring.metrics_disabled,
+    }
+    return {name for name in SERVING if is_enabled[name]}
 
 
 def options_from_spec(spec: CephClusterSpec) -> dict[tuple[str, str], str]:
@@ -112,11 +117,13 @@ def module_to_restart(option_name: str, mgrs: Collection[str]) -> str:
     a single mgr needs a restart only if that mgr is running. For example, `mgr/dashboard/b/ssl`
     is only for mgr `b`.
     """
-    if not option_name.startswith("mgr/") or option_name.startswith(LIVE):
+    if not option_name.startswith("mgr/") or option_name.startswith(PREFIXES_WITHOUT_RESTART):
         return ""
-    _, module, *rest = option_name.split("/")
-    is_for_single_mgr = len(rest) > 1
-    return "" if is_for_single_mgr and rest[0] not in mgrs else module
+    _, module, *mgr_and_option = option_name.split("/")
+    is_for_single_mgr = len(mgr_and_option) > 1
+    if is_for_single_mgr and mgr_and_option[0] not in mgrs:
+        return ""
+    return module
 
 
 def web_endpoint(

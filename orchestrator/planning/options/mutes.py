@@ -14,7 +14,9 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject
 
 FIELD = "spec.healthCheck.muteHealthWarning"
-EXPECTED = "users of CSI have keys that Linux before 7.0 can use, and Ceph warns of such keys"
+DEFAULT_MUTE_REASON = (
+    "users of CSI have keys that Linux before 7.0 can use, and Ceph warns of such keys"
+)
 """The reason that the plan shows for a warning that is muted by default."""
 
 
@@ -45,29 +47,29 @@ def plan_mutes(
     wanted |= set(expected) - set(policies)
     muted_now = {mute.code for mute in cluster.mutes} if cluster else set()
     sticky = {mute.code for mute in cluster.mutes if mute.sticky} if cluster else set()
-    if cluster and (
+    are_mutes_unknown = cluster is not None and (
         not cluster.status or "mutes" in cluster.failed_queries
-    ):  # its mutes are unknown
+    )
+    if are_mutes_unknown:
         return NO_MUTES
-    on = wanted - sticky
+    to_mute = wanted - sticky
     unmuted_in_manifest = {code for code in policies if code not in wanted} & muted_now
     # `owned.mutes` has the warnings that we muted in earlier runs.
     no_longer_wanted = (set(cluster.owned.mutes) if cluster else set()) - wanted
+    to_unmute = unmuted_in_manifest | no_longer_wanted
     return Mutes(
-        to_mute=tuple(sorted(on)),
-        to_unmute=tuple(sorted(unmuted_in_manifest | no_longer_wanted)),
+        to_mute=tuple(sorted(to_mute)),
+        to_unmute=tuple(sorted(to_unmute)),
         changes=(
-            *_mute_changes(on, set(policies)),
-            *_unmute_changes(
-                unmuted_in_manifest | no_longer_wanted, unmuted_in_manifest, muted_now
-            ),
+            *_mute_changes(to_mute, set(policies)),
+            *_unmute_changes(to_unmute, unmuted_in_manifest, muted_now),
         ),
     )
 
 
 def _mute_changes(codes: set[str], in_manifest: set[str]) -> Iterator[Change]:
     for code in sorted(codes):
-        reason = f"{FIELD} mutes it" if code in in_manifest else EXPECTED
+        reason = f"{FIELD} mutes it" if code in in_manifest else DEFAULT_MUTE_REASON
         yield Change(action=Action.MUTE, subject=Subject(Noun.HEALTH_CHECK, code), reason=reason)
 
 

@@ -26,8 +26,8 @@ MIB = 1024**2
 
 def for_daemon_type(spec: CephClusterSpec, kind: DaemonType | str) -> DaemonResources:
     """Return the CPU and memory resources of one kind of daemon, such as `mon` or `mgr`."""
-    given = spec.resources.get(str(kind))
-    return read(given.limits, given.requests) if given else UNLIMITED
+    configured = spec.resources.get(str(kind))
+    return read(configured.limits, configured.requests) if configured else UNLIMITED
 
 
 def for_osd(spec: CephClusterSpec, node: Node | None, device_class: str) -> DaemonResources:
@@ -83,10 +83,8 @@ def environment(resources: DaemonResources) -> dict[str, str]:
 def notices(spec: CephClusterSpec) -> Iterator[Reason]:
     """Report memory limits that are too low for a daemon."""
     for name in spec.resources:
-        daemon, limit = (
-            daemon_types.find_by_resources_key(name),
-            for_daemon_type(spec, name).memory_limit,
-        )
+        daemon = daemon_types.find_by_resources_key(name)
+        limit = for_daemon_type(spec, name).memory_limit
         if daemon and 0 < limit < daemon.warning_memory_mib * MIB:
             text = f"spec.resources.{name} allows {limit // MIB} MiB of memory, and one needs "
             text += f"{daemon.warning_memory_mib} MiB; raise limits.memory"

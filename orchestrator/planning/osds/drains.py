@@ -10,7 +10,7 @@ fails meanwhile, those in rack A must stay too.
 In a stretch cluster, the failure domain is the one inside a site, never the site.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import asdict, dataclass
 from functools import cached_property
 
@@ -22,7 +22,7 @@ from orchestrator.planning import ok_to_stop
 from orchestrator.planning.crush import topology
 from orchestrator.planning.crush.crush_names import Buckets
 
-SETTLING = 60.0
+SETTLING_SECONDS = 60.0
 """How many seconds we give Ceph to notice the evicted OSDs after a node drain starts."""
 
 DEFAULT_RECHECK_SECONDS = 60.0
@@ -112,8 +112,12 @@ class _Drain:
             return osd.host
         return self.cluster.crush_hosts.get(osd.host, {}).get(self.level, "")
 
+    def domains_of(self, osds: Iterable[Osd]) -> set[str]:
+        """Return the failure domains of those OSDs that are in one."""
+        return {self.domain(osd) for osd in osds if self.domain(osd)}
+
     @cached_property
-    def down(self) -> tuple[Osd, ...]:
+    def down_osds(self) -> tuple[Osd, ...]:
         """OSDs that should run but are down.
 
         An OSD should run if it has a Deployment. On a node that does not answer, we assume that
@@ -122,7 +126,8 @@ class _Drain:
         deployed = {daemon.id for _, daemon in self.facts.daemons(DaemonType.OSD)}
         # `osd.host` is the name of a CRUSH bucket, and `buckets.bucket_name` gives that name for a
         # host. A host that `failed_in_run` did answer, but a task then failed on it.
-        hosts, buckets = self.facts.hosts.values(), Buckets(facts=self.facts)
+        hosts = self.facts.hosts.values()
+        buckets = Buckets(facts=self.facts)
         unreachable = (host for host in hosts if not host.reachable and not host.failed_in_run)
         unreachable_buckets = {buckets.bucket_name(host) for host in unreachable}
         return tuple(
@@ -136,7 +141,7 @@ class _Drain:
         """The failure domains in which an OSD is down because its node is being drained."""
         buckets = Buckets(facts=self.facts)
         nodes = {buckets.bucket_name(host) for host in self.facts.hosts.values() if host.cordon}
-        return {self.domain(osd) for osd in self.down if osd.host in nodes}
+        return {self.domain(osd) for osd in self.down_osds if osd.host in nodes}
 
     @property
     def in_maintenance(self) -> list[Osd]:
@@ -144,7 +149,7 @@ class _Drain:
         ids = {osd for request in decommissioning.maintenances(self.facts) for osd in request.osds}
         return [osd for osd in self.cluster.osds if osd.id in ids]
 
-    def draining(self) -> str:
+    def drained_domain(self) -> str:
         """Return the failure domain that is being drained, or "".
 
         A host in maintenance may be switched off at any moment, so it counts as drained.
@@ -157,17 +162,17 @@ class _Drain:
 
     def _domain_that_is_down(self) -> str:
         """Return the failure domain whose OSDs are down or whose PGs still recover, or ""."""
-        down_domains = {self.domain(osd) for osd in self.down} - {""}
+        down_domains = self.domains_of(self.down_osds)
         if not down_domains:
             # The OSDs are up again, but the drain lasts until their PGs are healthy.
             if not self.previous_domain or self.are_pgs_healthy or self._has_pg_wait_timed_out:
                 return ""
             return self.previous_domain
-        candidates = sorted(self.cordoned - {""}) or sorted(down_domains)
+        candidates = sorted(name for name in self.cordoned if name) or sorted(down_domains)
         domain = self.previous_domain if self.previous_domain in down_domains else candidates[0]
         # With healthy PGs, no drain is needed. But right after an eviction the PGs only look
         # healthy, because Ceph has not yet noticed that the OSDs are gone.
-        has_ceph_noticed = domain == self.previous_domain and self.seconds >= SETTLING
+        has_ceph_noticed = domain == self.previous_domain and self.seconds >= SETTLING_SECONDS
         is_fresh_drain = domain in self.cordoned and not has_ceph_noticed
         if self.are_pgs_healthy and not self.down_with_pgs and not is_fresh_drain:
             return ""
@@ -178,7 +183,7 @@ class _Drain:
         """The down OSDs that still have PGs. Those PGs look clean until the mgr updates them."""
         has_pgs = ok_to_stop.pgmap(self.cluster).get("num_pgs")
         weights = self.cluster.crush_weights
-        return [osd for osd in self.down if has_pgs and osd.in_ and weights.get(osd.id) != 0]
+        return [osd for osd in self.down_osds if has_pgs and osd.in_ and weights.get(osd.id) != 0]
 
     @property
     def _has_pg_wait_timed_out(self) -> bool:
@@ -186,7 +191,7 @@ class _Drain:
         minutes = self.spec.disruption_management.pg_health_check_timeout
         return minutes > 0 and self.seconds >= 60 * minutes
 
-    def noout(self, draining: str) -> bool:
+    def needs_noout(self, draining: str) -> bool:
         """Return whether the domain `draining` gets the `noout` flag.
 
         It does while it is cordoned, until `osdMaintenanceTimeout` has passed.
@@ -195,14 +200,14 @@ class _Drain:
         seconds = self.seconds if draining == self.previous_domain else 0.0
         return bool(draining) and draining in self.cordoned and seconds < 60 * minutes
 
-    def most(self, draining: str) -> int:
+    def max_unavailable(self, draining: str) -> int:
         """Return how many OSDs may be unavailable at a time (`maxUnavailable`)."""
         if draining or self.in_maintenance:
             return 0
-        if self.down:
+        if self.down_osds:
             # OSDs that are down already use up the budget, so add them. If the failure domain
             # is the OSD, no further OSD may be evicted.
-            return 1 if self.level == OSD else len(self.down) + 1
+            return 1 if self.level == OSD else len(self.down_osds) + 1
         # `is_whole` means that all PGs have all their copies.
         return 1 if self.are_pgs_healthy or ok_to_stop.is_whole(self.cluster) else 0
 
@@ -231,15 +236,15 @@ def eviction_rules(
         previous_domain=previous_domain,
         seconds=float(notes.get("seconds") or 0.0),
     )
-    draining = drain.draining()
-    noout = drain.noout(draining)
+    draining = drain.drained_domain()
+    noout = drain.needs_noout(draining)
     had_noout = bool(previous_domain) and notes.get("noout") == "true"
     keeps_noout = noout and previous_domain == draining
     return EvictionRules(
         level=drain.level,
         draining=draining,
         noout=noout,
-        most=drain.most(draining),
+        most=drain.max_unavailable(draining),
         domains=tuple(_protected_domains(drain, draining)),
         released=(previous_domain,) if had_noout and not keeps_noout else (),
         mons_away=tuple(
@@ -272,6 +277,6 @@ def _protected_domains(drain: _Drain, draining: str) -> Iterator[str]:
     The drained domain is protected too while replicas are missing in another domain.
     """
     if draining:
-        names = {drain.domain(osd) for osd in drain.cluster.osds} - {""}
-        failed = {drain.domain(osd) for osd in drain.down_with_pgs} - {"", draining}
-        yield from sorted(names if failed else names - {draining})
+        all_domains = drain.domains_of(drain.cluster.osds)
+        other_failed_domains = drain.domains_of(drain.down_with_pgs) - {draining}
+        yield from sorted(all_domains if other_failed_domains else all_domains - {draining})

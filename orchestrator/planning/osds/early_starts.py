@@ -26,7 +26,8 @@ def with_starts_first(
     Kubernetes starts a stopped pod by itself, so this is only for hosts.
     """
     view = context.view
-    if view.cluster is None or view.platform.places_daemons:
+    is_kubernetes = view.platform.places_daemons
+    if view.cluster is None or is_kubernetes:
         return tuple(steps)
     if {mon.name for mon in present_mons} == {mon.name for mon in context.mons}:
         return tuple(steps)
@@ -35,13 +36,15 @@ def with_starts_first(
 
 def _split(step: OsdStep, present_mons: tuple[PlacedMon, ...]) -> Iterator[OsdStep]:
     """Yield a step for the hosts that only start OSDs, and then a step for the other hosts."""
-    busy = {change.host for change in step.changes if not is_osd_start(change)}
-    starting = {change.host for change in step.changes} - busy
-    if starting:
+    hosts_with_other_work = {change.host for change in step.changes if not is_osd_start(change)}
+    hosts_only_starting = {change.host for change in step.changes} - hosts_with_other_work
+    if hosts_only_starting:
         # The step writes ceph.conf, which must not name mons that do not exist yet.
-        yield replace(_on_hosts(step, starting), phase=Phase.OSD_STARTS, mons=present_mons)
-    if busy:
-        yield _on_hosts(step, busy)
+        yield replace(
+            _on_hosts(step, hosts_only_starting), phase=Phase.OSD_STARTS, mons=present_mons
+        )
+    if hosts_with_other_work:
+        yield _on_hosts(step, hosts_with_other_work)
 
 
 def _on_hosts(step: OsdStep, names: set[HostName | None]) -> OsdStep:

@@ -33,21 +33,22 @@ SUCCESSES_FOR_A_LOSS = 4
 _CLOCK_MARGIN_SECONDS = 300
 
 
-def startup_options_hash(record: str) -> str:
+def startup_options_hash(config_hash: str) -> str:
     """Return the part after the dot in an OSD's configuration hash.
 
     This part covers the options that an OSD reads only when it starts.
     """
-    return record.partition(".")[2]
+    return config_hash.partition(".")[2]
 
 
 def needs_restart(daemon: Daemon, directive: Directive, expected: str) -> bool:
     """Return whether the running OSD must restart.
 
     It must for an upgrade, for a redeployment, or if the startup options in its stored
-    configuration hash (`daemon.record`) differ from those in the hash `expected`.
+    configuration hash (`daemon.config_hash`) differ from those in the hash `expected`.
     """
-    current, wanted = startup_options_hash(daemon.config_hash), startup_options_hash(expected)
+    current = startup_options_hash(daemon.config_hash)
+    wanted = startup_options_hash(expected)
     has_old_options = bool(daemon.config_hash) and current != wanted
     has_old_version = bool(directive.upgrade_to or directive.redeploy_reason)
     return daemon.running and (has_old_version or has_old_options)
@@ -59,7 +60,7 @@ class CanaryResults:
 
     - `wanted`: the startup options that each OSD should have
     - `proven_options`: options that are known to work, because an OSD is up with them
-    - `lost`: OSDs that got their new options and did not come up
+    - `failed_osds`: OSDs that got their new options and did not come up
     - `tolerated`: such OSDs, if they are so few that the options cannot be the cause
     """
 
@@ -127,12 +128,7 @@ def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str])
             continue  # it is down because its Kubernetes node was drained
         expected_hash = expected(host, daemon)
         wanted[osd.id] = startup_options_hash(expected_hash)
-        has_new_options = (
-            bool(daemon.config_hash) and startup_options_hash(daemon.config_hash) == wanted[osd.id]
-        )
-        upgrade = context.view.upgrade
-        if directive.redeploy_reason or (upgrade and daemon.version not in {"", upgrade.target}):
-            has_new_options = False  # it has not run the new Ceph version or runtime yet
+        has_new_options = _has_new_options(context, daemon, directive, wanted[osd.id])
         if has_new_options and osd.up:
             successes[wanted[osd.id]] += 1
         elif not osd.up and (
@@ -140,13 +136,23 @@ def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str])
         ):
             lost[osd.id] = host.name
     proven = frozenset(successes)
-    if _are_few(Counter(wanted[osd] for osd in lost), successes):
+    if _are_losses_tolerable(Counter(wanted[osd] for osd in lost), successes):
         return CanaryResults(
             wanted=wanted, proven_options=proven, failed_osds=(), tolerated=tuple(sorted(lost))
         )
     hosts = context.view.hosts
     lost_with_hosts = tuple((osd, hosts[name]) for osd, name in sorted(lost.items()))
     return CanaryResults(wanted=wanted, proven_options=proven, failed_osds=lost_with_hosts)
+
+
+def _has_new_options(context: Context, daemon: Daemon, directive: Directive, wanted: str) -> bool:
+    """Return whether the OSD was set up with the wanted options, Ceph version and runtime."""
+    upgrade = context.view.upgrade
+    if directive.redeploy_reason:
+        return False
+    if upgrade and daemon.version not in {"", upgrade.target}:  # "" is an unknown version
+        return False
+    return bool(daemon.config_hash) and startup_options_hash(daemon.config_hash) == wanted
 
 
 def _was_down_before_setup(osd: Osd, daemon: Daemon) -> bool:
@@ -156,7 +162,7 @@ def _was_down_before_setup(osd: Osd, daemon: Daemon) -> bool:
     return osd.down_since < daemon.changed_at - _CLOCK_MARGIN_SECONDS
 
 
-def _are_few(losses: Counter[str], successes: Counter[str]) -> bool:
+def _are_losses_tolerable(losses: Counter[str], successes: Counter[str]) -> bool:
     """Return whether the losses are few. Both arguments count OSDs by their startup options."""
     return losses.total() <= MOST_TOLERATED_LOSSES and all(
         successes[options] >= SUCCESSES_FOR_A_LOSS * count for options, count in losses.items()

@@ -13,6 +13,7 @@ from orchestrator.model.facts import Cluster, Host
 from orchestrator.model.plan import Action, Change, OsdHost
 from orchestrator.planning.crush import topology
 
+_MIB = 1 << 20
 _TIB = 1 << 40
 
 
@@ -54,11 +55,13 @@ def new_osd_edits(
     default_class = "hdd" if disk and disk.rotational else "ssd"
     device_class = device.device_class or default_class
     device_bytes = disk.size if disk else device.size
-    database_bytes = device.database_size_mb << 20
+    database_bytes = device.database_size_mb * _MIB
     size = device_bytes // device.osds_per_device + database_bytes
     configured_weights = (device.initial_weight, *_initial_weights(cluster))
+    # For Ceph, a negative initial weight means that none is set.
     valid_weights = (float(text) for text in configured_weights if text and float(text) >= 0)
-    weight = next(valid_weights, round(size / _TIB, 4))
+    weight_by_size = round(size / _TIB, 4)
+    weight = next(valid_weights, weight_by_size)
     new_osd = {"key": edits.NEW, "size": size}
     for reused_id in device.osd_ids:
         yield {**new_osd, "osd": reused_id}

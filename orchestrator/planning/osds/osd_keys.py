@@ -24,23 +24,26 @@ def find_outdated_keys(context: Context, host: Host) -> Mapping[OsdId, bool]:
     The value is True for an OSD that is down, even if its systemd unit is stopped now. systemd
     could start that unit again with the old key, just before we write the new key.
 
-    An OSD is left out if its id is not a number (`is_whole`), or if we are in the middle of
-    rotating its key ourselves (`is_unfinished`).
+    An OSD is left out while we are rotating its key ourselves.
     """
-    cluster, osds_in_ceph = context.view.cluster, context.known_osds or {}
+    cluster = context.view.cluster
+    osds_in_ceph = context.known_osds or {}
     if cluster is None:
         return {}
     digests_in_ceph = _key_digests(cluster)
-    outdated = {
-        OsdId(int(daemon.id)): daemon
-        for daemon in host.daemons_of(DaemonType.OSD)
-        if is_whole(daemon.id) and _has_outdated_key(daemon, digests_in_ceph.get(daemon.name, ""))
-        if not key_generations.is_unfinished(context.view, f"osd/{daemon.name}")
-    }
-    return {osd: not osds_in_ceph[osd].up for osd in outdated if osd in osds_in_ceph}
+    must_restart_by_osd = {}
+    for daemon in host.daemons_of(DaemonType.OSD):
+        digest_in_ceph = digests_in_ceph.get(daemon.name, "")
+        if not is_whole(daemon.id) or not _has_outdated_key(daemon, digest_in_ceph):
+            continue
+        is_being_rotated = key_generations.is_unfinished(context.view, f"osd/{daemon.name}")
+        osd_id = OsdId(int(daemon.id))
+        if not is_being_rotated and osd_id in osds_in_ceph:
+            must_restart_by_osd[osd_id] = not osds_in_ceph[osd_id].up
+    return must_restart_by_osd
 
 
-@derived
+@derived  # caches the result for each cluster
 def _key_digests(cluster: Cluster) -> Mapping[str, str]:
     return {user.entity: user.key_digest for user in cluster.auth}
 

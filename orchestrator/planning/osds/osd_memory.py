@@ -18,6 +18,7 @@ from orchestrator.shared.wording import format_bytes, pluralize
 OPTION = "osd_memory_target"
 DEFAULT_TARGET = 4 << 30
 """Ceph's default target. We reserve the same amount for the OS, a mon and a mgr together."""
+_MIB = 1 << 20
 _SLACK = 0.9  # the kernel reserves some of the installed memory
 
 
@@ -43,18 +44,19 @@ class MemoryDemand(NamedTuple):
     def largest_safe_target(self) -> int:
         """The largest target per OSD that leaves memory for the OS; at least Ceph's 896 MiB."""
         bytes_per_osd = (self.host.memory_bytes - DEFAULT_TARGET) // len(self.targets)
-        mebibytes = max(896, bytes_per_osd >> 20)
-        return mebibytes << 20
+        mebibytes = max(896, bytes_per_osd // _MIB)
+        return mebibytes * _MIB
 
     def __str__(self) -> str:
-        installed, promised = format_bytes(self.host.memory_bytes), format_bytes(sum(self.targets))
+        installed = format_bytes(self.host.memory_bytes)
+        promised = format_bytes(sum(self.targets))
         osds = pluralize(len(self.targets), "OSD")
         return f"{self.host.name} has {installed} of memory, and promises {promised} to {osds}"
 
 
 def memory_targets(host: Host, cluster: Cluster | None) -> MemoryDemand:
     """Return the target of each OSD on the host: the configured one, or its memory request."""
-    classes = _classes(cluster)
+    classes = _device_class_by_osd(cluster)
     targets = []
     for osd in host.daemons_of(DaemonType.OSD):
         # `hashed_settings` has the settings with which we deployed the OSD.
@@ -62,7 +64,7 @@ def memory_targets(host: Host, cluster: Cluster | None) -> MemoryDemand:
             "memory_request", DEFAULT_TARGET
         )
         masks = (osd.name, *_masks(host, classes.get(osd.id, "")))
-        targets.append(_target(host, masks, _stored_targets(cluster)) or int(requested))
+        targets.append(_configured_target(host, masks, _stored_targets(cluster)) or int(requested))
     return MemoryDemand(host, targets)
 
 
@@ -76,23 +78,25 @@ def notices(spec: CephClusterSpec, facts: Facts, devices: Sequence[Decision]) ->
         if decision.state is State.SELECTED and decision.wanted:
             new_osds_by_host[decision.host] += decision.wanted.osds_per_device
     from_spec = {
-        who: str(options[OPTION]) for who, options in spec.ceph_config.items() if OPTION in options
+        section: str(options[OPTION])
+        for section, options in spec.ceph_config.items()
+        if OPTION in options
     }
     # The manifest's memory request for an OSD whose device class is not known yet.
-    requested = resources.for_osd(spec, None, "").memory_request or DEFAULT_TARGET
+    requested = resources.for_osd(spec, node=None, device_class="").memory_request or DEFAULT_TARGET
     for host in facts.hosts.values():
         if not new_osds_by_host[host.name]:
             continue
         configured = {**_stored_targets(facts.cluster), **from_spec}
-        target = _target(host, _masks(host, ""), configured) or requested
+        target = _configured_target(host, _masks(host, device_class=""), configured) or requested
         if from_spec:  # the manifest's target will apply to the existing OSDs too
             existing_targets = [target for _ in host.daemons_of(DaemonType.OSD)]
         else:
             existing_targets = list(memory_targets(host, facts.cluster).targets)
         new_targets = [target] * new_osds_by_host[host.name]
-        after = MemoryDemand(host, existing_targets + new_targets)
-        if after.is_tight:
-            text = f"{after}; use fewer disks, or lower {OPTION} in spec.cephConfig"
+        future_demand = MemoryDemand(host, existing_targets + new_targets)
+        if future_demand.is_tight:
+            text = f"{future_demand}; use fewer disks, or lower {OPTION} in spec.cephConfig"
             yield Reason(code="MemoryTight", message=text)
 
 
@@ -106,7 +110,7 @@ def _masks(host: Host, device_class: str) -> tuple[str, ...]:
     return (mask_of(host), f"osd/class:{device_class}", "osd", "global")
 
 
-def _target(host: Host, masks: Sequence[str], stored: Mapping[str, str]) -> int:
+def _configured_target(host: Host, masks: Sequence[str], stored: Mapping[str, str]) -> int:
     """Return the configured target in bytes, or 0 if there is none or it cannot be parsed.
 
     The host's ceph.conf takes precedence over `stored`, the values of the config database by mask.
@@ -131,5 +135,5 @@ def _stored_targets(cluster: Cluster | None) -> dict[str, str]:
 
 
 @derived
-def _classes(cluster: Cluster | None) -> dict[str, str]:
+def _device_class_by_osd(cluster: Cluster | None) -> dict[str, str]:
     return {str(osd.id): osd.device_class for osd in cluster.osds} if cluster else {}

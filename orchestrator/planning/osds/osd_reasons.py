@@ -2,7 +2,7 @@
 
 `context.disk_inventory` has the decisions about all disks. Its `selector(host)` is the part of the
 manifest that selects the host's disks, or None if the host gets no new OSDs. Its `assignment`
-matches the entries of `storage.nodes` with hosts. Its `moved` lists the OSDs whose disk is in
+matches the entries of `storage.nodes` with hosts. Its `moved_osds` are those whose disk is in
 another host now, each with the `daemon` that is left on the old host.
 """
 
@@ -37,7 +37,7 @@ def blocking_reasons(context: Context) -> Iterator[Reason]:
     """Report problems that prevent work on OSDs, such as an OSD that is on two devices."""
     inventory = context.disk_inventory
     yield from inventory.assignment.ambiguous_entries
-    yield from _conflicts(context)
+    yield from _conflict_reasons(context)
     yield from osd_places.duplicate_osd_reasons(inventory.place_by_uuid)
     yield from (
         osd_places.moved_osd_notice(moved)
@@ -52,7 +52,7 @@ def bucket_taken(host: HostName, why: str) -> Reason:
     return Reason(code="CrushHostTaken", host=host, message=f"no OSD is made on this host: {why}")
 
 
-def _conflicts(context: Context) -> Iterator[Reason]:
+def _conflict_reasons(context: Context) -> Iterator[Reason]:
     """Report the hosts that get no OSD because of their labels, CRUSH bucket or addresses."""
     for name, why in context.disk_inventory.topology_conflicts.items():
         text = f"{why}; no OSD is made on this host until its labels agree with the others'"
@@ -97,10 +97,10 @@ def running_elsewhere_reason(
     return Reason(code="OsdStillUp", host=host.name, message=text, transient=True)
 
 
-def notices(context: Context, known: Mapping[OsdId, Osd] | None) -> Iterator[Reason]:
+def notices(context: Context, osd_map: Mapping[OsdId, Osd] | None) -> Iterator[Reason]:
     """Report unused devices, OSDs that are unknown to Ceph, and OSDs without a disk.
 
-    `known` has the OSDs in Ceph's OSD map, or is None if that map is unknown.
+    `osd_map` has the OSDs in Ceph's OSD map, or is None if that map is unknown.
     """
     inventory = context.disk_inventory
     yield from inventory.assignment.unmatched_entries
@@ -116,21 +116,20 @@ def notices(context: Context, known: Mapping[OsdId, Osd] | None) -> Iterator[Rea
     for host in inventory.hosts:
         if host.reachable:
             yield from _unused_disk_notices(context, host)
-            yield from _orphans(context, host, known)
-            yield from _lost_disks(host, moved_uuids)
-            yield from _ignored_volumes(host, known or {})
+            yield from _orphan_notices(context, host, osd_map)
+            yield from _lost_disk_notices(host, moved_uuids)
+            yield from _ignored_volume_notices(host, osd_map or {})
 
 
-def _ignored_volumes(host: Host, osd_map: Mapping[OsdId, Osd]) -> Iterator[Reason]:
+def _ignored_volume_notices(host: Host, osd_map: Mapping[OsdId, Osd]) -> Iterator[Reason]:
     """Report the down OSDs whose disks are missing from LVM's devices file.
 
     If such an OSD is up, it runs on another host that shares the disk, and LVM hides the disk on
     this host on purpose.
     """
     for group, uuids in host.system.ignored_groups.items():
-        if names := [
-            f"osd.{osd.id}" for osd in osd_map.values() if osd.uuid in uuids and not osd.up
-        ]:
+        names = [f"osd.{osd.id}" for osd in osd_map.values() if osd.uuid in uuids and not osd.up]
+        if names:
             text = (
                 f"LVM does not see {', '.join(names)}, because its devices file lacks the disks of "
                 f"{group}; run `lvm vgimportdevices {group}` and `vgchange -ay {group}` there"
@@ -143,7 +142,8 @@ def _excluded_host_notices(context: Context) -> Iterator[Reason]:
 
     With `useAllNodes`, report nothing as long as at least one host can get OSDs.
     """
-    inventory, uses_all_nodes = context.disk_inventory, context.spec.storage.use_all_nodes
+    inventory = context.disk_inventory
+    uses_all_nodes = context.spec.storage.use_all_nodes
     if uses_all_nodes and any(inventory.selector(host) for host in inventory.hosts):
         return
     placements = (
@@ -186,7 +186,9 @@ def _unused_disk_notices(context: Context, host: Host) -> Iterator[Reason]:
     )
 
 
-def _orphans(context: Context, host: Host, osd_map: Mapping[OsdId, Osd] | None) -> Iterator[Reason]:
+def _orphan_notices(
+    context: Context, host: Host, osd_map: Mapping[OsdId, Osd] | None
+) -> Iterator[Reason]:
     """Report the disks that have an OSD of this cluster that is missing from the OSD map."""
     # An OSD with a stored request, such as `osd remove`, is expected to leave the OSD map.
     uuids_with_request = {request.uuid for request in context.disk_inventory.requests}
@@ -194,10 +196,10 @@ def _orphans(context: Context, host: Host, osd_map: Mapping[OsdId, Osd] | None) 
         if disk.osd and disk.osd.uuid in uuids_with_request:
             continue
         if disk.osd and osd_map is not None and disk.osd.fsid == context.fsid:
-            yield from _orphan(host, disk, osd_map)
+            yield from _notice_if_orphan(host, disk, osd_map)
 
 
-def _orphan(host: Host, disk: Device, osd_map: Mapping[OsdId, Osd]) -> Iterator[Reason]:
+def _notice_if_orphan(host: Host, disk: Device, osd_map: Mapping[OsdId, Osd]) -> Iterator[Reason]:
     if disk.osd and disk.osd.id >= 0 and not has_uuid(osd_map.get(disk.osd.id), disk.osd.uuid):
         text = (
             f"{disk.stable_path} holds osd.{disk.osd.id} with uuid {disk.osd.uuid}, which "
@@ -206,15 +208,15 @@ def _orphan(host: Host, disk: Device, osd_map: Mapping[OsdId, Osd]) -> Iterator[
         yield Reason(code="OrphanOsd", host=host.name, message=text)
 
 
-def _lost_disks(host: Host, moved: set[str]) -> Iterator[Reason]:
-    """Report the stopped OSDs whose disk is gone. `moved` has the uuids found on other hosts."""
+def _lost_disk_notices(host: Host, moved_uuids: set[str]) -> Iterator[Reason]:
+    """Report the stopped OSDs whose disk is gone. `moved_uuids` were found on other hosts."""
     if host.volumes_error:
         yield volumes_unknown_reason(host)
         return
-    present = {disk.osd.uuid for disk in host.devices if disk.osd}
-    present |= {osd.uuid for osd in host.osds_lvm} | moved
+    present_uuids = {disk.osd.uuid for disk in host.devices if disk.osd}
+    present_uuids |= {osd.uuid for osd in host.osds_lvm} | moved_uuids
     for daemon in host.daemons_of(DaemonType.OSD):
-        if daemon.osd_uuid and daemon.osd_uuid not in present and not daemon.running:
+        if daemon.osd_uuid and daemon.osd_uuid not in present_uuids and not daemon.running:
             text = (
                 f"{daemon.name}: no device of this host carries its uuid {daemon.osd_uuid}; if the "
                 f"disk is dead, use `orchestrator osd replace {daemon.id}` before you add a new "

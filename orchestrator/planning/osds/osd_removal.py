@@ -37,39 +37,39 @@ def unneeded_osds(context: Context) -> Mapping[OsdId, Osd]:
 
 
 def _is_removal_enabled(context: Context) -> bool:
-    """Return whether the manifest asks for it, and we are in Kubernetes (`deletes_like_rook`)."""
-    wanted = context.spec.remove_osds_if_out_and_safe_to_remove
-    return wanted and context.view.platform.deletes_like_rook
+    is_wanted = context.spec.remove_osds_if_out_and_safe_to_remove
+    is_kubernetes = context.view.platform.deletes_like_rook
+    return is_wanted and is_kubernetes
 
 
 def _is_down_and_out(osd: Osd) -> bool:
     return not osd.up and not osd.in_
 
 
-def needed_osds(context: Context, host: Host, present: Mapping[OsdId, str]) -> dict[OsdId, str]:
+def needed_osds(context: Context, host: Host, uuid_by_osd: Mapping[OsdId, str]) -> dict[OsdId, str]:
     """Return the OSDs on the host that should run.
 
-    `present` has the uuid of each OSD whose disk is on the host. An OSD is left out in three cases:
+    `uuid_by_osd` has the OSDs whose disks are on the host. An OSD is left out in three cases:
 
     - It is down, out and safe to destroy. Its Deployment is old or already gone.
     - It has no Deployment, and Ceph could not tell us whether it is safe to destroy.
     - It is down and is being removed. Its systemd unit or Deployment is already gone.
     """
     unneeded = unneeded_osds(context)
-    not_to_start = _osds_of_unknown_safety(context, present) | set(unneeded)
+    not_to_start = _osds_of_unknown_safety(context, uuid_by_osd) | set(unneeded)
     daemons = host.daemons_of(DaemonType.OSD)
     daemon_ids_that_stay = {
         daemon.id for daemon in daemons if not _is_removable(context, host, daemon, unneeded)
     }
-    leaving_without_daemon = _leaving_and_down(context) - {
+    leaving_uuids_without_daemon = _leaving_and_down(context) - {
         daemon.osd_uuid for daemon in host.daemons
     }
-    return {
-        osd: uuid
-        for osd, uuid in present.items()
-        if (osd not in not_to_start or str(osd) in daemon_ids_that_stay)
-        and uuid not in leaving_without_daemon
-    }
+    needed = {}
+    for osd, uuid in uuid_by_osd.items():
+        is_left_stopped = osd in not_to_start and str(osd) not in daemon_ids_that_stay
+        if not is_left_stopped and uuid not in leaving_uuids_without_daemon:
+            needed[osd] = uuid
+    return needed
 
 
 def _leaving_and_down(context: Context) -> set[str]:
@@ -88,13 +88,13 @@ def _leaving_and_down(context: Context) -> set[str]:
     return uuids
 
 
-def _osds_of_unknown_safety(context: Context, present: Mapping[OsdId, str]) -> set[OsdId]:
+def _osds_of_unknown_safety(context: Context, uuid_by_osd: Mapping[OsdId, str]) -> set[OsdId]:
     """Return the OSDs that may be safe to destroy, if Ceph did not answer whether they are."""
     cluster = context.view.cluster
     if cluster is None or not _is_removal_enabled(context):
         return set()
     if "osds" in cluster.failed_queries:
-        return set(present)
+        return set(uuid_by_osd)
     is_answered = cluster.safe_to_destroy is not None
     return set() if is_answered else {osd.id for osd in cluster.osds if _is_down_and_out(osd)}
 

@@ -49,12 +49,12 @@ class Round:
 def plan_round(
     context: Context,
     waiting: Sequence[OsdId],
-    osds: int | None,
+    osd_count: int | None,
     canaries: osd_canaries.CanaryResults,
 ) -> Round:
     """Decide which of the waiting OSDs restart next.
 
-    `osds` is the number of OSDs in the cluster, or None if it is unknown.
+    `osd_count` is None if the number of OSDs in the cluster is unknown.
 
     New startup options are first tried on one OSD, the canary. `canaries.allowed_osds` reduces a
     batch to that OSD, and `canaries.blocker` blocks further restarts while a restarted OSD is
@@ -64,9 +64,9 @@ def plan_round(
         return Round()
     cluster = context.view.cluster
     answers = cluster.ok_to_stop if cluster else None
-    policy = ok_to_stop.restart_policy(context.spec, osds)
+    policy = ok_to_stop.restart_policy(context.spec, osd_count)
     order = ok_to_stop.sort_for_ok_to_stop(waiting, answers, context.view.restarts.waiting)
-    restarts = _restarts(context, order, policy.max_parallel)
+    restarts = _restart_progress(context, order, policy.max_parallel)
     # An encrypted OSD cannot start again if its lockbox user, which reads the passphrase, is lost.
     blocker = (
         next(lockboxes.lost_reasons(context.view, waiting), None)
@@ -83,41 +83,44 @@ def plan_round(
     down = [osd.id for osd in (cluster.osds if cluster else ()) if osd.in_ and not osd.up]
     cause = passing_causes.not_serving_cause(DaemonType.OSD, context.view)
     reason = _progress_reason(restarts, batch, remaining, _remedy(restarts, policy, down, cause))
-    following = replace(
+    next_restarts = replace(
         restarts,
         waiting=tuple(remaining),
-        asked=_asked_next(context, remaining, policy.max_parallel),
+        asked=_osds_for_next_check(context, remaining, policy.max_parallel),
     )
+    progress_notices = (reason,) if batch.osds and remaining else ()
     return Round(
         batch=batch,
         restarts=restarts,
-        next=following if policy.checks_ok_to_stop else NO_RESTARTS,
+        next=next_restarts if policy.checks_ok_to_stop else NO_RESTARTS,
         blocked=() if batch.osds else (reason,),
-        notices=(*((reason,) if batch.osds and remaining else ()), *canaries.notices()),
+        notices=(*progress_notices, *canaries.notices()),
     )
 
 
-def _restarts(context: Context, order: Sequence[OsdId], max_parallel: int) -> Restarts:
+def _restart_progress(context: Context, order: Sequence[OsdId], max_parallel: int) -> Restarts:
     """Return the progress of the rolling restart.
 
     `begun` lists all OSDs that have needed a restart since the rolling restart began. An OSD on an
     unreachable host is not counted, because nobody knows whether it has restarted.
     """
     unreachable = {name for name, host in context.view.hosts.items() if not host.reachable}
-    unseen = {osd.id for osd in (context.known_osds or {}).values() if osd.host in unreachable}
-    earlier = set(context.view.restarts.begun) - unseen
+    osds_on_unreachable_hosts = {
+        osd.id for osd in (context.known_osds or {}).values() if osd.host in unreachable
+    }
+    earlier = set(context.view.restarts.begun) - osds_on_unreachable_hosts
     begun = sorted(earlier | set(order))
     seconds = context.view.restarts.refused_seconds
     return Restarts(
         waiting=tuple(order),
-        asked=_asked_next(context, order, max_parallel),
+        asked=_osds_for_next_check(context, order, max_parallel),
         begun=tuple(begun),
         at_once=max_parallel,
         refused_seconds=seconds,
     )
 
 
-def _asked_next(
+def _osds_for_next_check(
     context: Context, order: Sequence[OsdId], max_parallel: int
 ) -> tuple[OsdId, ...] | None:
     """Return the OSDs that the next ok-to-stop check covers, or None if it covers all.
@@ -152,7 +155,7 @@ def _progress_reason(
 ) -> Reason:
     """Report how many OSDs have restarted, and why the remaining OSDs must wait."""
     messages = join_limited(list(_wait_messages(batch, remaining)), separator="; ")
-    # A process that has seen no restart does not know how many an earlier one has made.
+    # Restarts by an earlier process are not known, so at first only the waiting OSDs are counted.
     if len(restarts.waiting) < len(restarts.begun):
         text = f"OSDs restarted so far: {restarts.progress}; {messages}"
     else:
@@ -168,16 +171,19 @@ def _progress_reason(
 
 
 def _remedy(
-    restarts: Restarts, policy: ok_to_stop.RestartPolicy, down: Sequence[OsdId], passing_cause: str
+    restarts: Restarts,
+    policy: ok_to_stop.RestartPolicy,
+    down: Sequence[OsdId],
+    temporary_cause: str,
 ) -> str:
     """Return the advice for a refused restart.
 
-    `passing_cause` is a temporary reason why OSDs do not serve, or "" if none is known.
+    `temporary_cause` is a temporary reason why OSDs do not serve, or "" if none is known.
     """
     if policy.force_after_seconds is None:
         if down:
             return f"first bring back {format_osd_names(down)}"
-        return f"wait while {passing_cause}" if passing_cause else OVERRIDE_ADVICE
+        return f"wait while {temporary_cause}" if temporary_cause else OVERRIDE_ADVICE
     minutes = math.ceil((policy.force_after_seconds - restarts.refused_seconds) / 60)
     return (
         f"one of them restarts anyway in {minutes} min, if Ceph does not allow it before "

@@ -25,7 +25,7 @@ from orchestrator.planning.context import Context
 from orchestrator.planning.osds import pvc_groups
 from orchestrator.shared.wording import join_limited
 
-CERTAIN = frozenset({"ExistingOsd", "PartlyPrepared"})
+CODES_WITH_RELIABLE_IDS = frozenset({"ExistingOsd", "PartlyPrepared"})
 """The disk check results which mean that the OSD ids on the disk are reliable.
 
 With other results, an id may be stale. For example, the disk says `osd.3`, but Ceph has since
@@ -33,11 +33,11 @@ given that id to another OSD.
 """
 
 
-DIGITS = 6  # the decimal places of a CRUSH weight
+WEIGHT_DIGITS = 6  # the decimal places of a CRUSH weight
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Class:
+class DeviceClasses:
     """The device class that an OSD has (`current`), and the one in the manifest (`wanted`).
 
     `current` is empty if the OSD has no class.
@@ -70,13 +70,14 @@ class Updates:
 
         The weight of an OSD follows from its size. Weights only become larger.
         """
-        return {osd.id: round(osd.size, DIGITS) for osd in self._grown_osds}
+        return {osd.id: round(osd.size, WEIGHT_DIGITS) for osd in self._grown_osds}
 
     @property
     def _grown_osds(self) -> tuple[GrownOsd, ...]:
         """The OSDs whose weight should grow. An OSD that is being removed keeps its low weight."""
-        facts, allowed = self.context.view, self.context.spec.storage.allow_osd_crush_weight_update
-        if not (facts.cluster and allowed) or decommissioning.are_requests_unknown(facts):
+        facts = self.context.view
+        allowed = self.context.spec.storage.allow_osd_crush_weight_update
+        if not facts.cluster or not allowed or decommissioning.are_requests_unknown(facts):
             return ()
         # A request is a stored wish to remove or replace an OSD. The goal KEEP cancels it.
         requests = (request for request in decommissioning.osd_requests(facts) if not request.done)
@@ -132,19 +133,19 @@ class Updates:
             yield Reason(code="DeviceClassDiffers", message=text)
 
     @cached_property
-    def _differing_classes(self) -> tuple[Class, ...]:
-        by_osd = {classes.osd: classes for classes in self._classes()}
+    def _differing_classes(self) -> tuple[DeviceClasses, ...]:
+        by_osd = {classes.osd: classes for classes in self._current_and_wanted_classes()}
         return tuple(
             classes for _, classes in sorted(by_osd.items()) if classes.current != classes.wanted
         )
 
-    def _classes(self) -> Iterator[Class]:
+    def _current_and_wanted_classes(self) -> Iterator[DeviceClasses]:
         """Yield the current and the desired device class of each OSD.
 
         OSDs for which the manifest sets no class are skipped.
         """
         for host_name, decisions in self.context.disk_inventory.decisions.items():
-            uuids = _uuids(self.context.view.hosts[host_name])
+            uuids = _osd_uuids_on_host(self.context.view.hosts[host_name])
             yield from _classes_on_host(decisions, self._osds_in_crush_map, uuids)
         for group in pvc_groups.find(self.context):
             yield from _class_on_claim(group, self._osds_in_crush_map)
@@ -158,18 +159,18 @@ class Updates:
 
 def _classes_on_host(
     decisions: Iterable[Decision], osds_by_id: dict[OsdId, Osd], uuids: set[str]
-) -> Iterator[Class]:
+) -> Iterator[DeviceClasses]:
     """Yield the classes of the OSDs on a host's disks. `uuids` are those of the host's OSDs.
 
     A `Decision` is the check result for one disk, with the class that the manifest gives that disk.
     """
     for decision in decisions:
-        if decision.code not in CERTAIN or not decision.device_class:
+        if decision.code not in CODES_WITH_RELIABLE_IDS or not decision.device_class:
             continue
         for osd_id in decision.osds:
             osd = osds_by_id.get(osd_id)
             if osd and osd.uuid in uuids:
-                yield Class(
+                yield DeviceClasses(
                     host=decision.host,
                     osd=osd.id,
                     current=osd.device_class,
@@ -177,15 +178,19 @@ def _classes_on_host(
                 )
 
 
-def _class_on_claim(group: pvc_groups.Group, osds_by_id: dict[OsdId, Osd]) -> Iterator[Class]:
-    """Yield the classes of the OSD on these PVCs, if its device set (`group.wanted`) has one."""
+def _class_on_claim(
+    group: pvc_groups.Group, osds_by_id: dict[OsdId, Osd]
+) -> Iterator[DeviceClasses]:
+    """Yield the classes of the OSD on these PVCs, if its device set has one."""
     if group.osd and group.device_set_spec and (osd := osds_by_id.get(group.osd.id)):
         wanted = claim_templates.annotation(group.device_set_spec, claim_templates.DEVICE_CLASS)
         if wanted and osd.uuid == group.osd.uuid:
-            yield Class(host=group.osd.node, osd=osd.id, current=osd.device_class, wanted=wanted)
+            yield DeviceClasses(
+                host=group.osd.node, osd=osd.id, current=osd.device_class, wanted=wanted
+            )
 
 
-def _uuids(host: Host) -> set[str]:
+def _osd_uuids_on_host(host: Host) -> set[str]:
     """Return the uuids of the OSDs on the host's devices.
 
     OSDs are compared by uuid, because Ceph may give the id of a removed OSD to a new one.

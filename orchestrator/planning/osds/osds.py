@@ -4,7 +4,7 @@ We identify an OSD by the label on its device, because device paths may change. 
 has the OSD's uuid and the cluster's fsid. An OSD keeps running even if its device is
 removed from the manifest.
 
-A `record` is the hash of an OSD's configuration. The host stores the one that we applied last. An
+The host stores the hash of the configuration that we last applied to an OSD. An
 OSD's `directive` says what an upgrade or a maintenance requires of it.
 
 `context.known_osds` has the OSDs that Ceph lists, or is None if Ceph did not answer. In Kubernetes,
@@ -111,7 +111,7 @@ class HostWork:
 
     - `without_restart`: the work that stops no OSD
     - `restarts`: the OSDs that must restart
-    - `present`: the uuid of each OSD on the host
+    - `present_uuids`: the uuid of each OSD on the host
     - `forbidden_uuids`: the uuids of OSDs that must not run on this host
     """
 
@@ -156,19 +156,19 @@ def plan_osds(context: Context) -> OsdPlan:
     known_osds = context.known_osds
     hosts = osd_reasons.hosts_ready_for_osds(context.disk_inventory.hosts)
     hashes = _Hashes(context)
-    works = [_work(context, host, hashes) for host in hosts]
+    works = [_host_work(context, host, hashes) for host in hosts]
     groups = pvc_groups.find(context)
     osds_on_pvcs = pvc_osds.wanted_osds(context, groups, startup_network_options(context.spec))
     needs = list(pvc_osds.needs(context, osds_on_pvcs))
     pending_restarts = {need.wanted.osd.id: need.change for need in needs if need.restarts}
     pending_restarts |= {osd: change for work in works for osd, change in work.restarts.items()}
-    # The batches are chosen among the OSDs that the admin's terms let restart now.
-    held = {
-        osd: why
-        for osd, change in sorted(pending_restarts.items())
-        if (why := waiting_edits.blocker(context.view, change))
-    }
-    waiting = sorted(pending_restarts.keys() - held.keys())
+    # The admin may limit when daemons restart. Batches have only OSDs that may do so now.
+    blocker_by_osd = {}
+    for osd, change in sorted(pending_restarts.items()):
+        if blocker := waiting_edits.blocker(context.view, change):
+            blocker_by_osd[osd] = blocker
+    osds_by_blocker = grouped(blocker_by_osd, lambda osd: blocker_by_osd[osd])
+    waiting = sorted(pending_restarts.keys() - blocker_by_osd.keys())
 
     def expected_hash(host: Host, daemon: Daemon) -> str:
         if daemon.osd_uuid in osds_on_pvcs:
@@ -193,7 +193,7 @@ def plan_osds(context: Context) -> OsdPlan:
         steps=tuple(_steps(context, works, needs, restart_round)),
         postponed=tuple(
             pending_restarts[osd]
-            for osd in (*waiting, *held)
+            for osd in (*waiting, *blocker_by_osd)
             if osd not in restart_round.batch.osds
         ),
         blocked=(
@@ -202,7 +202,7 @@ def plan_osds(context: Context) -> OsdPlan:
             *restart_round.blocked,
             *(
                 gate.delay_reason([f"osd.{osd}" for osd in osds], why)
-                for why, osds in grouped(held, held.__getitem__).items()
+                for why, osds in osds_by_blocker.items()
             ),
             *postponed_edits.suspended_daemon_reasons(
                 context.view, DaemonType.OSD, hash_if_selected
@@ -271,7 +271,7 @@ def _restart_work(work: HostWork, batch: frozenset[OsdId]) -> OsdChanges:
 
 
 def _step(context: Context, works: Sequence[OsdChanges]) -> OsdStep:
-    hosts = tuple(_host(context, work) for work in works)
+    hosts = tuple(_role_input(context, work) for work in works)
     return OsdStep(
         phase=Phase.OSDS,
         changes=tuple(
@@ -300,7 +300,7 @@ def _with_edits(work: OsdChanges, osd_host: OsdHost, cluster: Cluster | None) ->
         yield replace(change, moves=moves)
 
 
-def _host(context: Context, work: OsdChanges) -> OsdHost:
+def _role_input(context: Context, work: OsdChanges) -> OsdHost:
     """Return the input that the Ansible role `osd` needs to make these changes on one host."""
     spec, buckets = context.spec, context.disk_inventory.buckets
     location = crush_line.desired_location(spec, buckets, work.host)
@@ -359,15 +359,16 @@ def osd_config_hash(spec: CephClusterSpec, host: Host, limits: DaemonResources =
     description = hash_with_settings(
         type="osd", crush_location=location, **resources.config_hash_fields(limits)
     )
-    network, environment = startup_network_options(spec), resources.environment(limits)
+    network = startup_network_options(spec)
+    environment = resources.environment(limits)
     extra = {"environment": environment} if environment else {}
-    record: str = description
+    full_hash: str = description
     if network or extra:
-        record = f"{description}.{config_hash(restart_on=network, **extra)}"
+        full_hash = f"{description}.{config_hash(restart_on=network, **extra)}"
     settings = dict(description.settings)  # stored with the hash, to show later what has changed
     if network:
         settings["network"] = network
-    return Description(record, settings)
+    return Description(full_hash, settings)
 
 
 def startup_network_options(spec: CephClusterSpec) -> str:
@@ -377,14 +378,14 @@ def startup_network_options(spec: CephClusterSpec) -> str:
     """
     ranges = spec.network.address_ranges
     networks = {"public": ranges.public, "cluster": ranges.cluster}
-    ranges_by_name = {name: ",".join(map(str, given)) for name, given in networks.items() if given}
+    ranges_by_name = {name: ",".join(map(str, cidrs)) for name, cidrs in networks.items() if cidrs}
     return " ".join(
         f"{name}={value}"
         for name, value in {**ranges_by_name, **network_options.bind_options(spec)}.items()
     )
 
 
-def _work(context: Context, host: Host, hashes: _Hashes) -> HostWork:
+def _host_work(context: Context, host: Host, hashes: _Hashes) -> HostWork:
     """Return which OSDs to create, repair, restart and leave alone on one host."""
     upgrade = context.view.upgrade
     is_ahead_of_mons = (
@@ -402,7 +403,7 @@ def _work(context: Context, host: Host, hashes: _Hashes) -> HostWork:
         osd.osd_uuid for osd in daemons if context.view.directive(host, osd).is_pinned
     }
     skipped_uuids |= {osd.osd_uuid for osd in daemons if from_cephadm.is_left_stopped(host, osd)}
-    # A node sees them among its disks, but they are planned separately.
+    # A node sees the OSDs on PVCs among its disks, but they are planned separately.
     skipped_uuids |= context.disk_inventory.pvc_osd_uuids
     on_disks = {label.uuid for label in _our_osd_labels(context, host)}
     must_not_run = (on_disks - set(present.values())) | skipped_uuids
@@ -410,7 +411,7 @@ def _work(context: Context, host: Host, hashes: _Hashes) -> HostWork:
         without_restart=OsdChanges(
             host=host,
             devices=tuple(
-                (_prepare(host, decision), decision.wanted)
+                (_preparation_change(host, decision), decision.wanted)
                 for decision in decisions
                 if decision.wanted
             ),
@@ -427,7 +428,7 @@ def _work(context: Context, host: Host, hashes: _Hashes) -> HostWork:
     )
 
 
-def _prepare(host: Host, decision: Decision) -> Change:
+def _preparation_change(host: Host, decision: Decision) -> Change:
     disk = decision.disk
     count = decision.wanted.osds_per_device if decision.wanted else 1
     subject = Subject(Noun.DEVICE, disk.stable_path).part(

@@ -13,15 +13,18 @@ def notices(facts: Facts) -> Iterator[Reason]:
     cluster = facts.cluster
     if cluster is None or not cluster.requests.are_known:
         return
-    uuids_with_key_in_mons = {
-        osd.uuid for host in facts.hosts.values() for osd in host.osds_lvm if osd.encrypted
-    }
+    lvm_osds = (osd for host in facts.hosts.values() for osd in host.osds_lvm)
+    uuids_with_key_in_mons = {osd.uuid for osd in lvm_osds if osd.encrypted}
     pvc_osds = (claim.osd for claim in facts.claims or () if claim.osd)
     uuids_with_key_in_secret = {
         osd.uuid for osd in pvc_osds if osd.key_store.get("provider") == key_stores.SECRETS
     }
-    yield from _backup_notice(cluster, uuids_with_key_in_mons, "the mons", "their stores are")
-    yield from _backup_notice(cluster, uuids_with_key_in_secret, "Secrets", "the namespace is")
+    yield from _backup_notice(
+        cluster, uuids_with_key_in_mons, key_holder="the mons", storage_text="their stores are"
+    )
+    yield from _backup_notice(
+        cluster, uuids_with_key_in_secret, key_holder="Secrets", storage_text="the namespace is"
+    )
 
 
 def _backup_notice(

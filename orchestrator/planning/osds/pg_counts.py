@@ -17,6 +17,7 @@ AUTOSCALER_THRESHOLD = 3
 def usual_limit(cluster: Cluster) -> int:
     """Return the default of `mon_max_pg_per_osd` in the Ceph version of the oldest mon."""
     oldest = min(releases.count_daemons_by_version(cluster, "mon"), default=None)
+    # `MORE_PGS` has the Ceph versions with the higher default.
     is_raised = oldest in known_versions.MORE_PGS
     return known_versions.RAISED_PG_LIMIT if is_raised else known_versions.PG_LIMIT
 
@@ -31,23 +32,23 @@ def osds_and_replicas(cluster: Cluster) -> tuple[int, int]:
 @derived
 def mon_options(cluster: Cluster) -> Mapping[str, str]:
     """Return the options of the mons' config database that apply to all mons."""
-    return {
-        option.name: option.value
-        for section in ("global", "mon")
-        for option in cluster.config
-        if option.section == section
+    global_options = {
+        entry.name: entry.value for entry in cluster.config if entry.section == "global"
     }
+    overrides = {entry.name: entry.value for entry in cluster.config if entry.section == "mon"}
+    return global_options | overrides
 
 
 def why_too_many(cluster: Cluster, cause: str, added: int, planned: int = 0) -> str:
     """Return why Ceph would refuse `added` more PG replicas, or "" if it would not.
 
-    `cause` names them in the message, as in "pool images". `planned` replicas are added before.
+    `cause` names them in the message, as in "pool images". `planned` counts the replicas
+    that the same plan adds earlier.
     """
     osds, replicas = osds_and_replicas(cluster)
     per_osd = (replicas + planned + added) // osds
     option = mon_options(cluster).get("mon_max_pg_per_osd", "")
-    limit = int(option) if is_whole(option) else cluster.pg_limit or usual_limit(cluster)
+    limit = int(option) if is_whole(option) else (cluster.pg_limit or usual_limit(cluster))
     if not added or per_osd <= limit:
         return ""
     return (

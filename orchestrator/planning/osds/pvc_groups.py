@@ -81,7 +81,9 @@ def find(context: Context) -> list[Group]:
     for claim in context.view.claims or ():
         if claim.device_set:
             claims_by_osd.setdefault((claim.device_set, claim.index), {})[claim.role] = claim
-    groups = [_group(context, *key, claims) for key, claims in claims_by_osd.items()]
+    groups = [
+        _group(context, name, index, claims) for (name, index), claims in claims_by_osd.items()
+    ]
     return sorted(_mark_surplus(groups), key=lambda group: (group.device_set, group.index))
 
 
@@ -93,7 +95,8 @@ def _mark_surplus(groups: Sequence[Group]) -> Iterator[Group]:
 
     groups_per_set: Counter[str] = Counter()
     for group in sorted(groups, key=keep_order):
-        groups_per_set[group.device_set] += not group.is_replaced
+        if not group.is_replaced:
+            groups_per_set[group.device_set] += 1
         count = group.device_set_spec.count if group.device_set_spec else 0
         yield replace(
             group, surplus=not group.holds_osd_data and groups_per_set[group.device_set] > count
@@ -118,7 +121,9 @@ def _group(context: Context, name: str, index: int, claims: Mapping[str, VolumeC
         osd=osd,
         foreign_fsid=foreign,
     )
-    return _with_replacement(context, group, osd) if osd and is_purged(context, osd) else group
+    if osd and is_purged(context, osd):
+        return _with_replacement(context, group, osd)
+    return group
 
 
 def _with_replacement(context: Context, group: Group, old: ClaimedOsd) -> Group:
@@ -139,14 +144,16 @@ def _with_replacement(context: Context, group: Group, old: ClaimedOsd) -> Group:
 
 def ids_for_new_claims(context: Context, device_set: str, groups: Sequence[Group]) -> list[OsdId]:
     """Return the ids of this set's replaced OSDs that still wait for a new OSD on other claims."""
-    known = context.known_osds or {}
-    rebuilt = {group.destroyed_osd.id for group in groups if group.destroyed_osd}
-    return [
-        request.id
-        for request in context.disk_inventory.requests
-        if request.goal is OsdGoal.REPLACE and request.device_set == device_set and not request.done
-        if request.id in known and known[request.id].uuid == DESTROYED and request.id not in rebuilt
-    ]
+    osds_in_ceph = context.known_osds or {}
+    rebuilt_on_old_claims = {group.destroyed_osd.id for group in groups if group.destroyed_osd}
+    ids = []
+    for request in context.disk_inventory.requests:
+        if request.goal is not OsdGoal.REPLACE or request.device_set != device_set or request.done:
+            continue
+        is_destroyed = request.id in osds_in_ceph and osds_in_ceph[request.id].uuid == DESTROYED
+        if is_destroyed and request.id not in rebuilt_on_old_claims:
+            ids.append(request.id)
+    return ids
 
 
 def _new_osd(
@@ -190,5 +197,7 @@ def is_purged(context: Context, osd: ClaimedOsd) -> bool:
 
     Return False if Ceph's list of OSDs is unknown.
     """
-    known = context.known_osds
-    return known is not None and (osd.id not in known or known[osd.id].uuid != osd.uuid)
+    osds_in_ceph = context.known_osds
+    return osds_in_ceph is not None and (
+        osd.id not in osds_in_ceph or osds_in_ceph[osd.id].uuid != osd.uuid
+    )

@@ -28,13 +28,13 @@ def steps(context: Context, groups: Sequence[Group]) -> Iterator[PvcStep]:
     deployed_uuids = {osd.osd_uuid for _, osd in context.view.daemons(DaemonType.OSD)}
     work = (
         changes
-        for group, osd in _encrypted(groups)
+        for group, osd in _encrypted_osds(groups)
         for changes in _cron_job_changes(context, group, osd, deployed=osd.uuid in deployed_uuids)
     )
     yield from pvc_tasks.step(Phase.OSDS, work, context.fsid, context.admin_host)
 
 
-def _encrypted(groups: Sequence[Group]) -> Iterator[tuple[Group, ClaimedOsd]]:
+def _encrypted_osds(groups: Sequence[Group]) -> Iterator[tuple[Group, ClaimedOsd]]:
     return ((group, group.osd) for group in groups if group.osd and group.osd.key_store)
 
 
@@ -87,13 +87,13 @@ def _rotation_request(context: Context, group: Group, osd: ClaimedOsd) -> dict[s
         for key in ("all", "keyrotation")
     ]
     # These settings are not in the request, but the CronJob must be updated if they change.
-    shared = [spec.ceph_version.image, spec.priority_class_names, metadata]
-    return {**request, "record": config_hash(shared=shared, **request)}
+    cluster_settings = [spec.ceph_version.image, spec.priority_class_names, metadata]
+    return {**request, "record": config_hash(shared=cluster_settings, **request)}
 
 
 def notices(context: Context, groups: Sequence[Group]) -> Iterator[Reason]:
     """Report failed rotations, and keys that are not in the key store that the manifest names."""
-    for group, osd in _encrypted(groups):
+    for group, osd in _encrypted_osds(groups):
         rotation = group.claims[DATA].rotation
         if rotation and rotation.failed_job:
             text = (

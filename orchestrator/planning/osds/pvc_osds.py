@@ -48,15 +48,20 @@ class Wanted:
         `hash_with_settings` returns a `Description`: a hash that also carries the hashed
         `settings`.
         """
-        keys = {"key_store": self.key_store} if self.key_store else {}
-        startup_hash = config_hash(restart_on=self.restart_on, **keys, **self.settings)
+        key_fields = {"key_store": self.key_store} if self.key_store else {}
+        startup_hash = config_hash(restart_on=self.restart_on, **key_fields, **self.settings)
         affinity = self.annotation(claim_templates.PRIMARY_AFFINITY)
         live_hash = hash_with_settings(type="osd", primary_affinity=affinity)
         # The settings are stored with the hash, so that a later plan can say what has changed.
         # Messages never show the settings of a key store.
-        shown = {"start": self.restart_on, "secret store": str(keys or ""), **self.settings}
+        displayed_settings = {
+            "start": self.restart_on,
+            "secret store": str(key_fields or ""),
+            **self.settings,
+        }
         return Description(
-            f"{live_hash}.{startup_hash}", {**live_hash.settings, **config_hashes.as_texts(shown)}
+            f"{live_hash}.{startup_hash}",
+            {**live_hash.settings, **config_hashes.as_texts(displayed_settings)},
         )
 
     def annotation(self, name: str) -> str:
@@ -72,7 +77,7 @@ class Wanted:
 class Need:
     """The change that one OSD needs.
 
-    `renewed` is true if the OSD restarts only to read its new key.
+    `restarts_for_key` is true if the OSD restarts only to read its new key.
     """
 
     wanted: Wanted
@@ -183,12 +188,12 @@ def step(context: Context, osd_needs: Sequence[Need]) -> OsdStep:
         mons=context.mons,
         admin_host=context.admin_host,
         hosts=tuple(
-            _host([need for need in osd_needs if need.host.name == name]) for name in names
+            _role_input([need for need in osd_needs if need.host.name == name]) for name in names
         ),
     )
 
 
-def _host(host_needs: Sequence[Need]) -> OsdHost:
+def _role_input(host_needs: Sequence[Need]) -> OsdHost:
     return OsdHost(
         host=host_needs[0].host.name,
         crush_location="",
@@ -196,20 +201,25 @@ def _host(host_needs: Sequence[Need]) -> OsdHost:
         osds=tuple(need.wanted.osd.id for need in host_needs),
         restarts=tuple(need.wanted.osd.id for need in host_needs if need.restarts),
         renewed=tuple(need.wanted.osd.id for need in host_needs if need.restarts_for_key),
-        pvc_osds=tuple(map(_variables, host_needs)),
+        pvc_osds=tuple(map(_osd_variables, host_needs)),
     )
 
 
-def _variables(need: Need) -> dict[str, Any]:
+def _osd_variables(need: Need) -> dict[str, Any]:
     """Return the OSD as input for the Ansible role `osd`, in the form of an OSD on a disk."""
-    wanted, osd = need.wanted, need.wanted.osd
+    wanted = need.wanted
+    osd = wanted.osd
     return {
         "id": osd.id,
         "uuid": osd.uuid,
         "path": f"/var/lib/ceph/osd/ceph-{osd.id}/block",
         "mode": "raw",
-        **dict.fromkeys(("metadata_device", "wal_device", "device_type", "initial_weight"), ""),
-        **dict.fromkeys(("encrypted", "new"), False),
+        "metadata_device": "",
+        "wal_device": "",
+        "device_type": "",
+        "initial_weight": "",
+        "encrypted": False,
+        "new": False,
         "device_class": wanted.annotation(claim_templates.DEVICE_CLASS),
         "primary_affinity": wanted.annotation(claim_templates.PRIMARY_AFFINITY),
         "running": need.change.action is not Action.ACTIVATE,
@@ -219,7 +229,10 @@ def _variables(need: Need) -> dict[str, Any]:
 
 
 def _claim_variables(wanted: Wanted, host: Host) -> dict[str, Any]:
-    osd, scheduling = wanted.osd, wanted.settings.get("scheduling", {})
+    osd = wanted.osd
+    scheduling = wanted.settings.get("scheduling", {})
+    if osd.portable:
+        scheduling = device_sets.portable(scheduling, osd.affinity)
     return {
         "device_set": wanted.group.device_set,
         "volumes": dict(osd.volumes),
@@ -231,7 +244,5 @@ def _claim_variables(wanted: Wanted, host: Host) -> dict[str, Any]:
         "restart_on": wanted.restart_on,
         "settings": dict(wanted.settings),
         "key_store": dict(wanted.key_store),
-        "scheduling": device_sets.portable(scheduling, osd.affinity)
-        if osd.portable
-        else scheduling,
+        "scheduling": scheduling,
     }

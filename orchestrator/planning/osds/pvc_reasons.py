@@ -56,9 +56,11 @@ def _lacks_volume(group: Group) -> bool:
 def _volume_reasons(namespace: str, groups: Sequence[Group]) -> Iterator[Reason]:
     """Yield one reason per device set, because the scheduler's message is the same for its Jobs."""
     for name in dict.fromkeys(group.device_set for group in groups):
-        of_set = [group for group in groups if group.device_set == name]
-        oldest = max((group.job for group in of_set if group.job), key=lambda job: job.seconds)
-        unbound = [claim for group in of_set for claim in group.unbound]
+        groups_of_set = [group for group in groups if group.device_set == name]
+        oldest = max(
+            (group.job for group in groups_of_set if group.job), key=lambda job: job.seconds
+        )
+        unbound = [claim for group in groups_of_set for claim in group.unbound]
         text = pvc_tasks.describe_unbound(unbound, namespace)
         yield Reason(
             code="ClaimPreparing",
@@ -68,15 +70,15 @@ def _volume_reasons(namespace: str, groups: Sequence[Group]) -> Iterator[Reason]
 
 
 def _job_reason(group: Group, job: PrepareJob) -> Reason:
-    start = f"no OSD is made on the PVC {group.names}"
+    prefix = f"no OSD is made on the PVC {group.names}"
     if job.state is JobState.REFUSED:
         text = (
-            f"{start}: {job.message}. Nothing was written. Clear the volume if its data is of no "
+            f"{prefix}: {job.message}. Nothing was written. Clear the volume if its data is of no "
             "use. Deleting the PVC may destroy that data"
         )
         return Reason(code="ClaimNotBlank", message=text)
     if job.state is JobState.FAILED:
-        text = f"{start}: the Job {job.name} failed: {job.message}. Delete it to try again now"
+        text = f"{prefix}: the Job {job.name} failed: {job.message}. Delete it to try again now"
         return Reason(code="ClaimJobFailed", message=text)
     waits = job.state is not JobState.RUNNING
     activity = f"waits: {job.message}" if job.message else "makes an OSD"
@@ -107,15 +109,17 @@ def _osd_reasons(context: Context, group: Group, osd: ClaimedOsd) -> Iterator[Re
 def notices(context: Context, groups: Sequence[Group]) -> Iterator[Reason]:
     if context.view.claims is None:
         return
-    yield from (Reason(code="ClaimUnused", message=text) for text in _unused(context, groups))
+    yield from (
+        Reason(code="ClaimUnused", message=text) for text in _unused_pvc_messages(context, groups)
+    )
     yield from (Reason(code="ClaimDiffers", message=text) for text in _differences(context, groups))
 
 
-def _unused(context: Context, groups: Sequence[Group]) -> Iterator[str]:
+def _unused_pvc_messages(context: Context, groups: Sequence[Group]) -> Iterator[str]:
     """Yield a message for each leftover PVC or group of PVCs, with the command to delete it."""
-    delete = f"kubectl -n {context.view.namespace} delete pvc"
+    delete_command = f"kubectl -n {context.view.namespace} delete pvc"
     for group in groups:
-        command = f"`{delete} {group.names}`"
+        command = f"`{delete_command} {group.names}`"
         if group.osd and group.is_replaced:
             yield f"osd.{group.osd.id} was replaced, and {command} removes its old PVCs"
         elif group.osd and pvc_groups.is_purged(context, group.osd):
@@ -138,11 +142,11 @@ def _unused(context: Context, groups: Sequence[Group]) -> Iterator[str]:
     mons = {mon.name for mon in context.mons}
     for claim in context.view.claims or ():
         if claim.mon and claim.mon not in mons:  # `claim.mon` is the mon whose store is on the PVC
-            yield f"mon.{claim.mon} is gone; `{delete} {claim.name}` removes its store"
+            yield f"mon.{claim.mon} is gone; `{delete_command} {claim.name}` removes its store"
 
 
 def _differences(context: Context, groups: Sequence[Group]) -> Iterator[str]:
-    yield from _surplus(context, groups)
+    yield from _surplus_osd_messages(context, groups)
     for group in groups:
         yield from _osd_differences(group)
     for claim, template in pvc_steps.claims_with_templates(context, groups):
@@ -158,22 +162,23 @@ def _differences(context: Context, groups: Sequence[Group]) -> Iterator[str]:
             yield f"{mon.name} keeps its store {store}: only new mons follow volumeClaimTemplate"
 
 
-def _surplus(context: Context, groups: Sequence[Group]) -> Iterator[str]:
+def _surplus_osd_messages(context: Context, groups: Sequence[Group]) -> Iterator[str]:
     """Yield a message for each device set that has more OSDs than the manifest asks for."""
     used = [group for group in groups if group.osd and not pvc_groups.is_purged(context, group.osd)]
     for name in dict.fromkeys(group.device_set for group in used):
-        of_set = [group for group in used if group.device_set == name]
-        count = of_set[0].device_set_spec.count if of_set[0].device_set_spec else 0
-        if len(of_set) > count:
+        groups_of_set = [group for group in used if group.device_set == name]
+        count = groups_of_set[0].device_set_spec.count if groups_of_set[0].device_set_spec else 0
+        if len(groups_of_set) > count:
             yield (
-                f"the device set {name} has {wording.pluralize(len(of_set), 'OSD')}, "
+                f"the device set {name} has {wording.pluralize(len(groups_of_set), 'OSD')}, "
                 f"and the manifest asks for {count}; "
                 "all stay until `orchestrator osd remove` takes them out"
             )
 
 
 def _osd_differences(group: Group) -> Iterator[str]:
-    osd, wanted = group.osd, group.device_set_spec
+    osd = group.osd
+    wanted = group.device_set_spec
     if osd is None or wanted is None or group.is_replaced:
         return
     if osd.portable != wanted.portable:

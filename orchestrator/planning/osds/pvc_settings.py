@@ -10,10 +10,10 @@ from orchestrator.model.spec.kube import Resources
 from orchestrator.model.spec.storage import StorageClassDeviceSet
 from orchestrator.planning.placement import device_sets
 
-SLOW = {"osd-recovery-sleep": 0.1, "osd-snap-trim-sleep": 2, "osd-delete-sleep": 2}
+SLOW_DEVICE_OPTIONS = {"osd-recovery-sleep": 0.1, "osd-snap-trim-sleep": 2, "osd-delete-sleep": 2}
 """The OSD options that Rook sets for `tuneDeviceClass`. They are meant for slow volumes."""
 
-FAST = {
+FAST_DEVICE_OPTIONS = {
     "osd-op-num-threads-per-shard": 2,
     "osd-op-num-shards": 8,
     "osd-recovery-sleep": 0,
@@ -46,8 +46,11 @@ def for_osd(spec: CephClusterSpec, device_set: StorageClassDeviceSet) -> dict[st
 
     A change of these settings takes effect only in a new pod.
     """
-    fast = FAST if device_set.tune_fast_device_class else {}
-    options: dict[str, object] = dict(SLOW if device_set.tune_device_class else fast)
+    options: dict[str, object] = {}
+    if device_set.tune_device_class:
+        options.update(SLOW_DEVICE_OPTIONS)
+    elif device_set.tune_fast_device_class:
+        options.update(FAST_DEVICE_OPTIONS)
     if weight := claim_templates.annotation(device_set, claim_templates.INITIAL_WEIGHT):
         options["osd-crush-initial-weight"] = weight
     return {
@@ -68,6 +71,6 @@ def for_job(spec: CephClusterSpec, device_set: StorageClassDeviceSet) -> dict[st
 
 
 def _resources(spec: CephClusterSpec, device_set: StorageClassDeviceSet) -> dict[str, Any]:
-    name = claim_templates.annotation(device_set, claim_templates.DEVICE_CLASS)
-    default = spec.resources.get(f"osd-{name}") or spec.resources.get("osd") or Resources()
+    device_class = claim_templates.annotation(device_set, claim_templates.DEVICE_CLASS)
+    default = spec.resources.get(f"osd-{device_class}") or spec.resources.get("osd") or Resources()
     return device_sets.as_written(device_set.resources) or device_sets.as_written(default)

@@ -80,10 +80,10 @@ def _new_groups(
     context: Context, device_set: StorageClassDeviceSet, groups: Sequence[Group], free_ids: FreeIds
 ) -> Iterator[ClaimChanges]:
     """Yield the PVCs and the Job for each OSD that the device set lacks to reach its `count`."""
-    of_set = [group for group in groups if group.device_set == device_set.name]
-    first = max((group.index for group in of_set), default=-1) + 1
-    present = sum(not group.is_replaced for group in of_set)
-    for index in range(first, first + device_set.count - present):
+    groups_of_set = [group for group in groups if group.device_set == device_set.name]
+    first_free_index = max((group.index for group in groups_of_set), default=-1) + 1
+    existing_count = sum(not group.is_replaced for group in groups_of_set)
+    for index in range(first_free_index, first_free_index + device_set.count - existing_count):
         group = Group(
             device_set=device_set.name, index=index, claims={}, device_set_spec=device_set
         )
@@ -98,9 +98,10 @@ def _group_changes(context: Context, group: Group, free_ids: FreeIds) -> Iterato
         yield job_removal(group.job, why)
     outdated = outdated_claims(group)
     yield from map(pvc_tasks.unbound_pvc_deletion, outdated)
-    is_taken = group.holds_osd_data and not group.destroyed_osd
-    needs_job = not (is_taken or group.job or group.deleting or group.surplus or outdated)
-    if needs_job and group.device_set_spec and group.device_set_spec in _device_sets(context):
+    is_in_use = group.holds_osd_data and not group.destroyed_osd
+    if is_in_use or group.job or group.deleting or group.surplus or outdated:
+        return
+    if group.device_set_spec and group.device_set_spec in _device_sets(context):
         yield _preparation(context, group.device_set_spec, group, free_ids)
 
 
@@ -135,10 +136,9 @@ def _job_removal_reason(context: Context, group: Group, job: PrepareJob) -> str:
         return ""
     if group.device_set_spec is None or group.surplus:
         return "the manifest no longer asks for its OSD"
-    same = job.record == _job_config_hash(context, group.device_set_spec) and not outdated_claims(
-        group
-    )
-    return "" if same else "its settings have changed"
+    has_same_settings = job.record == _job_config_hash(context, group.device_set_spec)
+    is_current = has_same_settings and not outdated_claims(group)
+    return "" if is_current else "its settings have changed"
 
 
 def job_removal(job: PrepareJob, why: str) -> ClaimChanges:
@@ -156,7 +156,8 @@ def _preparation(
     context: Context, device_set: StorageClassDeviceSet, group: Group, free_ids: FreeIds
 ) -> ClaimChanges:
     """Return the changes that create the missing PVCs, and the Job that prepares their OSD."""
-    templates, name = claim_templates.by_role(device_set), f"{device_set.name}/{group.index}"
+    templates = claim_templates.by_role(device_set)
+    name = f"{device_set.name}/{group.index}"
     changes = [
         Change(
             action=Action.CREATE,
@@ -167,12 +168,13 @@ def _preparation(
         if role not in group.claims
     ]
     why = f"the device set has count {device_set.count}; its volumes must be blank"
-    succession: dict[str, object] = {}
+    replacement: dict[str, object] = {}
     if old := group.destroyed_osd:
         why = f"the remains of osd.{old.id} are wiped, and the new OSD gets its id"
-        succession = {"id": old.id, "wiped_uuid": old.uuid, "uuid": next_uuid(old.uuid)}
+        replacement = {"id": old.id, "wiped_uuid": old.uuid, "uuid": next_uuid(old.uuid)}
     elif (free_id := next(free_ids[device_set.name], None)) is not None:
-        why, succession = f"it becomes osd.{free_id}; its volumes must be blank", {"id": free_id}
+        why = f"it becomes osd.{free_id}; its volumes must be blank"
+        replacement = {"id": free_id}
     if device_set.encrypted:
         store = key_stores.describe(key_stores.from_spec(context.spec))
         why += f"; encrypted, with the key in {store}"
@@ -187,7 +189,7 @@ def _preparation(
         "job": {
             **pvc_settings.for_job(context.spec, device_set),
             "record": _job_config_hash(context, device_set),
-            **({"succession": succession} if succession else {}),
+            **({"succession": replacement} if replacement else {}),
         },
     }
     return tuple(changes), role_input
@@ -210,7 +212,7 @@ def _mon_pvc_annotations(context: Context) -> Iterator[ClaimChanges]:
     used = {mon.claim for _, mon in context.view.daemons(DaemonType.MON) if mon.id in members}
     for claim in context.view.claims or ():
         if claim.name in used and not claim.fsid and not claim.deleting:
-            yield _annotate(claim, f"mon.{claim.mon}", {})
+            yield _annotate(claim, f"mon.{claim.mon}", osd={})
 
 
 def _annotate(claim: VolumeClaim, daemon: str, osd: dict[str, Any]) -> ClaimChanges:

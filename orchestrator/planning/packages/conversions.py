@@ -23,11 +23,12 @@ from orchestrator.shared.wording import join_limited
 
 def directives(view: View) -> Directives:
     """Return the directives for daemons that must restart for their host's runtime or image."""
-    return {
-        (host.name, daemon.name): replace(view.directive(host, daemon), redeploy_reason=why)
-        for host, daemon in _daemons_on_container_hosts(view)
-        if (why := _redeployment_reason(host, daemon, view))
-    }
+    directive_by_daemon = {}
+    for host, daemon in _daemons_on_container_hosts(view):
+        if why := _redeployment_reason(host, daemon, view):
+            directive = replace(view.directive(host, daemon), redeploy_reason=why)
+            directive_by_daemon[host.name, daemon.name] = directive
+    return directive_by_daemon
 
 
 def waiting_daemons(facts: Facts) -> list[str]:
@@ -40,10 +41,9 @@ def waiting_daemons(facts: Facts) -> list[str]:
 
 
 def _daemons_on_container_hosts(facts: Facts) -> Iterator[tuple[Host, Daemon]]:
-    hosts = (
-        host for host in facts.hosts.values() if host.containers.in_use or host.containers.image
-    )
-    return ((host, daemon) for host in hosts for daemon in host.daemons if daemon.config_hash)
+    for host in facts.hosts.values():
+        if host.containers.in_use or host.containers.image:
+            yield from ((host, daemon) for daemon in host.daemons if daemon.config_hash)
 
 
 def _runtime_change(host: Host, daemon: Daemon) -> str:
@@ -80,22 +80,22 @@ def propose(inputs: Inputs) -> Proposal:
     A daemon that this plan adopts (`outlook.taken_over`) restarts in a later plan. The others are
     in no manifest, so they are not converted and get only a notice.
     """
-    hosts, adopted = inputs.views.all_in_service.hosts.values(), inputs.outlook.taken_over
-    foreign = [
-        (host, daemon, why)
-        for host in hosts
-        for daemon in host.daemons
-        if daemon.running and not daemon.config_hash and (why := _runtime_change(host, daemon))
-    ]
-    later = tuple(
-        Change(action=Action.RESTART, subject=daemon.subject, host=host.name, reason=why)
-        for host, daemon, why in foreign
-        if daemon.subject in adopted
-    )
-    unconverted = [
-        daemon.name for host, daemon, _ in foreign if daemon.subject not in adopted and host.runtime
-    ]
-    if not (unconverted and inputs.layout.admin_host):
+    restarts: list[Change] = []
+    unconverted = []
+    for host in inputs.views.all_in_service.hosts.values():
+        foreign = [daemon for daemon in host.daemons if daemon.running and not daemon.config_hash]
+        for daemon in foreign:
+            why = _runtime_change(host, daemon)
+            if why and daemon.subject in inputs.outlook.taken_over:
+                restarts.append(
+                    Change(
+                        action=Action.RESTART, subject=daemon.subject, host=host.name, reason=why
+                    )
+                )
+            elif why and host.runtime:
+                unconverted.append(daemon.name)
+    later = tuple(restarts)
+    if not unconverted or not inputs.layout.admin_host:
         return Proposal(postponed=later)
     text = f"no manifest has {join_limited(unconverted)}, so ceph_runtime does not apply there"
     return Proposal(postponed=later, notices=(Reason(code="RuntimeNotFollowed", message=text),))
@@ -125,9 +125,8 @@ def _redeployed_names(
     )
     for change in step.changes:
         daemon = redeployed.get((change.host, change.subject)) if change.host else None
-        if daemon and (
-            daemon.type is not DaemonType.OSD
-            or daemon.name in restarting_osds
-            or not daemon.running
-        ):
+        if daemon is None:
+            continue
+        is_running_osd = daemon.type is DaemonType.OSD and daemon.running
+        if not is_running_osd or daemon.name in restarting_osds:
             yield str(daemon.name)

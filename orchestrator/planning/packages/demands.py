@@ -66,22 +66,24 @@ def _managed_hosts(facts: Facts) -> list[Host]:
     runs an application, and is left out.
     """
     hosts = facts.hosts.values()
-    paused_hosts = in_maintenance(facts)
-    new = is_new(facts)
-    installs_on_empty_hosts = new or any(host.packages.ours for host in hosts)
+    hosts_in_maintenance = in_maintenance(facts)
+    is_new_cluster = is_new(facts)
+    installs_on_empty_hosts = is_new_cluster or any(host.packages.ours for host in hosts)
 
     def may_install(host: Host) -> bool:
         if host_target.is_managed(host):
             return True
         if not installs_on_empty_hosts or host.package_policy is not Policy.UNSET:
             return False
-        return supervisor.has_no_programs(host) or (new and supervisor.has_only_client(host))
+        return supervisor.has_no_programs(host) or (
+            is_new_cluster and supervisor.has_only_client(host)
+        )
 
     return [
         host
         for host in hosts
         if host.reachable
-        and host.name not in paused_hosts
+        and host.name not in hosts_in_maintenance
         and host.packages.manager
         and not host.runtime.has_containers
         and may_install(host)
@@ -120,18 +122,21 @@ def _host_demand(fresh_install: Demand, requested_tag: Tag, view: View) -> Deman
     Return None if the host needs nothing. `fresh_install` is the Demand for a first installation on
     this host.
     """
-    host, cluster_tag, upgrade = fresh_install.host, fresh_install.tag, view.upgrade
+    host = fresh_install.host
+    cluster_tag = fresh_install.tag
+    upgrade = view.upgrade
     installed = releases.parse_version(host.ceph_version)
     # An interrupted installation is completed, unless the manifest now asks for another patch
     # version of that release.
-    if unfinished := releases.parse_version(host.packages.unfinished):  # it was interrupted
+    if unfinished := releases.parse_version(host.packages.unfinished):
         tag = requested_tag if _is_other_patch(requested_tag, unfinished) else unfinished
         return replace(fresh_install, tag=tag)
     has_cluster_version = installed is not None and bool(matching(cluster_tag, [installed]))
     is_suitable = has_cluster_version and not supervisor.has_only_client(host)
     if installed is None or (is_new(view) and not is_suitable):
         return fresh_install
-    if upgrade and (target := releases.parse_version(upgrade.target)) and installed != target:
+    target = releases.parse_version(upgrade.target) if upgrade else None
+    if upgrade and target and installed != target:
         install_now = is_reached_by_upgrade(host, upgrade) or _cannot_wait(
             fresh_install, upgrade, view
         )
@@ -159,7 +164,10 @@ def is_reached_by_upgrade(host: Host, upgrade: Upgrade) -> bool:
     Installing earlier is unsafe: a daemon could crash and restart with a newer version than
     the mons.
     """
-    earliest_turn = min((ORDER.index(daemon.type) for daemon in host.daemons), default=1)
+    turn_after_mons = 1
+    earliest_turn = min(
+        (ORDER.index(daemon.type) for daemon in host.daemons), default=turn_after_mons
+    )
     is_excluded = host.daemons and upgrade.is_excluded(host.name, ORDER[earliest_turn])
     return not (upgrade.obstacles or is_excluded) and earliest_turn <= ORDER.index(upgrade.current)
 
@@ -175,10 +183,9 @@ def _cannot_wait(demand: Demand, upgrade: Upgrade, view: View) -> bool:
     has_mon_out_of_quorum = cluster is not None and len(cluster.quorum_names) < len(cluster.mons)
     if has_mon_out_of_quorum and mons_are_upgraded(view) and MON_PROGRAM in demand.programs:
         return True
-    paused = not all(blocker.transient for blocker in upgrade.obstacles)
-    return not paused and _may_be_fixed_by_patch(
-        demand.host, releases.parse_version(upgrade.target) or ()
-    )
+    if any(not blocker.transient for blocker in upgrade.obstacles):
+        return False  # the upgrade is paused
+    return _may_be_fixed_by_patch(demand.host, releases.parse_version(upgrade.target) or ())
 
 
 def mons_are_upgraded(view: View) -> bool:
@@ -193,8 +200,8 @@ def _may_be_fixed_by_patch(host: Host, wanted: Tag) -> bool:
     `wanted` must be another patch version of the installed Ceph release.
     """
     installed = releases.parse_version(host.ceph_version)
-    down = not all(daemon.running for daemon in host.daemons)
-    return down and installed is not None and _is_other_patch(wanted, installed)
+    has_stopped_daemon = any(not daemon.running for daemon in host.daemons)
+    return has_stopped_daemon and installed is not None and _is_other_patch(wanted, installed)
 
 
 def _is_other_patch(tag: Tag, version: releases.Version) -> bool:

@@ -36,7 +36,7 @@ from orchestrator.shared.wording import join_limited
 
 _FULL_NAME = re.compile(r"(?:localhost|[\w-]{1,63}[.:][\w.:-]{1,200})/[a-z0-9][\w./:@-]{0,400}")
 _LONG_DIGEST = re.compile(r"(sha256:[0-9a-f]{12})[0-9a-f]{52}")
-_UPSTREAM = "quay.io/ceph/ceph"
+_UPSTREAM_IMAGE = "quay.io/ceph/ceph"
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,7 +67,8 @@ class ImagePlan:
 def propose(inputs: Inputs) -> Proposal:
     """Propose the steps that pull and use images, if the cluster may be changed at all."""
     layout = inputs.layout_for_prerequisites
-    admin_host, tasks_by_step = layout.admin_host, inputs.images.steps
+    admin_host = layout.admin_host
+    tasks_by_step = inputs.images.steps
     steps = tuple(
         _step(tasks, layout, admin_host) for tasks in tasks_by_step if tasks and admin_host
     )
@@ -105,9 +106,11 @@ def container_hosts(facts: Facts) -> list[Host]:
 
 
 def _hosts_in_service(facts: Facts) -> list[Host]:
-    paused_hosts = demands.in_maintenance(facts)
+    hosts_in_maintenance = demands.in_maintenance(facts)
     return [
-        host for host in facts.hosts.values() if host.reachable and host.name not in paused_hosts
+        host
+        for host in facts.hosts.values()
+        if host.reachable and host.name not in hosts_in_maintenance
     ]
 
 
@@ -116,13 +119,14 @@ def with_default_image(wanted: Objects, facts: Facts) -> Objects:
 
     The default is the image that hosts already use, or else Ceph's image of the mons' version.
     """
-    spec, hosts = wanted.cluster.spec, container_hosts(facts)
+    spec = wanted.cluster.spec
+    hosts = container_hosts(facts)
     if spec.ceph_version.image or not hosts:
         return wanted
     mons = facts.daemons(DaemonType.MON)
     running = host_target.versions(mon.version or host.ceph_version for host, mon in mons)
     oldest = min(running, default=(known_versions.DEFAULT,))
-    upstream_image = f"{_UPSTREAM}:v{releases.format_version(oldest)}"
+    upstream_image = f"{_UPSTREAM_IMAGE}:v{releases.format_version(oldest)}"
     mon_hosts = [host for host, _ in mons]
     present = (_image_name(host) for host in (*mon_hosts, *hosts) if _image_name(host))
     version = spec.ceph_version.model_copy(update={"image": next(present, upstream_image)})
@@ -132,7 +136,8 @@ def with_default_image(wanted: Objects, facts: Facts) -> Objects:
 
 def validation_errors(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
     """Yield the validation errors about runtimes and the image. They stop the whole plan."""
-    hosts, image = facts.hosts.values(), spec.ceph_version.image
+    hosts = facts.hosts.values()
+    image = spec.ceph_version.image
     if without_runtime := [host for host in hosts if host.containers.in_use and not host.runtime]:
         text = (
             f"{join_limited([host.name for host in without_runtime])}: Ceph runs in "
@@ -163,7 +168,7 @@ def validation_errors(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
         text = f"is {image!r}, and containers need an image with its registry"
         yield Reason(
             code="ImageNeeded",
-            message=f"spec.cephVersion.image {text}, such as {_UPSTREAM}:v20.2.5",
+            message=f"spec.cephVersion.image {text}, such as {_UPSTREAM_IMAGE}:v20.2.5",
         )
 
 
@@ -179,12 +184,53 @@ def plan_images(wanted: Objects, gathered: Facts, *, paused: bool) -> ImagePlan:
     ):
         return ImagePlan()
     facts, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(gathered))
-    spec, programs_by_host = wanted.cluster.spec, needs.programs(wanted, facts)
+    spec = wanted.cluster.spec
+    programs_by_host = needs.programs(wanted, facts)
     if any(version_checks.blocking_reasons(spec, facts)):
         return ImagePlan()
     hosts = [host for host in container_hosts(facts) if programs_by_host[host.name]]
-    name, pinned = spec.ceph_version.image, host_target.pinned_image(spec, facts)
+    pinned = host_target.pinned_image(spec, facts)
     reuse_tasks = list(_reuse_tasks(hosts))
+    pulls, uses = _pull_and_use_tasks(spec.ceph_version.image, pinned, hosts, facts, paused=paused)
+    switching_to_packages = [
+        host
+        for host in _hosts_in_service(facts)
+        if host.runtime is Runtime.PACKAGES and host.containers.in_use
+    ]
+    lacking_packages = [
+        host
+        for host in switching_to_packages
+        if not _has_packages(host, programs_by_host[host.name], facts)
+    ]
+    package_switches = [
+        ImageTask(host, "packages", Action.DISABLE, _image_name(host), "ceph_runtime is packages")
+        for host in switching_to_packages
+        if host not in lacking_packages
+    ]
+    version = pinned.version if pinned else releases.format_version(host_target.image_tag(spec))
+    predicted_hosts = dict(without_packages(facts).predicted_hosts)
+    for task in (*reuse_tasks, *uses):
+        host = needs.with_programs(task.host, programs_by_host[task.host.name], version)
+        predicted_hosts[host.name] = _with_image_use(host, image=True)
+    for task in package_switches:
+        predicted_hosts[task.host.name] = _with_image_use(task.host, image=False)
+    for host in lacking_packages:
+        predicted_hosts[host.name] = needs.with_programs(
+            host, programs_by_host[host.name], version=""
+        )
+    tasks_by_step = (reuse_tasks, pulls, uses, package_switches)
+    is_idle = not any(tasks_by_step) and not facts.upgrade
+    return ImagePlan(
+        steps=(list(_prune_tasks(facts)),) if is_idle else tasks_by_step,
+        predicted_hosts=predicted_hosts,
+        blocked=tuple(map(_missing_packages_reason, lacking_packages)),
+    )
+
+
+def _pull_and_use_tasks(
+    name: str, pinned: Image | None, hosts: Sequence[Host], facts: View, *, paused: bool
+) -> tuple[list[ImageTask], list[ImageTask]]:
+    """Return the tasks that pull the image `name`, and those that switch hosts to it."""
     on_other_image = [host for host in hosts if not _is_pinned_image(host.containers.image, pinned)]
     switching_hosts = [
         host for host in on_other_image if not paused and _may_use(host, pinned, facts)
@@ -206,43 +252,7 @@ def plan_images(wanted: Objects, gathered: Facts, *, paused: bool) -> ImagePlan:
         else ImageTask(host, "used", Action.INSTALL, name, f"with {host.runtime}", digest)
         for host in switching_hosts
     ]
-    switching_to_packages = [
-        host
-        for host in _hosts_in_service(facts)
-        if host.runtime is Runtime.PACKAGES and host.containers.in_use
-    ]
-    lacking_packages = [
-        host
-        for host in switching_to_packages
-        if not _has_packages(host, programs_by_host[host.name], facts)
-    ]
-    package_switches = [
-        ImageTask(host, "packages", Action.DISABLE, _image_name(host), "ceph_runtime is packages")
-        for host in switching_to_packages
-        if host not in lacking_packages
-    ]
-    version = pinned.version if pinned else releases.format_version(host_target.image_tag(spec))
-    afterwards = (
-        *(
-            _using(
-                needs.with_programs(task.host, programs_by_host[task.host.name], version),
-                image=True,
-            )
-            for task in (*reuse_tasks, *uses)
-        ),
-        *(_using(task.host, image=False) for task in package_switches),
-        *(needs.with_programs(host, programs_by_host[host.name], "") for host in lacking_packages),
-    )
-    tasks_by_step = (reuse_tasks, pulls, uses, package_switches)
-    is_idle = not any(tasks_by_step) and not facts.upgrade
-    return ImagePlan(
-        steps=(list(_prunes(facts)),) if is_idle else tasks_by_step,
-        predicted_hosts={
-            **without_packages(facts).predicted_hosts,
-            **{host.name: host for host in afterwards},
-        },
-        blocked=tuple(map(_lacks_packages, lacking_packages)),
-    )
+    return pulls, uses
 
 
 def must_come_first(facts: Facts) -> bool:
@@ -276,7 +286,7 @@ def _image_name(host: Host) -> str:
     return host.containers.image.name if host.containers.image else ""
 
 
-def _using(host: Host, *, image: bool) -> Host:
+def _with_image_use(host: Host, *, image: bool) -> Host:
     return replace(host, containers=replace(host.containers, in_use=image))
 
 
@@ -319,12 +329,13 @@ def _has_packages(host: Host, programs: Sequence[str], view: View) -> bool:
     acceptable_versions = (
         [view.upgrade.target] if view.upgrade else [daemon.version for daemon in host.daemons]
     )
-    acceptable_versions += [host.containers.image.version] if host.containers.image else []
+    if host.containers.image:
+        acceptable_versions.append(host.containers.image.version)
     is_same = releases.parse_version(host.ceph_version) in host_target.versions(acceptable_versions)
     return is_same and not needs.missing_programs(host, programs)
 
 
-def _lacks_packages(host: Host) -> Reason:
+def _missing_packages_reason(host: Host) -> Reason:
     version = host.containers.image.version if host.containers.image else "the same version"
     text = (
         f"its daemons stay in containers until it has all their packages of Ceph {version} "
@@ -334,7 +345,7 @@ def _lacks_packages(host: Host) -> Reason:
     return Reason(code="PackageUnavailable", host=host.name, message=text)
 
 
-def _prunes(facts: Facts) -> Iterator[ImageTask]:
+def _prune_tasks(facts: Facts) -> Iterator[ImageTask]:
     for host in _hosts_in_service(facts):
         if names := ", ".join(host.containers.unused):
             yield ImageTask(host, "pruned", Action.REMOVE, names, "no daemon uses it")

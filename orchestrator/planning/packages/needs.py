@@ -12,9 +12,9 @@ from orchestrator.planning.hosts import host_names
 from orchestrator.planning.upgrades import known_versions
 
 DASHBOARD = "ceph-mgr-dashboard"
-VOLUME = "ceph-volume"
+CEPH_VOLUME = "ceph-volume"
 GANESHA = DaemonType.NFS.about.program  # `about.program` is the executable of a daemon type
-KINDS = {
+RESOURCE_KIND_BY_DAEMON_TYPE = {
     DaemonType.MDS: "CephFilesystem",
     DaemonType.RGW: "CephObjectStore",
     DaemonType.RBD_MIRROR: "CephRBDMirror",
@@ -35,7 +35,11 @@ def programs(wanted: Objects, facts: Facts) -> dict[HostName, tuple[str, ...]]:
     spec = host_names.resolve_in_spec(wanted.cluster.spec, facts)
     inventory = DiskInventory(spec=spec, facts=facts, fsid=None)
     existing_groups = inventory_groups.group_names(facts.hosts.values())
-    needed_types = (kind for kind in DaemonType if kind not in KINDS or wanted.of(KINDS[kind]))
+    needed_types = (
+        kind
+        for kind in DaemonType
+        if kind not in RESOURCE_KIND_BY_DAEMON_TYPE or wanted.of(RESOURCE_KIND_BY_DAEMON_TYPE[kind])
+    )
     groups_by_type = {
         kind: inventory_groups.allowed_groups(kind, existing_groups) for kind in needed_types
     }
@@ -49,12 +53,10 @@ def programs(wanted: Objects, facts: Facts) -> dict[HostName, tuple[str, ...]]:
         if not inventory.selector(host):  # the host may not get new OSDs
             daemon_types.discard(DaemonType.OSD)
         is_in_daemon_group = any(groups_by_type[kind] for kind in daemon_types)
-        if (
-            not is_in_daemon_group
-            and not daemon_types & {DaemonType.MON, DaemonType.OSD}
-            and not host.daemons
-        ):
-            daemon_types.clear()  # the host is in the inventory, but is not part of the cluster
+        may_get_mon_or_osd = bool(daemon_types & {DaemonType.MON, DaemonType.OSD})
+        is_in_cluster = is_in_daemon_group or may_get_mon_or_osd or host.daemons
+        if not is_in_cluster:
+            daemon_types.clear()
         daemon_types |= {daemon.type for daemon in host.daemons}
         programs_by_host[host.name] = tuple(
             _programs_of(daemon_types, dashboard=spec.dashboard.enabled)
@@ -67,7 +69,7 @@ def _programs_of(daemon_types: Collection[DaemonType], *, dashboard: bool) -> It
         yield "ceph"
     yield from (kind.about.program for kind in DaemonType if kind in daemon_types)
     if DaemonType.OSD in daemon_types:
-        yield VOLUME
+        yield CEPH_VOLUME
     if DaemonType.MGR in daemon_types and dashboard:
         yield DASHBOARD
 
@@ -82,10 +84,11 @@ def missing_programs(host: Host, needed: Collection[str]) -> tuple[str, ...]:
 
 def packages(host: Host, needed: Collection[str], release: int) -> tuple[str, ...]:
     """Return the Ceph packages that provide the `needed` programs in this major release."""
+    has_volume_package = release >= known_versions.SEPARATE_CEPH_VOLUME_SINCE
     names = {
         "ceph": "ceph-common",
         "radosgw": "ceph-radosgw" if host.packages.manager == "dnf" else "radosgw",
-        VOLUME: VOLUME if release >= known_versions.SEPARATE_CEPH_VOLUME_SINCE else "ceph-osd",
+        CEPH_VOLUME: CEPH_VOLUME if has_volume_package else "ceph-osd",
     }
     package_names = [names.get(program, program) for program in needed if program != GANESHA]
     if (

@@ -31,7 +31,7 @@ from orchestrator.planning.upgrades import host_target, known_versions, releases
 from orchestrator.planning.upgrades.host_target import Tag
 from orchestrator.planning.upgrades.releases import Version
 
-UNASKED = Reason(
+REPOSITORIES_NOT_QUERIED = Reason(
     code="PackageUnavailable", message="the repositories have not been asked yet", transient=True
 )
 
@@ -72,7 +72,8 @@ class PackagePlan:
 
 def propose(inputs: Inputs) -> Proposal:
     """Propose the step that installs packages, if the cluster may be changed at all."""
-    packages, layout = inputs.packages, inputs.layout_for_prerequisites
+    packages = inputs.packages
+    layout = inputs.layout_for_prerequisites
     steps: tuple[PackageStep, ...] = ()
     if layout.admin_host and packages.requests:
         step = PackageStep(
@@ -84,12 +85,12 @@ def propose(inputs: Inputs) -> Proposal:
         )
         steps = (step,)
     # On hosts where the installation is blocked, the advice to install a package would mislead.
-    stuck = {why.host for why in packages.blocked if why.host} | packages.queries.keys()
+    blocked_hosts = {why.host for why in packages.blocked if why.host} | packages.queries.keys()
     return Proposal(
         steps=steps,
         blocked=packages.blocked,
         notices=packages.notices,
-        hidden_reasons=frozenset(("MissingPackage", host) for host in stuck),
+        hidden_reasons=frozenset(("MissingPackage", host) for host in blocked_hosts),
         package_queries=packages.queries,
     )
 
@@ -119,11 +120,11 @@ def plan_packages(wanted: Objects, gathered: Facts) -> PackagePlan:
     allowed = [demand for demand in pending if not (mon_host_blockers and demand.upgrades)]
     if without_offers := [demand for demand in allowed if demand.host.packages.offers is None]:
         queries = {
-            demand.host.name: _install_task(demand, requested_tag, None)
+            demand.host.name: _install_task(demand, requested_tag, version=None)
             for demand in without_offers
         }
-        return PackagePlan(queries=queries, blocked=(UNASKED,), notices=notices)
-    ganesha_not_offered = [demand for demand in allowed if _others_not_offered(demand)]
+        return PackagePlan(queries=queries, blocked=(REPOSITORIES_NOT_QUERIED,), notices=notices)
+    ganesha_not_offered = [demand for demand in allowed if _non_ceph_not_offered(demand)]
     other_demands = [demand for demand in allowed if demand not in ganesha_not_offered]
     plan = _from_offers(
         [*other_demands, *_without_ganesha(ganesha_not_offered)],
@@ -143,7 +144,7 @@ def plan_packages(wanted: Objects, gathered: Facts) -> PackagePlan:
     )
 
 
-def _others_not_offered(demand: Demand) -> list[str]:
+def _non_ceph_not_offered(demand: Demand) -> list[str]:
     """Return the non-Ceph packages (NFS-Ganesha) that the host needs and no repository has."""
     if _offers(demand.host).named_failed:
         return []  # the repository query failed, and that failure is reported instead
@@ -157,19 +158,20 @@ def _without_ganesha(host_demands: Sequence[Demand]) -> Iterator[Demand]:
     This lets hosts install Ceph even if they cannot get NFS-Ganesha.
     """
     for demand in host_demands:
-        rest = replace(demand, programs=tuple(p for p in demand.programs if p != needs.GANESHA))
-        host = rest.host
+        programs = tuple(program for program in demand.programs if program != needs.GANESHA)
+        ceph_demand = replace(demand, programs=programs)
+        host = ceph_demand.host
         if (
-            needs.missing_programs(host, rest.programs)
-            or _changes_version(rest)
+            needs.missing_programs(host, ceph_demand.programs)
+            or _changes_version(ceph_demand)
             or host.packages.unfinished
         ):
-            yield rest
+            yield ceph_demand
 
 
 def _ganesha_unavailable(demand: Demand) -> Reason:
     text = (
-        f"no repository has {', '.join(_others_not_offered(demand))}; add a repository with "
+        f"no repository has {', '.join(_non_ceph_not_offered(demand))}; add a repository with "
         "NFS-Ganesha to the host, or put the hosts for NFS into the inventory's group nfss"
     )
     return Reason(code="PackageUnavailable", host=demand.host.name, message=text)
@@ -274,14 +276,14 @@ def _changes_version(demand: Demand) -> bool:
 def _install_task(demand: Demand, requested_tag: Tag, version: Version | None) -> PackageRequest:
     """Return the request that installs `version`; without one, it only queries the repositories."""
     # An interrupted installation of the manifest's major release goes on with the manifest's tag.
-    resumed = demand.host.packages.unfinished and requested_tag[:1] == demand.tag[:1]
+    resumed = bool(demand.host.packages.unfinished) and requested_tag[:1] == demand.tag[:1]
     tag = requested_tag if demand.upgrades or resumed else demand.tag
     # Until a version is chosen, query the repositories for all packages that may be needed.
     release = max(tag[0], known_versions.SEPARATE_CEPH_VOLUME_SINCE) if tag else max(releases.NAMES)
     task = PackageRequest(
         names=needs.packages(demand.host, demand.programs, release),
         others=needs.other_packages(demand.host, demand.programs),
-        release=_release(tag),
+        release=_repository_name(tag),
         tag=releases.format_version(tag),
     )
     if version is None:
@@ -290,7 +292,7 @@ def _install_task(demand: Demand, requested_tag: Tag, version: Version | None) -
     return replace(task, names=names, version=releases.format_version(version))
 
 
-def _release(tag: Tag) -> str:
+def _repository_name(tag: Tag) -> str:
     """Return the name of Ceph's package repository for `tag`, such as `20.2.4` or `tentacle`.
 
     Ceph has a repository for each exact version, and one with the newest version of each release.
@@ -318,7 +320,8 @@ def _changes(host: Host, task: PackageRequest) -> list[Change]:
     offers = _offers(host)
     changes = []
     for name in task.names:
-        old, new = offers.installed.get(name), offers.versions[task.version][name]
+        old = offers.installed.get(name)
+        new = offers.versions[task.version][name]
         if old != new:
             action, reason = (Action.UPGRADE, f"{old} -> {new}") if old else (Action.INSTALL, new)
             subject = Subject(Noun.PACKAGE, name)
@@ -345,7 +348,8 @@ def _unread_repository(host: Host) -> Reason:
 
 def _unavailable(demand: Demand, task: PackageRequest, requested_tag: Tag) -> Reason:
     """Report why the host cannot install these packages."""
-    host, offers = demand.host, _offers(demand.host)
+    host = demand.host
+    offers = _offers(host)
     if offers.named_failed:
         text = (
             f"ceph_package_repository cannot be used ({offers.error}); try again, name one that "
@@ -364,10 +368,10 @@ def _unavailable(demand: Demand, task: PackageRequest, requested_tag: Tag) -> Re
     )
     names = f"{', '.join(_not_offered(host, task))} of " if version in offers.versions else ""
     error = f"; {offers.error}" if offers.error else ""
-    image = "" if host.daemons else ", or take Ceph from its image with ceph_runtime: podman"
+    advice = "" if host.daemons else ", or take Ceph from its image with ceph_runtime: podman"
     text = (
         f"no repository has {names}Ceph {version or 'in any version'} (found: "
         f"{', '.join(offers.versions) or 'none'}{error}); set ceph_package_repository in the "
-        f"inventory (such as: upstream), or name another version in spec.cephVersion.image{image}"
+        f"inventory (such as: upstream), or name another version in spec.cephVersion.image{advice}"
     )
     return Reason(code="PackageUnavailable", host=host.name, message=text)

@@ -22,7 +22,8 @@ def _image_not_followed(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]
     Either the tag names no version, or we may not change a host's packages (`is_managed`). Hosts
     without daemons count only if no cluster answers, as before its creation.
     """
-    image, image_version = spec.ceph_version.image, host_target.image_tag(spec)
+    image = spec.ceph_version.image
+    image_version = host_target.image_tag(spec)
     differing = []
     for host in facts.hosts.values():
         installed = releases.parse_version(host.ceph_version)
@@ -49,11 +50,12 @@ def _not_restarted(facts: Facts) -> Iterator[Reason]:
     """Report daemons from packages that run another version than the one installed on the host."""
     for host in facts.hosts.values():
         installed = releases.parse_version(host.ceph_version)
+        if host.containers.in_use:
+            continue
         daemons_with_other_version = [
             f"{daemon.name} runs {daemon.version}"
             for daemon in host.daemons
-            if not (daemon.image or host.containers.in_use)
-            if releases.parse_version(daemon.version) not in {None, installed}
+            if not daemon.image and releases.parse_version(daemon.version) not in {None, installed}
         ]
         if installed and daemons_with_other_version:
             text = (

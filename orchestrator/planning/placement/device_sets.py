@@ -17,6 +17,7 @@ _UNREACHABLE = "node.kubernetes.io/unreachable"
 
 
 def as_written(section: Section) -> dict[str, Any]:
+    """Return a section of the manifest as the user wrote it, without default values."""
     return section.model_dump(mode="json", by_alias=True, exclude_defaults=True)
 
 
@@ -32,8 +33,11 @@ def for_job(spec: CephClusterSpec, device_set: StorageClassDeviceSet) -> dict[st
 def _fields(spec: CephClusterSpec, placement: Placement, scheduler: str) -> dict[str, Any]:
     fields = as_written(placing.for_device_set(spec, placement))
     affinity = {name: fields.pop(name) for name in list(fields) if name.endswith("Affinity")}
-    more = {"affinity": affinity, "schedulerName": scheduler}
-    return {**fields, **{name: value for name, value in more.items() if value}}
+    if affinity:
+        fields["affinity"] = affinity
+    if scheduler:
+        fields["schedulerName"] = scheduler
+    return fields
 
 
 def portable(fields: dict[str, Any], label: str) -> dict[str, Any]:
@@ -43,23 +47,26 @@ def portable(fields: dict[str, Any], label: str) -> dict[str, Any]:
     `label` names that zone or rack, as `KEY=VALUE`. `label` is empty if the nodes have no
     such labels.
     """
-    given = fields.get("tolerations", [])
-    if all(toleration.get("key") != _UNREACHABLE for toleration in given):
+    tolerations = fields.get("tolerations", [])
+    if all(toleration.get("key") != _UNREACHABLE for toleration in tolerations):
         quick_eviction = {"operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 5}
-        fields = {**fields, "tolerations": [*given, {"key": _UNREACHABLE, **quick_eviction}]}
-    return (
-        {**fields, "affinity": _restrict_to_label(fields.get("affinity", {}), label)}
-        if label
-        else fields
-    )
+        fields = {**fields, "tolerations": [*tolerations, {"key": _UNREACHABLE, **quick_eviction}]}
+    if label:
+        fields = {**fields, "affinity": _restrict_to_label(fields.get("affinity", {}), label)}
+    return fields
 
 
 def _restrict_to_label(affinity: dict[str, Any], label: str) -> dict[str, Any]:
     key, _, value = label.partition("=")
-    needed = {"key": key, "operator": "In", "values": [value]}
-    nodes = affinity.get("nodeAffinity", {})
+    requirement = {"key": key, "operator": "In", "values": [value]}
+    node_affinity = affinity.get("nodeAffinity", {})
+    # Without any term, one empty term gets the requirement.
+    old_terms = node_affinity.get(REQUIRED_AFFINITY, {}).get("nodeSelectorTerms") or [{}]
     terms = [
-        {**term, "matchExpressions": [*term.get("matchExpressions", ()), needed]}
-        for term in nodes.get(REQUIRED_AFFINITY, {}).get("nodeSelectorTerms") or [{}]
+        {**term, "matchExpressions": [*term.get("matchExpressions", ()), requirement]}
+        for term in old_terms
     ]
-    return {**affinity, "nodeAffinity": {**nodes, REQUIRED_AFFINITY: {"nodeSelectorTerms": terms}}}
+    return {
+        **affinity,
+        "nodeAffinity": {**node_affinity, REQUIRED_AFFINITY: {"nodeSelectorTerms": terms}},
+    }

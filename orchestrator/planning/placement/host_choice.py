@@ -75,7 +75,7 @@ def _best_host(
             rules.daemons_in_site(host, chosen_hosts),
             _daemon_count(host, chosen_hosts, load),
             -scores[host.name],
-            rules.is_unusual(host),
+            rules.is_unusual(host),  # true for a mgr on a host outside the mon group
         ),
     )
 

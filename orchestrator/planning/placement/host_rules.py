@@ -28,11 +28,12 @@ from orchestrator.planning.placement.pod_affinity import Neighbours
 from orchestrator.planning.placement.pods import Placed, Pod
 from orchestrator.planning.placement.spreading import Spread
 
-BEST = 100  # the highest score that one plugin of the scheduler gives
-TAINTS, NODES, SPREAD, PODS = 3, 2, 2, 2
-"""The default weights of these plugins in Kubernetes' scheduler, in this order: TaintToleration,
-NodeAffinity, PodTopologySpread and InterPodAffinity.
-"""
+MAX_SCORE = 100  # the highest score that one plugin of the scheduler gives
+# The default weights of these plugins in Kubernetes' scheduler.
+TAINT_TOLERATION_WEIGHT = 3
+NODE_AFFINITY_WEIGHT = 2
+TOPOLOGY_SPREAD_WEIGHT = 2
+POD_AFFINITY_WEIGHT = 2
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -60,7 +61,7 @@ class Rules:
     @cached_property
     def pod(self) -> Pod:
         """The new daemon, described as the pod that Rook would create."""
-        default_pod = pods.pod(self.spec, self.kind, "", self.namespace)
+        default_pod = pods.pod(self.spec, self.kind, daemon_id="", namespace=self.namespace)
         return replace(default_pod, labels={**default_pod.labels, **self.labels})
 
     @cached_property
@@ -77,7 +78,8 @@ class Rules:
     @cached_property
     def group(self) -> tuple[str, ...]:
         """The inventory's group for this type of daemon. Empty if there is no such group."""
-        return tuple({GROUPS[self.kind]} & self._groups)
+        name = GROUPS[self.kind]
+        return (name,) if name in self._groups else ()
 
     @cached_property
     def similar_groups(self) -> tuple[str, ...]:
@@ -207,14 +209,14 @@ class Rules:
         ]
         nodes = [node_affinity.score(host, placement.node_affinity) for host in hosts]
         weighted_scores = [
-            (TAINTS, [BEST - score for score in _scale_to_max(taints)]),
-            (NODES, _scale_to_max(nodes)),
+            (TAINT_TOLERATION_WEIGHT, [MAX_SCORE - score for score in _scale_to_max(taints)]),
+            (NODE_AFFINITY_WEIGHT, _scale_to_max(nodes)),
         ]
         if self._has_inter_pod_rules:
             neighbours = self._neighbours(added)
             weighted_scores += [
-                (SPREAD, self._spread(added).scores(hosts)),
-                (PODS, _scale_min_max([neighbours.score(host) for host in hosts])),
+                (TOPOLOGY_SPREAD_WEIGHT, self._spread(added).scores(hosts)),
+                (POD_AFFINITY_WEIGHT, _scale_min_max([neighbours.score(host) for host in hosts])),
             ]
         return [
             sum(weight * host_scores[index] for weight, host_scores in weighted_scores)
@@ -224,17 +226,18 @@ class Rules:
 
 def _taint_reason(taints: Collection[object]) -> str:
     names = ", ".join(str(taint) for taint in taints)
-    return f"nothing tolerates its taint{'s' if len(taints) > 1 else ''} {names}" if names else ""
+    noun = "taints" if len(taints) > 1 else "taint"
+    return f"nothing tolerates its {noun} {names}" if names else ""
 
 
 def _scale_to_max(values: Sequence[int]) -> list[int]:
     highest = max(values)
-    return [BEST * value // highest if highest else value for value in values]
+    return [MAX_SCORE * value // highest if highest else value for value in values]
 
 
 def _scale_min_max(values: Sequence[int]) -> list[int]:
     low, high = min(values), max(values)
-    return [BEST * (value - low) // (high - low) if high > low else 0 for value in values]
+    return [MAX_SCORE * (value - low) // (high - low) if high > low else 0 for value in values]
 
 
 def osd_exclusion_reason(spec: CephClusterSpec, host: Host) -> str:
@@ -249,8 +252,8 @@ def osd_exclusion_reason(spec: CephClusterSpec, host: Host) -> str:
         sites = " or ".join(zones.data_zones)
         return f"a stretch cluster has OSDs only where {zones.label} is {sites}"
     # With `storage.scheduleAlways`, the taints of a cordoned node do not exclude it.
-    always = spec.storage.schedule_always
-    taints = [taint for taint in host.taints if not (always and taint in host.cordon)]
+    ignores_cordon = spec.storage.schedule_always
+    taints = [taint for taint in host.taints if not (ignores_cordon and taint in host.cordon)]
     placements = {
         "osd": placing.for_daemon_type(spec, DaemonType.OSD),
         "prepareosd": placing.for_osd_preparation(spec),

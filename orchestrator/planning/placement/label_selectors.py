@@ -20,7 +20,7 @@ def matches(requirement: Requirement, labels: Labels) -> bool:
 
 
 def unmet_requirements(
-    term: NodeSelectorTerm, labels: Labels, name: str
+    term: NodeSelectorTerm, labels: Labels, node_name: str
 ) -> tuple[Requirement, ...] | None:
     """Return the requirements of `term` that the node does not meet.
 
@@ -28,17 +28,17 @@ def unmet_requirements(
     """
     if not term.match_expressions and not term.match_fields:
         return None
-    fields = {NAME_FIELD: name}
-    return tuple(
-        requirement
-        for requirements, values in ((term.match_fields, fields), (term.match_expressions, labels))
-        for requirement in requirements
-        if not matches(requirement, values)
-    )
+    fields = {NAME_FIELD: node_name}
+    unmet = [field for field in term.match_fields if not matches(field, fields)]
+    unmet += [
+        expression for expression in term.match_expressions if not matches(expression, labels)
+    ]
+    return tuple(unmet)
 
 
-def matches_term(term: NodeSelectorTerm, labels: Labels, name: str) -> bool:
-    return unmet_requirements(term, labels, name) == ()
+def matches_term(term: NodeSelectorTerm, labels: Labels, node_name: str) -> bool:
+    unmet = unmet_requirements(term, labels, node_name)
+    return unmet is not None and not unmet
 
 
 def selects(selector: LabelSelector | None, labels: Labels) -> bool:
@@ -48,8 +48,10 @@ def selects(selector: LabelSelector | None, labels: Labels) -> bool:
     """
     if selector is None:
         return False
-    equal = all(labels.get(key) == value for key, value in selector.match_labels.items())
-    return equal and all(matches(requirement, labels) for requirement in selector.match_expressions)
+    has_all_labels = all(labels.get(key) == value for key, value in selector.match_labels.items())
+    return has_all_labels and all(
+        matches(requirement, labels) for requirement in selector.match_expressions
+    )
 
 
 def format_requirement(requirement: Requirement) -> str:

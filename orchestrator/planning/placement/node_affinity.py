@@ -17,10 +17,12 @@ def refusal(host: Host, affinity: NodeAffinity | None) -> str:
     required = affinity.required_during_scheduling_ignored_during_execution if affinity else None
     if required is None:
         return ""
-    terms, labels = required.node_selector_terms, node_labels(host)
+    terms = required.node_selector_terms
+    labels = node_labels(host)
     if any(label_selectors.matches_term(term, labels, str(host.name)) for term in terms):
         return ""
-    texts = [text for term in terms if (text := _describe_unmet_term(term, host))]
+    descriptions = [_describe_unmet_term(term, host) for term in terms]
+    texts = [text for text in descriptions if text]
     return f"nodeAffinity asks for {', or for '.join(texts)}" if texts else "nodeAffinity is empty"
 
 

@@ -17,7 +17,7 @@ from orchestrator.planning.placement.pods import Placed, Pod, node_labels, term_
 Domain = tuple[str, str]
 """A topology key and its value."""
 
-HARD_WEIGHT = 1
+REQUIRED_AFFINITY_WEIGHT = 1
 """A host's bonus score when the new pod matches a nearby pod's required podAffinity."""
 
 
@@ -37,8 +37,8 @@ class Neighbours:
         labels = node_labels(host)
         return (
             self._affinity_violation(labels)
-            or next(self._unwanted_neighbour(labels), "")
-            or next(self._unwanted_by_neighbour(labels), "")
+            or next(self._new_pod_conflicts(labels), "")
+            or next(self._existing_pod_conflicts(labels), "")
         )
 
     def _affinity_violation(self, labels: Labels) -> str:
@@ -53,16 +53,21 @@ class Neighbours:
         terms = required_affinity_terms(self.pod.placement)
         if not terms:
             return ""
-        lacking = next((term.topology_key for term in terms if term.topology_key not in labels), "")
-        if lacking:
-            return f"podAffinity uses the label {lacking}, which it does not have"
+        missing_label = next(
+            (term.topology_key for term in terms if term.topology_key not in labels), ""
+        )
+        if missing_label:
+            return f"podAffinity uses the label {missing_label}, which it does not have"
         matching = [other for other in self.existing_pods if self._match_all(terms, other.pod)]
         unmet_terms = [
             term
             for term in terms
             if not _shares_domain_with_any(term.topology_key, labels, matching)
         ]
-        if not unmet_terms or (not matching and self._match_all(terms, self.pod)):
+        if not unmet_terms:
+            return ""
+        is_first_of_its_kind = not matching and self._match_all(terms, self.pod)
+        if is_first_of_its_kind:
             return ""
         key = unmet_terms[0].topology_key
         return f"no daemon that podAffinity asks for is in its {key} ({labels[key]})"
@@ -70,7 +75,7 @@ class Neighbours:
     def _match_all(self, terms: Sequence[PodAffinityTerm], other: Pod) -> bool:
         return all(term_selects(term, self.pod, other, self.namespace) for term in terms)
 
-    def _unwanted_neighbour(self, labels: Labels) -> Iterator[str]:
+    def _new_pod_conflicts(self, labels: Labels) -> Iterator[str]:
         for term in required_anti_affinity_terms(self.pod.placement):
             for other in self.existing_pods:
                 if _same_domain(term.topology_key, labels, other.host) and term_selects(
@@ -78,7 +83,7 @@ class Neighbours:
                 ):
                     yield _anti_affinity_message(other, term, labels, "podAntiAffinity")
 
-    def _unwanted_by_neighbour(self, labels: Labels) -> Iterator[str]:
+    def _existing_pod_conflicts(self, labels: Labels) -> Iterator[str]:
         for other in self.existing_pods:
             for term in required_anti_affinity_terms(other.pod.placement):
                 if _same_domain(term.topology_key, labels, other.host) and term_selects(
@@ -117,7 +122,7 @@ class Neighbours:
                     yield term, sign * preferred.weight
         for term in required_affinity_terms(other.placement):
             if term_selects(term, other, self.pod, self.namespace):
-                yield term, HARD_WEIGHT
+                yield term, REQUIRED_AFFINITY_WEIGHT
 
 
 def required_affinity_terms(placement: Placement) -> tuple[PodAffinityTerm, ...]:

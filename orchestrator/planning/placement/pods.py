@@ -16,7 +16,7 @@ from orchestrator.shared.well_known import HOSTNAME_LABEL
 
 FILESYSTEM = "rook_file_system"
 """The label with the filesystem name of an MDS. The id of the MDS begins with that name."""
-NAMESPACE_NAME = "kubernetes.io/metadata.name"
+NAMESPACE_LABEL = "kubernetes.io/metadata.name"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -58,7 +58,7 @@ def pod(spec: CephClusterSpec, kind: DaemonType, daemon_id: str, namespace: str)
 
 
 def _common_labels(kind: DaemonType, namespace: str) -> dict[str, str]:
-    mon = {"mon_cluster": namespace, "mon_daemon": "true"} if kind is DaemonType.MON else {}
+    mon_labels = {"mon_cluster": namespace, "mon_daemon": "true"} if kind is DaemonType.MON else {}
     return {
         "app": f"rook-ceph-{kind}",
         "rook_cluster": namespace,
@@ -67,7 +67,7 @@ def _common_labels(kind: DaemonType, namespace: str) -> dict[str, str]:
         "app.kubernetes.io/component": "cephclusters.ceph.rook.io",
         "app.kubernetes.io/created-by": "rook-ceph-operator",
         "app.kubernetes.io/managed-by": "rook-ceph-operator",
-        **mon,
+        **mon_labels,
     }
 
 
@@ -136,12 +136,13 @@ def extend_selector(
     - `match_keys`: label keys for which another pod must have the same value
     - `mismatch_keys`: label keys for which another pod must not have the same value
     """
-    added: list[Mapping[str, object]] = [
-        {"key": key, "operator": operator, "values": (pod_labels[key],)}
-        for keys, operator in ((match_keys, "In"), (mismatch_keys, "NotIn"))
-        for key in keys
-        if key in pod_labels
-    ]
+    added: list[Mapping[str, object]] = []
+    for keys, operator in ((match_keys, "In"), (mismatch_keys, "NotIn")):
+        added += [
+            {"key": key, "operator": operator, "values": (pod_labels[key],)}
+            for key in keys
+            if key in pod_labels
+        ]
     if not added:
         return selector
     added_selector = LabelSelector.model_validate({"matchExpressions": tuple(added)})
@@ -156,5 +157,5 @@ def _in_namespace(term: PodAffinityTerm, namespace: str) -> bool:
     if not term.namespaces and term.namespace_selector is None:
         return True
     return namespace in term.namespaces or selects(
-        term.namespace_selector, {NAMESPACE_NAME: namespace}
+        term.namespace_selector, {NAMESPACE_LABEL: namespace}
     )

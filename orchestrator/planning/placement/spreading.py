@@ -12,7 +12,7 @@ from orchestrator.planning.placement.label_selectors import selects
 from orchestrator.planning.placement.pods import Placed, Pod, extend_selector, node_labels
 from orchestrator.shared.well_known import HOSTNAME_LABEL
 
-BEST = 100
+MAX_SCORE = 100
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -63,10 +63,10 @@ class Spread:
         """
         key = constraint.topology_key
         counts: Counter[str] = Counter()
-        counted = list(self._eligible_hosts(constraint, policy))
-        for host in counted:
-            counts[node_labels(host)[key]] += 0
-        names = {host.name for host in counted}
+        eligible_hosts = list(self._eligible_hosts(constraint, policy))
+        for host in eligible_hosts:
+            counts[node_labels(host)[key]] = 0
+        names = {host.name for host in eligible_hosts}
         for other in self.existing_pods:
             if other.host.name in names and self._selects_pod(constraint, other.pod):
                 counts[node_labels(other.host)[key]] += 1
@@ -97,26 +97,28 @@ class Spread:
 
         A higher score means that pods are spread better.
         """
-        soft = self._constraints_with_policy("ScheduleAnyway")
-        if not soft:
+        soft_constraints = self._constraints_with_policy("ScheduleAnyway")
+        if not soft_constraints:
             return [0] * len(feasible)
-        keys = {constraint.topology_key for constraint in soft}
-        known = [host for host in feasible if keys <= set(node_labels(host))]
-        raw = dict.fromkeys((host.name for host in known), 0.0)
-        for constraint in soft:
-            counts, weight = self._counts(constraint, "ScheduleAnyway"), _weight(constraint, known)
-            for host in known:
+        keys = {constraint.topology_key for constraint in soft_constraints}
+        labeled_hosts = [host for host in feasible if keys <= set(node_labels(host))]
+        raw_scores = dict.fromkeys((host.name for host in labeled_hosts), 0.0)
+        for constraint in soft_constraints:
+            counts = self._counts(constraint, "ScheduleAnyway")
+            weight = _weight(constraint, labeled_hosts)
+            for host in labeled_hosts:
                 count = counts.get(node_labels(host)[constraint.topology_key], 0)
-                raw[host.name] += count * weight + (constraint.max_skew - 1)
-        rounded = {name: math.floor(value + 0.5) for name, value in raw.items()}
-        low, high = min(rounded.values(), default=0), max(rounded.values(), default=0)
+                raw_scores[host.name] += count * weight + (constraint.max_skew - 1)
+        rounded = {name: math.floor(value + 0.5) for name, value in raw_scores.items()}
+        low = min(rounded.values(), default=0)
+        high = max(rounded.values(), default=0)
 
         def score(host: Host) -> int:
             if host.name not in rounded:
                 return 0  # it lacks a topology label
             if high == 0:
-                return BEST
-            return BEST * (high + low - rounded[host.name]) // high  # fewer pods score higher
+                return MAX_SCORE
+            return MAX_SCORE * (high + low - rounded[host.name]) // high  # fewer pods score higher
 
         return [score(host) for host in feasible]
 

@@ -7,9 +7,9 @@ from orchestrator.model.facts import Taint
 from orchestrator.model.spec.kube import Toleration
 from orchestrator.shared import kube_matching
 
-REFUSES = frozenset({"NoSchedule", "NoExecute"})
-EVICTS = frozenset({"NoExecute"})
-AVOIDS = "PreferNoSchedule"
+BLOCKING_EFFECTS = frozenset({"NoSchedule", "NoExecute"})
+EVICTING_EFFECTS = frozenset({"NoExecute"})
+SOFT_EFFECT = "PreferNoSchedule"
 
 
 def tolerates(toleration: Toleration, taint: Taint) -> bool:
@@ -30,7 +30,7 @@ def blocking_taints(
     return tuple(
         taint
         for taint in taints
-        if taint.effect in REFUSES and not is_tolerated(taint, tolerations)
+        if taint.effect in BLOCKING_EFFECTS and not is_tolerated(taint, tolerations)
     )
 
 
@@ -43,7 +43,9 @@ def evicting_taints(
     `tolerationSeconds`, because the planner has no clock.
     """
     return tuple(
-        taint for taint in taints if taint.effect in EVICTS and not is_tolerated(taint, tolerations)
+        taint
+        for taint in taints
+        if taint.effect in EVICTING_EFFECTS and not is_tolerated(taint, tolerations)
     )
 
 
@@ -52,4 +54,6 @@ def count_soft_taints(taints: Sequence[Taint], tolerations: Sequence[Toleration]
 
     These taints make the host less suitable, but do not exclude the host.
     """
-    return sum(taint.effect == AVOIDS and not is_tolerated(taint, tolerations) for taint in taints)
+    return sum(
+        taint.effect == SOFT_EFFECT and not is_tolerated(taint, tolerations) for taint in taints
+    )

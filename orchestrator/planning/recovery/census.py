@@ -39,12 +39,13 @@ class CountedMon:
 
     def __str__(self) -> str:
         where = f"on {self.mon.host}" if self.mon.host else f"at {self.mon.address}"
-        return f"{self.name} {where} {self.state}{f' ({self.problem})' if self.problem else ''}"
+        problem = f" ({self.problem})" if self.problem else ""
+        return f"{self.name} {where} {self.state}{problem}"
 
 
 def has_quorum(facts: Facts) -> bool:
     states = (mon.mon_state for _, mon in facts.daemons(DaemonType.MON))
-    return facts.cluster is not None or not {"leader", "peon"}.isdisjoint(states)
+    return facts.cluster is not None or any(state in {"leader", "peon"} for state in states)
 
 
 def mon_states(facts: Facts) -> tuple[CountedMon, ...]:
@@ -113,7 +114,8 @@ def second_quorum_reasons(facts: Facts) -> Iterator[Reason]:
     """
     mons = [(host, mon) for host, mon in facts.daemons(DaemonType.MON) if mon.monmap]
     for host, old in mons:
-        newest = max((mon for _, mon in mons if mon.fsid == old.fsid), key=lambda m: m.monmap_epoch)
+        same_cluster = [mon for _, mon in mons if mon.fsid == old.fsid]
+        newest = max(same_cluster, key=lambda mon: mon.monmap_epoch)
         newest_entries = {(member.name, member.addr) for member in newest.monmap}
         old_entries = {(member.name, member.addr) for member in old.monmap if member.name == old.id}
         if (
@@ -131,11 +133,14 @@ def second_quorum_reasons(facts: Facts) -> Iterator[Reason]:
 def blank_quorum_reasons(facts: Facts) -> Iterator[Reason]:
     """Report mons that formed a quorum with empty stores. Any step would overwrite the old keys.
 
-    This is checked only in Kubernetes (`has_secrets`). The sign is that OSDs exist, but the mons
+    This is checked only in Kubernetes. The sign is that OSDs exist, but the mons
     list no OSD, and know no user of an OSD or a mgr.
     """
     cluster = facts.cluster
-    if cluster is None or cluster.osds or not cluster.auth or not facts.platform.has_secrets:
+    is_kubernetes = facts.platform.has_secrets
+    if not is_kubernetes or cluster is None:
+        return
+    if cluster.osds or not cluster.auth:
         return
     knows_daemons = any(user.entity.startswith(("mgr.", "osd.")) for user in cluster.auth)
     if not knows_daemons and any(facts.daemons(DaemonType.OSD)):

@@ -93,7 +93,8 @@ def _smallest_method(remains: Remains, inputs: RecoveryInputs) -> Method:
     if not remains.stores:
         return Method.REBUILD
     newest = newest_first(remains.stores)[0]
-    is_majority = 2 * sum(not store.has_moved for store in remains.stores) > len(newest.members)
+    unmoved_count = sum(not store.has_moved for store in remains.stores)
+    is_majority = 2 * unmoved_count > len(newest.members)
     # A mon that lacks the newest OSD maps would reuse their epochs for different maps. A majority
     # may lag by one epoch: it can still commit the map that only the lost leader had published.
     allowed_lag = 1 if is_majority and len(newest.members) > 1 else 0
@@ -138,11 +139,13 @@ def source_of_maps(
     scans: Mapping[HostName, HostScan], near: str | None
 ) -> tuple[HostName, ScannedOsd]:
     """Return the OSD from whose maps the mon store is rebuilt. Prefer an OSD on the host `near`."""
-    epoch, must_run = newest_osd_map(scans), osds_to_keep_running(scans)
-    newest = [(host, osd) for host, osd in osds_in(scans) if osd.epoch == epoch > 0]
+    epoch = newest_osd_map(scans)
+    must_run = osds_to_keep_running(scans)
+    newest = [(host, osd) for host, osd in osds_in(scans) if epoch > 0 and osd.epoch == epoch]
     on_disks = [(host, osd) for host, osd in newest if not osd.on_claim]
     if sources := [(host, osd) for host, osd in on_disks if osd not in must_run]:
-        return min(sources, key=lambda pair: (pair[0] != near, pair[1].id))
+        sources_on_near_host = [(host, osd) for host, osd in sources if host == near]
+        return min(sources_on_near_host or sources, key=lambda host_and_osd: host_and_osd[1].id)
     if on_disks:
         raise RefusedError(losses.ALL_LOCKED)
     on_pvcs = "no OSD with the newest map is on a node's disk; PVCs must be read by hand"

@@ -76,7 +76,8 @@ def rebuild_warnings(
         )
     else:
         yield from _without_backup(scans, inputs)
-    if locked := [osd.name for scan in scans.values() for osd in scan.osds if osd.locked]:
+    osds = [osd for scan in scans.values() for osd in scan.osds]
+    if locked := [osd.name for osd in osds if osd.locked]:
         yield (
             f"no passphrase at hand opens the encrypted {join_limited(locked)}. Such an OSD is not "
             "stopped, but serves no data and cannot start again. Do not reboot its host"
@@ -87,9 +88,8 @@ def rebuild_warnings(
 
 
 def _without_backup(scans: Mapping[HostName, HostScan], inputs: RecoveryInputs) -> Iterator[str]:
-    clients = sorted(
-        {user for scan in scans.values() for user in scan.users if user.startswith("client.")}
-    )
+    users = {user for scan in scans.values() for user in scan.users}
+    clients = sorted(user for user in users if user.startswith("client."))
     yield (
         "without a backup (--from), these are lost: options and mgr modules that are not in the "
         "manifest, the dashboard's users, peers of mirroring, and open requests"

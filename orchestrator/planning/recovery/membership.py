@@ -10,11 +10,12 @@ from orchestrator.planning.identity import foreign_hosts, identity
 
 
 def members(facts: Facts) -> Facts:
-    """Leave out the hosts of other clusters and tools."""
+    """Return the facts without the hosts of other clusters and tools."""
     usable, excluded = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(facts))
-    others = {reason.host for reason in excluded}
+    foreign_names = {reason.host for reason in excluded}
     return replace(
-        usable, hosts={name: host for name, host in usable.hosts.items() if name not in others}
+        usable,
+        hosts={name: host for name, host in usable.hosts.items() if name not in foreign_names},
     )
 
 
@@ -25,13 +26,12 @@ def fsid(facts: Facts) -> Fsid | Reason:
     """
     hosts = [host for host in facts.hosts.values() if host.reachable]
     fsids = {source.fsid for host in hosts for source in identity.fsids_on_host(host)}
-    fsids |= {facts.identity.fsid} if facts.identity else set()
-    fsids = fsids or {
-        osd.fsid
-        for host in hosts
-        for osd in (*host.osds_lvm, *(disk.osd for disk in host.devices))
-        if osd and osd.fsid
-    }
+    if facts.identity:
+        fsids.add(facts.identity.fsid)
+    if not fsids:
+        for host in hosts:
+            labels = (*host.osds_lvm, *(disk.osd for disk in host.devices))
+            fsids |= {label.fsid for label in labels if label and label.fsid}
     if not hosts:
         text = "no host of the inventory is reachable; after a move, it needs the new addresses"
     elif len(fsids) == 1:

@@ -109,10 +109,10 @@ class _Planner:
         hosts = self.facts.hosts.values()
         if any(counted.mon.address for counted in self.mons):
             return []
-        words = (word for host in hosts for word in re.split(r"[,; ]", host.conf.mon_host))
-        named = {endpoints.parse_ip_and_ports([word])[0] or word for word in words}
+        entries = (entry for host in hosts for entry in re.split(r"[,; ]", host.conf.mon_host))
+        ips_in_conf = {endpoints.parse_ip_and_ports([entry])[0] or entry for entry in entries}
         host_ips = {ip for host in hosts for ip in addresses.host_ips(host)}
-        return sorted(filter(endpoints.is_address, named - host_ips))
+        return sorted(filter(endpoints.is_address, ips_in_conf - host_ips))
 
     def findings(self) -> Iterator[str]:
         for counted in self.mons:
@@ -143,7 +143,8 @@ class _Planner:
     def recover(self) -> Recovery:
         """Choose the method and the first mon, and return the steps. May raise RefusedError."""
         remains = self._what_remains()
-        if wrong := sorted(filter(self._is_wrongly_called_lost, self.inputs.lost)):
+        wrong = sorted(name for name in self.inputs.lost if self._is_wrongly_called_lost(name))
+        if wrong:
             raise choice.unknown_lost_name_error(wrong[0])
         method = choice.choose(remains, self.inputs)
         if method is Method.START and not self.has_begun:
@@ -159,9 +160,7 @@ class _Planner:
         )
         places = Places(spec=self.spec, facts=self.facts)  # finds hosts and addresses for mons
         first = self._at_current_address(places, newest) if newest else self._new_mon(places)
-        if (
-            first is None and places.ambiguous_network_reason
-        ):  # several networks are possible for the mons
+        if first is None and places.ambiguous_network_reason:
             return Recovery(blocked=(places.ambiguous_network_reason,))
         if first is None:
             text = "no host has an address for the first mon; look at spec.network and placement"
@@ -172,23 +171,28 @@ class _Planner:
             recovery = self._rebuild(first, outdated=newest is not None)
         else:
             recovery = self._reduce(first, moved=moved, stopped=self.has_begun)
-        absent = [counted.name for counted in self.mons if counted.state is MonState.UNREACHABLE]
-        if newest is None:
-            absent += [
-                f"any mon on {host}" for host in (*self.unreachable_hosts, *self.unknown_mon_ips)
-            ]
+        absent = self._absent_mons(has_store=newest is not None)
         # `finds_it`: an absent mon that returns would find `first`, and learn of its own removal.
         absent_mon_warnings = losses.absent_mons_warning(
             absent, first, finds_it=not (moved or rebuilds)
         )
         return replace(recovery, warnings=(*recovery.warnings, *absent_mon_warnings))
 
+    def _absent_mons(self, *, has_store: bool) -> list[str]:
+        """Name the mons that may come back. Without a store, any absent host may have one."""
+        absent = [counted.name for counted in self.mons if counted.state is MonState.UNREACHABLE]
+        if not has_store:
+            absent += [
+                f"any mon on {host}" for host in (*self.unreachable_hosts, *self.unknown_mon_ips)
+            ]
+        return absent
+
     def _what_remains(self) -> choice.Remains:
         daemons = [mon for _, mon in self.facts.daemons(DaemonType.MON)]
         stores = [
             MonStore(
                 mon=counted.mon.name,
-                node=_host(counted.mon),
+                node=_host_name(counted.mon),
                 fsid="",
                 epoch=max(mon.monmap_epoch for mon in daemons),
                 commits=self.store(counted).version,
@@ -232,7 +236,7 @@ class _Planner:
         """Return the mon with an address that its host has now, or None if none can be chosen."""
         if counted.state is MonState.INTACT:
             return counted.mon
-        address = places.address(self.facts.hosts[_host(counted.mon)])
+        address = places.address(self.facts.hosts[_host_name(counted.mon)])
         return (
             replace(counted.mon, address=address)
             if address and not places.ambiguous_network_reason
@@ -245,7 +249,11 @@ class _Planner:
         Prefer a host that had a mon, because clients know its address.
         """
         for counted in self.mons:
-            host = self.facts.hosts[_host(counted.mon)] if counted.mon.host in self.scans else None
+            host = (
+                self.facts.hosts[_host_name(counted.mon)]
+                if counted.mon.host in self.scans
+                else None
+            )
             if host and (placed := places.place(counted.mon.name, (), only=host)):
                 return placed
         used = [name for host in self.facts.hosts.values() for name in host.removed_mons]
@@ -258,12 +266,13 @@ class _Planner:
         them, they are started again.
         """
         text = (
-            f"copy the store of {_named(first)}, and start it as the only mon, at {first.address}"
+            f"copy the store of {_name_and_host(first)}, "
+            f"and start it as the only mon, at {first.address}"
         )
         steps = (
             *self._aside_steps(first),
-            *((self._stop_step(()),) if moved else ()),
-            RecoveryStep(StepKind.REDUCE, {_host(first): {}}, text),
+            *((self._stop_step(spared=()),) if moved else ()),
+            RecoveryStep(StepKind.REDUCE, {_host_name(first): {}}, text),
             *(self._start_steps(first) if moved or stopped else ()),
         )
         unread = [*self.unreachable_hosts, *(osd.name for _, osd in self.osds if osd.problem)]
@@ -300,9 +309,10 @@ class _Planner:
             ),
             RecoveryStep(
                 StepKind.REBUILD,
-                {_host(first): options},
-                f"make a new store for {_named(first)} from these maps{extra_source} and the keys "
-                f"on the hosts, and start it at {first.address}; an old folder is put aside",
+                {_host_name(first): options},
+                f"make a new store for {_name_and_host(first)} from these maps{extra_source} "
+                f"and the keys on the hosts, and start it at {first.address}; "
+                "an old folder is put aside",
             ),
             *self._start_steps(first),
         )
@@ -334,8 +344,9 @@ class _Planner:
 
     @property
     def _networks(self) -> Mapping[str, object]:
-        ranges = {"public": self.spec.public_ranges, "cluster": self.spec.cluster_ranges}
-        return {"networks": {f"{name}_network": ",".join(cidrs) for name, cidrs in ranges.items()}}
+        public = ",".join(self.spec.public_ranges)
+        cluster = ",".join(self.spec.cluster_ranges)
+        return {"networks": {"public_network": public, "cluster_network": cluster}}
 
     def _stop_step(self, spared: Sequence[ScannedOsd]) -> RecoveryStep:
         options = {"kept_osds": [osd.id for osd in spared], **self._networks}
@@ -345,16 +356,18 @@ class _Planner:
 
     def _start_steps(self, first: PlacedMon) -> Iterator[RecoveryStep]:
         text = "make public_network and cluster_network fit, where they are set"
-        yield RecoveryStep(StepKind.NETWORKS, {_host(first): self._networks}, text)
+        yield RecoveryStep(StepKind.NETWORKS, {_host_name(first): self._networks}, text)
         yield RecoveryStep(
             StepKind.START, {host: {} for host in self.scans}, "start the other daemons"
         )
-        yield RecoveryStep(StepKind.SERVE, {_host(first): {}}, "wait for active placement groups")
+        yield RecoveryStep(
+            StepKind.SERVE, {_host_name(first): {}}, "wait for active placement groups"
+        )
 
 
-def _host(mon: PlacedMon) -> HostName:
+def _host_name(mon: PlacedMon) -> HostName:
     return mon.host or HostName("")
 
 
-def _named(mon: PlacedMon) -> str:
+def _name_and_host(mon: PlacedMon) -> str:
     return f"mon.{mon.name} on {mon.host}"

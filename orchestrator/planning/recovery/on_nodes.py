@@ -75,12 +75,12 @@ class Rebuild:
 
 def plan(node_facts: NodeFacts, inputs: RecoveryInputs) -> Recovery | Rebuild:
     """Choose the recovery, or raise RefusedError. A store named by `--lost` is not used."""
-    own_stores = _own_stores(node_facts)
-    if any(store.answers for store in own_stores):
+    cluster_stores = _stores_of_cluster(node_facts)
+    if any(store.answers for store in cluster_stores):
         raise RefusedError("the mons have a quorum; `orchestrator plan` says what is left to do")
-    lost = _lost_mons(node_facts, own_stores, inputs)
+    lost = _lost_mons(node_facts, cluster_stores, inputs)
     inputs = replace(inputs, lost=(*inputs.lost, *(f"mon.{mon}" for mon in lost)))
-    surviving = _survivors(node_facts, own_stores, lost)
+    surviving = _survivors(node_facts, cluster_stores, lost)
     members = surviving[0].members if surviving else node_facts.mon_nodes
     missing = sorted(members.keys() - {store.mon for store in surviving})
     # These mons are certainly lost: their node was scanned, and has no store of theirs.
@@ -119,7 +119,7 @@ def plan(node_facts: NodeFacts, inputs: RecoveryInputs) -> Recovery | Rebuild:
     return Recovery(kept=surviving, others=tuple(missing), forced=False)
 
 
-def _own_stores(node_facts: NodeFacts) -> list[MonStore]:
+def _stores_of_cluster(node_facts: NodeFacts) -> list[MonStore]:
     """Return the stores of this cluster, the newest first.
 
     A store with epoch 0 was never in a quorum, and holds nothing. A store `is_blank` if no OSD was
@@ -137,13 +137,14 @@ def _own_stores(node_facts: NodeFacts) -> list[MonStore]:
         raise RefusedError(f"the stores are of another cluster ({others}) than {node_facts.fsid}")
     if not node_facts.fsid and len(fsids) > 1:
         raise RefusedError("the stores are of several clusters; give a backup of yours with --from")
+    # If the fsid is unknown (""), all stores are of one cluster.
     return choice.newest_first(
         [store for store in non_empty_stores if node_facts.fsid in {"", store.fsid}]
     )
 
 
 def _lost_mons(
-    node_facts: NodeFacts, own_stores: Sequence[MonStore], inputs: RecoveryInputs
+    node_facts: NodeFacts, cluster_stores: Sequence[MonStore], inputs: RecoveryInputs
 ) -> set[str]:
     """Return the ids of the mons that `--lost` names.
 
@@ -153,7 +154,7 @@ def _lost_mons(
         *node_facts.unreachable,
         *(osd.name for _, osd in choice.osds_in(node_facts.scans) if osd.problem),
     }
-    known = {*node_facts.used, *(mon for store in own_stores for mon in store.members)}
+    known = {*node_facts.used, *(mon for store in cluster_stores for mon in store.members)}
     mon_names = [name for name in inputs.lost if name not in non_mon_names]
     if unknown := sorted(name for name in mon_names if name.removeprefix("mon.") not in known):
         raise choice.unknown_lost_name_error(unknown[0])
@@ -164,16 +165,16 @@ def _lost_mons(
 
 
 def _survivors(
-    node_facts: NodeFacts, own_stores: Sequence[MonStore], lost: set[str]
+    node_facts: NodeFacts, cluster_stores: Sequence[MonStore], lost: set[str]
 ) -> tuple[MonStore, ...]:
     """Return the stores of the current mons that are not lost.
 
     A replaced mon leaves its directory behind, so only mons in the newest monmap count.
     """
-    members = set(own_stores[0].members if own_stores else ()) - lost
+    members = set(cluster_stores[0].members if cluster_stores else ()) - lost
     if node_facts.listed:
         members &= set(node_facts.listed)
-    stores = tuple(store for store in own_stores if store.mon in members)
+    stores = tuple(store for store in cluster_stores if store.mon in members)
     if len({store.mon for store in stores}) < len(stores):
         raise RefusedError("two nodes have a store of the same mon; move the older folder away")
     return stores
@@ -182,14 +183,12 @@ def _survivors(
 def _require_confirmed_folder(node_facts: NodeFacts, lost: set[str]) -> None:
     """Refuse if a wrong `dataDirHostPath` may be why no store was found."""
     unconfirmed = sorted(node_facts.mon_nodes.keys() - lost)
-    if (
-        unconfirmed
-        and node_facts.unconfirmed_folder
-        and not (node_facts.stores or node_facts.damaged)
-    ):
+    has_any_store = bool(node_facts.stores or node_facts.damaged)
+    if unconfirmed and node_facts.unconfirmed_folder and not has_any_store:
+        flags = " ".join(f"--lost mon.{mon}" for mon in unconfirmed)
         raise RefusedError(
             f"no node has a store in {node_facts.unconfirmed_folder}. Is that the old "
-            f"spec.dataDirHostPath? If it is, add --lost mon.{' --lost mon.'.join(unconfirmed)}"
+            f"spec.dataDirHostPath? If it is, add {flags}"
         )
 
 

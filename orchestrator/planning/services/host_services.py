@@ -37,9 +37,14 @@ from orchestrator.planning.users import caps, csi_users
 from orchestrator.shared import quantities
 from orchestrator.shared.well_known import LOG_PERIODS
 
-CRASH, LOGROTATE, EXPORTER, CSI = "crash", "logrotate", "exporter", csi_users.NAME
+CRASH = "crash"
+LOGROTATE = "logrotate"
+EXPORTER = "exporter"
+CSI = csi_users.NAME
 # In Kubernetes: PodDisruptionBudgets, ServiceMonitors (not mons), and the crash pruner's CronJob.
-BUDGETS, MONITORS, PRUNER = "budgets", "monitors", "pruner"
+BUDGETS = "budgets"
+MONITORS = "monitors"
+PRUNER = "pruner"
 FIELDS = {
     CRASH: "spec.crashCollector",
     LOGROTATE: "spec.logCollector",
@@ -53,7 +58,7 @@ WITH_KEYRING = (CRASH, EXPORTER)
 NAMESPACED = (CSI, MONITORS, PRUNER)
 """The services that exist once per Kubernetes namespace, instead of once per node."""
 
-OF_IMAGE = (CRASH, EXPORTER, PRUNER)
+RUNNING_CEPH_IMAGE = (CRASH, EXPORTER, PRUNER)
 """The services whose pods run Ceph's image. They are upgraded after all daemons."""
 
 PROGRAMS = {CRASH: "ceph-crash", EXPORTER: "ceph-exporter"}
@@ -97,37 +102,42 @@ def propose(inputs: Inputs, context: Context) -> Proposal:
 def _work_by_host(
     context: Context, outlook: Outlook
 ) -> Iterator[tuple[HostName, tuple[ServiceChange, ...]]]:
-    daemon_hosts, crash_disabled = (
-        _hosts_with_daemons(context, outlook),
-        context.spec.crash_collector.disable,
-    )
+    daemon_hosts = _hosts_with_daemons(context, outlook)
     for host in context.view.hosts.values():
         if host.skipped:  # a task has failed on this host in this run
             continue
-        work = tuple(
-            (change, desired)
-            for service in host.services
-            if service.name in _SETTINGS_BY_SERVICE  # planning/budgets.py plans the budgets
-            if not (
-                context.view.upgrade and supervisor.runs_image(host) and service.name in OF_IMAGE
-            )
-            for is_needed in [host.name in daemon_hosts or service.name in NAMESPACED]
-            for desired in [_wanted_state(context, service, present=is_needed)]
-            for observed in [_with_missing_users_as_drift(context, service, desired)]
-            if (
-                change := change_of(
-                    host, observed, desired, forbidden=crash_disabled and host.name in daemon_hosts
-                )
-            )
-            if not _waits_with_daemons(context, host, change)
-        )
+        work = tuple(_changes_on_host(context, host, has_daemons=host.name in daemon_hosts))
         if work:
             yield host.name, work
 
 
+def _changes_on_host(context: Context, host: Host, *, has_daemons: bool) -> Iterator[ServiceChange]:
+    forbidden = context.spec.crash_collector.disable and has_daemons
+    for service in host.services:
+        if service.name not in _SETTINGS_BY_SERVICE:
+            continue  # planning/budgets.py plans the budgets
+        if (
+            context.view.upgrade
+            and supervisor.runs_image(host)
+            and service.name in RUNNING_CEPH_IMAGE
+        ):
+            continue
+        desired = _wanted_state(context, service, present=has_daemons or service.name in NAMESPACED)
+        observed = _with_missing_users_as_drift(context, service, desired)
+        change = change_of(host, observed, desired, forbidden=forbidden)
+        if change and not _waits_with_daemons(context, host, change):
+            yield change, desired
+
+
 def _waits_with_daemons(context: Context, host: Host, change: Change) -> bool:
-    """Keep an image that still waits for the admin's terms away from the services too."""
-    is_edit = change.action in {Action.UPDATE, Action.REPAIR} and change.subject.name in OF_IMAGE
+    """Return whether the service keeps its old image, because the host's daemons must too.
+
+    `view.terms` are the admin's limits on restarts. A `stale` daemon has an outdated pod.
+    """
+    is_edit = (
+        change.action in {Action.UPDATE, Action.REPAIR}
+        and change.subject.name in RUNNING_CEPH_IMAGE
+    )
     return bool(is_edit and context.view.terms) and any(daemon.stale for daemon in host.daemons)
 
 
@@ -261,11 +271,10 @@ def change_of(
         return None
     action, reason = decision
     subject = Subject(Noun.SERVICE, service.name)
-    differs = (
-        config_hashes.compare(desired.config_hash, service.hashed_settings)[1]
-        if action is Action.UPDATE
-        else ()
-    )
+    if action is Action.UPDATE:
+        _, differs = config_hashes.compare(desired.config_hash, service.hashed_settings)
+    else:
+        differs = ()
     if action is Action.CREATE and service.running and service.keyring:
         action, reason = Action.UPDATE, "it is taken over"
     return Change(action=action, subject=subject, host=host.name, reason=reason, differs=differs)
@@ -289,11 +298,13 @@ def _difference(service: Service, desired: WantedService) -> tuple[Action, str] 
         return Action.REPAIR, "a Secret of its users is missing"
     if service.drifted:
         return Action.REPAIR, "; ".join(service.drifted)
-    if service.config_hash == desired.config_hash and not (desired.name == CSI and desired.reason):
+    do_csi_users_differ = desired.name == CSI and bool(desired.reason)
+    if service.config_hash == desired.config_hash and not do_csi_users_differ:
         return None
-    return Action.UPDATE, desired.reason or config_hashes.compare(
-        desired.config_hash, service.hashed_settings
-    )[0]
+    if desired.reason:
+        return Action.UPDATE, desired.reason
+    difference, _ = config_hashes.compare(desired.config_hash, service.hashed_settings)
+    return Action.UPDATE, difference
 
 
 def _removal_action(service: Service, *, forbidden: bool) -> tuple[Action, str] | None:
@@ -329,16 +340,15 @@ def kept_items_note(service: Service, *, off: bool = False) -> str:
 
 def notices(spec: CephClusterSpec, hosts: Sequence[Host]) -> Iterator[Reason]:
     """Report programs, such as `ceph-crash`, that are missing on a host or in the Ceph image."""
-    missing_programs = [
-        (host, PROGRAMS.get(service.name, service.name))
-        for host in hosts
-        for service in host.services
-        if service.name in _SETTINGS_BY_SERVICE and not service.installed
-        if service_from_spec(spec, service.name, present=True).present
-    ]
+    missing_programs = []
+    for host in hosts:
+        for service in host.services:
+            is_missing = service.name in _SETTINGS_BY_SERVICE and not service.installed
+            if is_missing and service_from_spec(spec, service.name, present=True).present:
+                missing_programs.append((host, PROGRAMS.get(service.name, service.name)))
     if any(program == MONITORS for _, program in missing_programs):
         yield UNSERVED
-    missing_programs = [pair for pair in missing_programs if pair[1] != MONITORS]
+    missing_programs = [(host, name) for host, name in missing_programs if name != MONITORS]
     for host, program in missing_programs:
         if not supervisor.runs_image(host):
             text = supervisor.missing_program_text(host, program, "its package")

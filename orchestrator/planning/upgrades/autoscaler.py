@@ -13,7 +13,8 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.view import View
 from orchestrator.planning.upgrades import directives, known_versions, releases, target
 
-FLAG, _PG_TARGET_OPTION = "noautoscale", "mon_target_pg_per_osd"
+FLAG = "noautoscale"
+_PG_TARGET_OPTION = "mon_target_pg_per_osd"
 _SUBJECT = Subject(Noun.PART, FLAG)
 HOLD = Change(
     action=Action.SET,
@@ -59,10 +60,11 @@ def release_changes(view: View) -> Iterator[Change]:
 
     The flag stays set while the versions are unknown, because the upgrade may be unfinished.
     """
-    # In Kubernetes (`has_one_image`), the target version is that of the manifest's image.
-    is_target_known = not view.platform.has_one_image or target.image_version(view)
-    is_known = view.cluster and view.cluster.versions and is_target_known
-    if is_paused_by_us(view.cluster) and is_known and view.upgrade is None:
+    if view.platform.has_one_image and not target.image_version(view):
+        return  # in Kubernetes, the version of the manifest's image is not known yet
+    if not view.cluster or not view.cluster.versions:
+        return
+    if is_paused_by_us(view.cluster) and view.upgrade is None:
         yield RELEASE
 
 
@@ -71,12 +73,11 @@ def notices(view: View) -> Iterator[Reason]:
 
     `MORE_PGS` has the versions with the higher default. `upgrade.sources` are the old versions.
     """
-    cluster, upgrade = view.cluster, view.upgrade
-    if (
-        cluster is None
-        or upgrade is None
-        or any(entry.name == _PG_TARGET_OPTION for entry in cluster.config)
-    ):
+    cluster = view.cluster
+    upgrade = view.upgrade
+    if cluster is None or upgrade is None:
+        return
+    if any(entry.name == _PG_TARGET_OPTION for entry in cluster.config):
         return
     has_target_more_pgs = releases.parse_version(upgrade.target) in known_versions.MORE_PGS
     have_sources_more_pgs = all(
@@ -102,9 +103,8 @@ def _upgrades_mon_mgr_or_osd(step: Step) -> bool:
 def _lacks_flag(cluster: Cluster) -> bool:
     """Return whether the flag must be set. False while any mon is too old to support it."""
     mon_versions = releases.count_daemons_by_version(cluster, DaemonType.MON)
-    if not mon_versions or not all(
-        version in known_versions.AUTOSCALER_FLAG for version in mon_versions
-    ):
+    has_old_mon = any(version not in known_versions.AUTOSCALER_FLAG for version in mon_versions)
+    if not mon_versions or has_old_mon:
         return False
     if "osd_flags" in cluster.failed_queries:  # Ceph did not list its flags, so trust our own note
         return not is_paused_by_us(cluster)

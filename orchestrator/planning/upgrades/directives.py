@@ -24,7 +24,7 @@ from orchestrator.planning.upgrades import multisite, parts, releases, target, u
 from orchestrator.planning.upgrades.releases import Version
 
 CORE = (DaemonType.MON, DaemonType.MGR, DaemonType.OSD)
-_SPARE_REPAIRS = frozenset({"OutsideRestartHours", "RolloutLimited"})
+_CODES_IGNORED_FOR_REPAIRS = frozenset({"OutsideRestartHours", "RolloutLimited"})
 
 
 def mark_daemons_for_upgrade(
@@ -40,7 +40,8 @@ def mark_daemons_for_upgrade(
     `passed` names daemons that are skipped: the upgrade moves on to the next type without them.
     """
     view = View.of(facts)
-    cluster, wanted = facts.cluster, target.desired_version(spec, facts)
+    cluster = facts.cluster
+    wanted = target.desired_version(spec, facts)
     if wanted is None and facts.platform.has_one_image:  # in Kubernetes
         return _with_directives(view, _pin_for_unknown_image)
     if wanted is None:
@@ -76,14 +77,15 @@ def mark_daemons_for_upgrade(
         osd_release=_osd_release(cluster, wanted),
         excluded_hosts=tuple(name for name in facts.hosts if view.terms.outside_limit(name)),
     )
-    if by_terms := upgrade_blockers.terms_blocker(view, upgrade, current):
-        # Until the admin's terms are met, other obstacles are of no concern.
-        upgrade = replace(upgrade, obstacles=(by_terms, *_lasting(upgrade.obstacles)))
+    if terms_blocker := upgrade_blockers.terms_blocker(view, upgrade, current):
+        # The admin's terms limit when and where daemons restart. Until they are met, transient
+        # obstacles do not matter.
+        upgrade = replace(upgrade, obstacles=(terms_blocker, *_lasting_blockers(upgrade.obstacles)))
     view = _with_directives(view, lambda host, daemon: _directive(host, daemon, upgrade, wanted))
     return replace(view, upgrade=upgrade)
 
 
-def _lasting(blockers: Iterable[UpgradeBlocker]) -> Iterator[UpgradeBlocker]:
+def _lasting_blockers(blockers: Iterable[UpgradeBlocker]) -> Iterator[UpgradeBlocker]:
     return (blocker for blocker in blockers if not blocker.transient)
 
 
@@ -110,13 +112,14 @@ def _is_unfinished(part: Part, facts: Facts, wanted: Version) -> bool:
     - A host is unreachable.
     - One of our daemons on a bare host did not report its version.
     """
-    older = any(
+    has_older_release = any(
         version[0] < wanted[0]
         for version in releases.count_daemons_by_version(facts.cluster, part.type)
     )
     has_unreachable = not all(host.reachable for host in facts.hosts.values())
-    unknown = parts.without_version(part.type, facts)
-    return bool(part.waiting or (part.unseen and (older or has_unreachable or unknown)))
+    daemons_without_version = parts.without_version(part.type, facts)
+    does_report_count = has_older_release or has_unreachable or daemons_without_version
+    return bool(part.waiting or (part.unseen and does_report_count))
 
 
 def _with_directives(view: View, decide: Callable[[Host, Daemon], Directive]) -> View:
@@ -142,7 +145,8 @@ def _pin_without_quorum(host: Host, daemon: Daemon, wanted: Version) -> Directiv
     unknown. A broken daemon may still restart, so that it can be repaired.
     """
     # `daemon.drifted` lists our configuration files that are missing or were changed.
-    works = daemon.running_seconds >= 0 and daemon.keyring and not daemon.drifted
+    has_process = daemon.running_seconds >= 0
+    works = has_process and daemon.keyring and not daemon.drifted
     restart_would_upgrade = (
         parts.is_outdated(daemon, wanted) and releases.parse_version(host.ceph_version) == wanted
     )
@@ -158,16 +162,18 @@ def _directive(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) ->
         return Directive()
     if releases.parse_version(host.ceph_version) != wanted or daemon.has_do_not_reconcile_label:
         return Directive()  # a restart would not give it the new version
-    down = supervisor.awaits_process(host, daemon)
-    if down and (daemon.drifted or not daemon.keyring):
+    is_down = supervisor.awaits_process(host, daemon)
+    if is_down and (daemon.drifted or not daemon.keyring):
         return Directive()  # its repair cannot wait
     # Bad cluster health does not block the upgrade of a daemon that is already down, because the
     # new version may fix that daemon.
     # Nor does its repair wait for the admin's hours or limit.
     blockers = upgrade.obstacles
-    if down:
-        blockers = tuple(why for why in _lasting(blockers) if why.code not in _SPARE_REPAIRS)
-    is_blocked = blockers or (upgrade.is_excluded(host.name, daemon.type) and not down)
+    if is_down:
+        blockers = tuple(
+            why for why in _lasting_blockers(blockers) if why.code not in _CODES_IGNORED_FOR_REPAIRS
+        )
+    is_blocked = blockers or (upgrade.is_excluded(host.name, daemon.type) and not is_down)
     if daemon.type is upgrade.current and not is_blocked:
         return Directive(upgrade_to=upgrade.target)
     return Directive(is_pinned=True)

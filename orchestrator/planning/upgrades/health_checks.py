@@ -17,7 +17,7 @@ OF_CLUSTER = frozenset(
 OF_FILESYSTEMS = frozenset({"FS_DEGRADED", "FS_WITH_FAILED_MDS", "MDS_ALL_DOWN", "MDS_DAMAGE"})
 """The health checks that stop only the upgrade of MDS daemons."""
 
-_OF_MDS_MAP = frozenset({"MDS_ALL_DOWN", "MDS_INSUFFICIENT_STANDBY", "MDS_UP_LESS_THAN_MAX"})
+_MDS_MAP_CHECKS = frozenset({"MDS_ALL_DOWN", "MDS_INSUFFICIENT_STANDBY", "MDS_UP_LESS_THAN_MAX"})
 """The checks named `MDS_*` that the mons derive from the map. All others come from an MDS."""
 
 REMEDY = "repair that, accept it with `ceph health mute CODE`, or set spec.skipUpgradeChecks"
@@ -32,7 +32,8 @@ def reason_not_to_start(spec: CephClusterSpec, cluster: Cluster) -> str:
     if spec.skip_upgrade_checks or status in {"HEALTH_OK", "HEALTH_WARN"}:
         return ""
     errors = [text for _, severity, text in _unmuted(cluster) if severity == "HEALTH_ERR"]
-    return f"its health is {status or 'not known'}{': ' if errors else ''}{', '.join(errors)}"
+    details = f": {', '.join(errors)}" if errors else ""
+    return f"its health is {status or 'not known'}{details}"
 
 
 def checks_blocking_restart(spec: CephClusterSpec, cluster: Cluster, kind: DaemonType) -> list[str]:
@@ -56,7 +57,9 @@ def are_accepted(spec: CephClusterSpec) -> bool:
 def mds_warnings(cluster: Cluster) -> list[str]:
     """Describe the unmuted checks that MDS daemons report, such as MDS_CLIENT_RECALL."""
     checks = _unmuted(cluster)
-    return [text for code, _, text in checks if code.startswith("MDS_") and code not in _OF_MDS_MAP]
+    return [
+        text for code, _, text in checks if code.startswith("MDS_") and code not in _MDS_MAP_CHECKS
+    ]
 
 
 def error_codes(cluster: Cluster) -> set[str]:

@@ -22,13 +22,13 @@ from orchestrator.planning.upgrades.releases import Version
 Tag = tuple[int, ...]
 """A full or partial Ceph version, such as (20,) for `v20`. An empty tag matches every version."""
 
-_TAG = re.compile(r"[^@]+:v?(\d\d(?:\.\d+){0,2})(?:-[\w.-]+)?(?:@.+)?")
-_STABLE = 2
+_TAG_PATTERN = re.compile(r"[^@]+:v?(\d\d(?:\.\d+){0,2})(?:-[\w.-]+)?(?:@.+)?")
+_STABLE_MINOR = 2
 """The middle number of every stable Ceph version, such as the 2 in 19.2.3."""
 
 
 def image_tag(spec: CephClusterSpec) -> Tag:
-    match = _TAG.fullmatch(spec.ceph_version.image)
+    match = _TAG_PATTERN.fullmatch(spec.ceph_version.image)
     return tuple(map(int, match[1].split("."))) if match else ()
 
 
@@ -40,8 +40,8 @@ def pinned_image(spec: CephClusterSpec, facts: Facts) -> Image | None:
     hosts = sorted(facts.hosts.values(), key=lambda host: not host.daemons_of(DaemonType.MON))
     containers = [host.containers for host in hosts if host.runtime.has_containers]
     images = (
-        *(of_host.image for of_host in containers),
-        *(of_host.pulled for of_host in containers),
+        *(host_containers.image for host_containers in containers),
+        *(host_containers.pulled for host_containers in containers),
     )
     return next(
         (image for image in images if image and image.is_called(spec.ceph_version.image)), None
@@ -55,9 +55,9 @@ def asked_version(spec: CephClusterSpec, facts: Facts) -> Tag:
     return pinned_version or image_tag(spec)
 
 
-def matching(asked: Tag, candidates: Iterable[Version]) -> set[Version]:
+def matching(tag: Tag, candidates: Iterable[Version]) -> set[Version]:
     """Return the candidates that begin with the tag, as 20.2.4 does with `(20,)`."""
-    return {version for version in candidates if version[: len(asked)] == asked}
+    return {version for version in candidates if version[: len(tag)] == tag}
 
 
 def versions(texts: Iterable[str]) -> set[Version]:
@@ -74,10 +74,10 @@ def is_managed(host: Host) -> bool:
     return host.package_policy is Policy.MANAGED
 
 
-def newest_offered(asked: Tag, hosts: Iterable[Host]) -> Version | None:
+def newest_offered(tag: Tag, hosts: Iterable[Host]) -> Version | None:
     """Choose a Ceph version from the hosts' package repositories, or None if none fits.
 
-    The version must match the tag `asked`, such as `v20`. We prefer the version that is available
+    The version must match `tag`, such as `v20`. We prefer the version that is available
     on the largest number of hosts. In a tie, take the newest that is not above our default release,
     or else the newest that we support.
     """
@@ -85,14 +85,14 @@ def newest_offered(asked: Tag, hosts: Iterable[Host]) -> Version | None:
     offered = [
         version
         for offers in offers_of_hosts
-        for version in matching(asked, versions(offers.versions))
+        for version in matching(tag, versions(offers.versions))
     ]
-    limits = (known_versions.DEFAULT, known_versions.NEWEST)
     return max(
         set(offered),
         key=lambda version: (
             offered.count(version),
-            [version[0] <= limit for limit in limits],
+            version[0] <= known_versions.DEFAULT,
+            version[0] <= known_versions.NEWEST,
             version,
         ),
         default=None,
@@ -105,7 +105,7 @@ def upgrade_version(spec: CephClusterSpec, facts: Facts) -> Version | None:
     Return None if no upgrade is asked for. A tag such as `v20` causes no upgrade if all
     daemons already run a version 20.x.y.
     """
-    asked = asked_version(spec, facts)
+    tag = asked_version(spec, facts)
     hosts = [host for host in facts.hosts.values() if host.daemons]
     running = versions(daemon.version for host in hosts for daemon in host.daemons)
     kinds = {*releases.ALWAYS_UPGRADED, *(daemon.type for host in hosts for daemon in host.daemons)}
@@ -114,7 +114,7 @@ def upgrade_version(spec: CephClusterSpec, facts: Facts) -> Version | None:
         for kind in kinds
         for version in releases.count_daemons_by_version(facts.cluster, kind)
     }
-    if running == matching(asked, running):
+    if running == matching(tag, running):
         return None
     # `unfinished` is the version of a package installation that was interrupted.
     installed = versions(host.packages.unfinished or host.ceph_version for host in hosts)
@@ -122,7 +122,8 @@ def upgrade_version(spec: CephClusterSpec, facts: Facts) -> Version | None:
         # The admins install the packages. Upgrade once all hosts have the same version.
         admins_install_packages = any(host.package_policy is Policy.UNMANAGED for host in hosts)
         ready = admins_install_packages and len(installed) == 1
-        return max(matching(asked, installed), default=None) if ready else None
-    version_in_progress = max(matching(asked, running) or matching(asked, installed), default=None)
-    major, minor, patch = (*asked, *(0, _STABLE, 0)[len(asked) :])  # `v20` becomes 20.2.0
-    return version_in_progress or newest_offered(asked, hosts) or (major, minor, patch)
+        return max(matching(tag, installed), default=None) if ready else None
+    version_in_progress = max(matching(tag, running) or matching(tag, installed), default=None)
+    defaults = (0, _STABLE_MINOR, 0)
+    major, minor, patch = (*tag, *defaults[len(tag) :])  # `v20` becomes 20.2.0
+    return version_in_progress or newest_offered(tag, hosts) or (major, minor, patch)

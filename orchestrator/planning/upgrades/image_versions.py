@@ -40,5 +40,6 @@ def tag_error(image: str, *, allow_unsupported: bool) -> str:
     if not image:
         return NO_IMAGE
     tag = TAG.search(image)
-    claimed = tag and f"ceph version {tag[1]}"
-    return image_error(claimed, image, allow_unsupported=allow_unsupported) if claimed else ""
+    if tag is None:
+        return ""
+    return image_error(f"ceph version {tag[1]}", image, allow_unsupported=allow_unsupported)

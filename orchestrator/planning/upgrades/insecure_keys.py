@@ -15,7 +15,8 @@ from orchestrator.model.view import View
 from orchestrator.planning.upgrades import health_checks, known_versions, releases
 from orchestrator.shared import wording
 
-KEYS, TICKETS = "AUTH_INSECURE_SERVICE_KEY_TYPE", "AUTH_INSECURE_SERVICE_TICKETS"
+KEYS = "AUTH_INSECURE_SERVICE_KEY_TYPE"
+TICKETS = "AUTH_INSECURE_SERVICE_TICKETS"
 SECURE = "aes256k"
 
 
@@ -24,7 +25,8 @@ def notices(spec: CephClusterSpec, view: View) -> Iterator[Reason]:
 
     The notice already appears during an upgrade that will cause these errors.
     """
-    cluster, upgrade = view.cluster, view.upgrade
+    cluster = view.cluster
+    upgrade = view.upgrade
     if cluster is None:
         return
     target = releases.parse_version(upgrade.target) if upgrade else None
@@ -56,8 +58,9 @@ def _old_keys(cluster: Cluster) -> list[str]:
 def _rotation_step(spec: CephClusterSpec, facts: Facts, old_key_users: list[str]) -> str:
     """Return what the user must do so that the keys of the old type are replaced."""
     daemons_on_hosts = {daemon.name for host in facts.hosts.values() for daemon in host.daemons}
-    all_seen = all(host.reachable for host in facts.hosts.values())
-    if old_key_users and all_seen and not {"mon.", *daemons_on_hosts} & set(old_key_users):
+    are_all_reachable = all(host.reachable for host in facts.hosts.values())
+    can_rotate_any = any(user == "mon." or user in daemons_on_hosts for user in old_key_users)
+    if old_key_users and are_all_reachable and not can_rotate_any:
         return (
             f"replace the keys of {wording.join_limited(old_key_users)} yourself, as no host has "
             "these daemons; if they are gone for good, remove the keys with `ceph auth rm`"

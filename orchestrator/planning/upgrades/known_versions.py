@@ -100,9 +100,10 @@ BAD_VERSIONS = (
 )
 """The bugs that have no workaround except another version."""
 
-PG_LOG_DUPS = tuple(
-    Fault(first, fixed, "can run OSDs out of memory after PGs split or merge", f"{_TRACKER}53729")
-    for first, fixed in (((15, 2, 0), (16, 2, 11)), ((17, 2, 0), (17, 2, 4)))
+_PG_LOG_DUPS_EFFECT = "can run OSDs out of memory after PGs split or merge"
+PG_LOG_DUPS = (
+    Fault((15, 2, 0), (16, 2, 11), _PG_LOG_DUPS_EFFECT, f"{_TRACKER}53729"),
+    Fault((17, 2, 0), (17, 2, 4), _PG_LOG_DUPS_EFFECT, f"{_TRACKER}53729"),
 )
 """Duplicate entries of the PG logs are no longer trimmed, and a restart loads them all again."""
 
@@ -115,9 +116,10 @@ OMAP_CONVERSION = Fault(
 
 SLOW_ACTIVATION = Fault((16, 2, 11), (16, 2, 12), "activates OSDs very slowly", f"{_TRACKER}57627")
 
-FORGED_TICKETS = tuple(
-    Fault(first, fixed, "lets the owner of any key forge an admin's tickets", "CVE-2025-30156")
-    for first, fixed in (((0, 0, 0), (19, 2, 6)), ((19, 3, 0), (20, 2, 4)))
+_FORGED_TICKETS_EFFECT = "lets the owner of any key forge an admin's tickets"
+FORGED_TICKETS = (
+    Fault((0, 0, 0), (19, 2, 6), _FORGED_TICKETS_EFFECT, "CVE-2025-30156"),
+    Fault((19, 3, 0), (20, 2, 4), _FORGED_TICKETS_EFFECT, "CVE-2025-30156"),
 )
 
 LAST_WITH_FILESTORE = 17

@@ -58,7 +58,8 @@ def obstacles(
 
 def notices(view: View) -> Iterator[Reason]:
     """Advise setting the option before the gateways are upgraded, and removing it afterwards."""
-    cluster, upgrade = view.cluster, view.upgrade
+    cluster = view.cluster
+    upgrade = view.upgrade
     if cluster is None:
         return
     if upgrade is None:
@@ -88,7 +89,8 @@ def is_on(value: str) -> bool:
 def _fixed_version_hint(running: Collection[Version]) -> str:
     if not any(version in OWN_SIGNATURES for version in running):
         return ""
-    first, fixed = map(releases.format_version, (OWN_SIGNATURES.first, OWN_SIGNATURES.fixed))
+    first = releases.format_version(OWN_SIGNATURES.first)
+    fixed = releases.format_version(OWN_SIGNATURES.fixed)
     return f" to {fixed} or later, because {first} {OWN_SIGNATURES.effect}"
 
 
@@ -104,7 +106,8 @@ def _is_stored_for(entity: str, cluster: Cluster) -> bool:
     """
     stored = {setting.who: setting.value for setting in cluster.config if setting.name == OPTION}
     sections = (section for section in stored if f"{entity}.".startswith(f"{section}."))
-    return is_on(stored.get(max(sections, key=len, default="global"), "false"))
+    most_specific = max(sections, key=len, default="global")
+    return is_on(stored.get(most_specific, "false"))
 
 
 def _is_in_use(facts: Facts, cluster: Cluster) -> bool:

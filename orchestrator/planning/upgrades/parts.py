@@ -32,12 +32,12 @@ def is_outdated(daemon: Daemon, target_version: Version) -> bool:
 
 def without_version(kind: DaemonType, facts: Facts) -> list[str]:
     """Return the names of our running daemons that use packages and reported no version."""
-    ours = (
+    managed = (
         daemon
         for host, daemon in facts.daemons(kind)
         if daemon.config_hash and not supervisor.runs_image(host)
     )
-    return [daemon.name for daemon in ours if daemon.running and not daemon.version]
+    return [daemon.name for daemon in managed if daemon.running and not daemon.version]
 
 
 def died_before_upgrade(osd: Osd, view: View) -> bool:
@@ -49,12 +49,12 @@ def died_before_upgrade(osd: Osd, view: View) -> bool:
     if osd.in_ or osd.down_since is None or not (view.upgrade and view.cluster):
         return False
     target = releases.parse_version(view.upgrade.target)
-    return any(
-        releases.parse_version(duration.version) == target
-        and osd.down_since < ended - duration.elapsed
-        for kind in (DaemonType.MON, DaemonType.MGR)
-        for ended, duration in _durations(view.cluster, kind)
-    )
+    for kind in (DaemonType.MON, DaemonType.MGR):
+        for ended, duration in _durations(view.cluster, kind):
+            began = ended - duration.elapsed
+            if releases.parse_version(duration.version) == target and osd.down_since < began:
+                return True
+    return False
 
 
 def upgrade_progress(
@@ -65,8 +65,8 @@ def upgrade_progress(
     OSDs that are down and out are ignored.
     """
     dead = {f"osd.{osd.id}" for osd in cluster.osds if not osd.up and not osd.in_}
-    ours = (daemon for host, daemon in facts.daemons(kind) if is_managed(host, daemon))
-    daemons = [daemon for daemon in ours if daemon.name not in dead]
+    managed = (daemon for host, daemon in facts.daemons(kind) if is_managed(host, daemon))
+    daemons = [daemon for daemon in managed if daemon.name not in dead]
     waiting = [daemon.name for daemon in daemons if is_outdated(daemon, target_version)]
     not_outdated = [daemon for daemon in daemons if not is_outdated(daemon, target_version)]
     count_by_version = releases.count_daemons_by_version(cluster, kind)
@@ -76,7 +76,8 @@ def upgrade_progress(
     # So for these types, trust the versions that the hosts report.
     if kind.about.service or kind is DaemonType.NFS:
         unseen = min(unseen, len(without_version(kind, facts)))
-        upgraded, absent = len(not_outdated) - unseen, 0
+        upgraded = len(not_outdated) - unseen
+        absent = 0
     else:
         upgraded = count_by_version[target_version]
         absent = _count_absent_daemons(kind, not_outdated, cluster, upgraded)

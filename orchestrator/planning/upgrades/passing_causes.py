@@ -34,13 +34,15 @@ def not_serving_cause(kind: DaemonType, facts: Facts) -> str:
 
 
 def _causes(kind: DaemonType, facts: Facts, cluster: Cluster) -> Iterator[str]:
-    for host, daemon in facts.daemons(kind) if kind is not DaemonType.MDS else ():
+    daemons = () if kind is DaemonType.MDS else facts.daemons(kind)
+    for host, daemon in daemons:
         # The node is cordoned, and the daemon has no running pod.
         if host.cordon and supervisor.awaits_process(host, daemon):
             yield f"{host.name} is drained"
     for request in decommissioning.maintenances(facts):
-        # A maintenance counts only if it concerns daemons of this type.
-        if {DaemonType.MON: request.mons, DaemonType.OSD: request.osds}.get(kind):
+        stops_mons = kind is DaemonType.MON and bool(request.mons)
+        stops_osds = kind is DaemonType.OSD and bool(request.osds)
+        if stops_mons or stops_osds:
             yield f"{request.host} is in maintenance"
     if kind is DaemonType.MON:
         yield from _starting_mons(facts, cluster)

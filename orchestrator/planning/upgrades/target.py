@@ -4,7 +4,7 @@ from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Facts
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.upgrades import host_target
-from orchestrator.planning.upgrades.releases import Version, parse_version
+from orchestrator.planning.upgrades.releases import Version
 
 
 def desired_version(spec: CephClusterSpec, facts: Facts) -> Version | None:
@@ -12,11 +12,8 @@ def desired_version(spec: CephClusterSpec, facts: Facts) -> Version | None:
 
     Return None if the manifest sets no version, or if we cannot find out the version.
     """
-    return (
-        image_version(facts)
-        if facts.platform.has_one_image
-        else host_target.upgrade_version(spec, facts)
-    )
+    is_kubernetes = facts.platform.has_one_image
+    return image_version(facts) if is_kubernetes else host_target.upgrade_version(spec, facts)
 
 
 def image_version(facts: Facts) -> Version | None:
@@ -24,6 +21,6 @@ def image_version(facts: Facts) -> Version | None:
 
     Return None if it is unknown, and on bare hosts.
     """
-    hosts = filter(supervisor.runs_image, facts.hosts.values())
-    known = {version for host in hosts if (version := parse_version(host.ceph_version))}
-    return known.pop() if len(known) == 1 else None
+    hosts = [host for host in facts.hosts.values() if supervisor.runs_image(host)]
+    versions = host_target.versions(host.ceph_version for host in hosts)
+    return versions.pop() if len(versions) == 1 else None

@@ -46,14 +46,19 @@ def pause_blockers(
 
 
 def terms_blocker(view: View, upgrade: Upgrade, part: Part) -> UpgradeBlocker | None:
-    """Return why the admin's terms let no daemon of the current type upgrade now."""
-    waiting = {*part.waiting}
+    """Return why the admin's terms let no daemon of the current type upgrade now.
+
+    The terms say which changes need approval, and where and when daemons may restart.
+    """
+    waiting = set(part.waiting)
     hosts = {host.name for host, daemon in view.daemons(part.type) if daemon.name in waiting}
-    is_limited = hosts and all(upgrade.is_excluded(host, part.type) for host in hosts)
+    are_all_hosts_excluded = bool(hosts) and all(
+        upgrade.is_excluded(host, part.type) for host in hosts
+    )
     why = (
         view.terms.conflicts.get(descriptions.CLUSTER)
         or view.terms.lacks_approval(terms.upgrade_signature(upgrade.target))
-        or (view.terms.outside_limit(None) if is_limited else None)
+        or (view.terms.outside_limit(None) if are_all_hosts_excluded else None)
         or (view.terms.outside_hours() if waiting else None)
     )
     if why is None:

@@ -9,7 +9,14 @@ from collections.abc import Collection, Iterator
 from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning.upgrades import health_checks, known_versions, parts, releases, target
+from orchestrator.planning.upgrades import (
+    health_checks,
+    host_target,
+    known_versions,
+    parts,
+    releases,
+    target,
+)
 from orchestrator.planning.upgrades.releases import Version, format_release, format_version
 
 LONGEST_JUMP = 2
@@ -18,7 +25,8 @@ LONGEST_JUMP = 2
 
 def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
     """Report why the cluster must not change to the version that the manifest asks for."""
-    cluster, wanted = facts.cluster, target.desired_version(spec, facts)
+    cluster = facts.cluster
+    wanted = target.desired_version(spec, facts)
     running = set(releases.count_daemons_by_version(cluster, "overall"))
     if wanted is None:
         return
@@ -28,9 +36,8 @@ def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
     elif cluster and running:
         reason = _refuse_downgrade(max(running), wanted)
         # Mons are upgraded first, so the upgrade has begun once a mon runs the wanted version.
-        upgrade_has_begun = wanted in (
-            releases.count_daemons_by_version(cluster, DaemonType.MON) or running
-        )
+        mon_versions = releases.count_daemons_by_version(cluster, DaemonType.MON) or running
+        upgrade_has_begun = wanted in mon_versions
         if reason is None and not upgrade_has_begun:
             running.discard(wanted)  # a gateway may be ahead of the mons
             reason = _refuse_new_upgrade(spec, facts, cluster, running, wanted)
@@ -63,9 +70,12 @@ def _all_mons_need_new_image(facts: Facts) -> bool:
     """
     # For an outdated pod, `pod_settings` has the wanted settings and the previous ones. So two
     # different image names mean that the mon's image changes.
-    pods = [mon.pod_settings for _, mon in facts.daemons(DaemonType.MON)]
-    images = [{str(variant.get("image", [""])[0]) for variant in settings} for settings in pods]
-    return bool(images) and all(len(names) > 1 for names in images)
+    mons = [mon for _, mon in facts.daemons(DaemonType.MON)]
+    for mon in mons:
+        image_names = {str(settings.get("image", [""])[0]) for settings in mon.pod_settings}
+        if len(image_names) <= 1:
+            return False
+    return bool(mons)
 
 
 def _refuse_by_mon_versions(facts: Facts, wanted: Version) -> Reason | None:
@@ -75,7 +85,7 @@ def _refuse_by_mon_versions(facts: Facts, wanted: Version) -> Reason | None:
     """
     # A mon whose monmap has epoch 0 was never in quorum.
     mons = (mon for _, mon in facts.daemons(DaemonType.MON) if mon.monmap_epoch > 0)
-    oldest = min(filter(None, (releases.parse_version(mon.version) for mon in mons)), default=None)
+    oldest = min(host_target.versions(mon.version for mon in mons), default=None)
     return _refuse_too_large_jump(oldest, wanted) if oldest else None
 
 
@@ -168,15 +178,15 @@ def _services_of_others(facts: Facts) -> Iterator[str]:
     The upgrade would miss the third.
     """
     daemons = ((host, daemon) for host in facts.hosts.values() for daemon in host.daemons)
-    ours = Counter(
+    managed_counts = Counter(
         daemon.type.about.service for host, daemon in daemons if parts.is_managed(host, daemon)
     )
     for name in facts.cluster.versions if facts.cluster else ():
         listed = releases.count_daemons_by_version(facts.cluster, name).total()
         # In Kubernetes (`places_daemons`), a Deployment counts as one daemon, although Ceph lists
         # each of its replicas.
-        are_replicas = facts.platform.places_daemons and ours[name]
-        has_others = listed > ours[name] and not are_replicas
+        are_replicas = facts.platform.places_daemons and managed_counts[name] > 0
+        has_others = listed > managed_counts[name] and not are_replicas
         if has_others and name not in {"overall", *releases.ALWAYS_UPGRADED}:
             yield name
 

@@ -30,8 +30,9 @@ def _versions(view: View) -> set[Version]:
 
 def faults(version: Version) -> Iterator[tuple[str, str]]:
     """Yield the description of each known bug in this version, and the version with the fix."""
-    for fault in (fault for fault in known_versions.BAD_VERSIONS if version in fault):
-        yield f"Ceph {format_version(version)} {fault.effect}", format_version(fault.fixed)
+    for fault in known_versions.BAD_VERSIONS:
+        if version in fault:
+            yield f"Ceph {format_version(version)} {fault.effect}", format_version(fault.fixed)
 
 
 def _version_warnings(spec: CephClusterSpec, version: Version) -> Iterator[str]:

@@ -17,7 +17,7 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.context import Context
 from orchestrator.shared.stored import OSD_CLEANER
 
-SHORT_LIVED = ("client.bootstrap-osd", OSD_CLEANER)
+TEMPORARY_USERS = ("client.bootstrap-osd", OSD_CLEANER)
 """The temporary Ceph users of an OSD preparation, in the order of their removal."""
 
 
@@ -35,7 +35,7 @@ def steps(context: Context, osd_steps: Sequence[OsdStep]) -> Iterator[ConfigStep
     yield removal(
         Phase.OSD_CLEANUP,
         context,
-        [_change(user, cluster.owned) for user in SHORT_LIVED if user in users],
+        [_change(user, cluster.owned) for user in TEMPORARY_USERS if user in users],
     )
 
 

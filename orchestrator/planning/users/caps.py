@@ -21,13 +21,17 @@ from orchestrator.planning.handover import as_found
 from orchestrator.planning.users import csi_users
 
 ADMIN = "client.admin"
-CRASH, EXPORTER = "client.crash", "client.ceph-exporter"
+CRASH = "client.crash"
+EXPORTER = "client.ceph-exporter"
 COLLECTORS = {
     "crash": (CRASH,),
     "exporter": (EXPORTER,),
     "csi": csi_users.ENTITIES,
 }
 """The Ceph users of services that run beside the daemons, by the name of the service."""
+
+CRASH_REPORTING_CAPS = ("profile crash", "allow *")
+"""The caps that allow a Ceph user to report crashes. One of them is enough."""
 
 _BLOCKLIST = "allow command 'osd blocklist'"
 
@@ -135,7 +139,9 @@ def _lost_osd_users(view: View, cluster: Cluster) -> Iterator[tuple[Change, User
         and osd.key_digest
         and not view.directive(host, osd).suspension
     )
-    for name in (name for name in names if is_lost(name, cluster)):
+    for name in names:
+        if not is_lost(name, cluster):
+            continue
         reason = "it is gone from Ceph, so the OSD could not log in again; it gets a new key"
         change = Change(action=Action.CREATE, subject=Subject(Noun.USER, name), reason=reason)
         yield change, User(entity=name, caps=dict(DaemonType.OSD.about.caps))
@@ -147,16 +153,13 @@ def _has_acceptable_caps(user: AuthEntity, wanted: Mapping[str, str]) -> bool:
     Most users must have exactly the desired caps. For `client.crash`, each cap may also be `profile
     crash` (as in Ceph's manual) or `allow *`.
     """
-    actual, required = _normalize_caps(user.caps), _normalize_caps(wanted)
+    actual = _normalize_caps(user.caps)
+    required = _normalize_caps(wanted)
     if user.entity != CRASH:
         return actual == required
     return all(
         actual.get(service) in {cap, *CRASH_REPORTING_CAPS} for service, cap in required.items()
     )
-
-
-CRASH_REPORTING_CAPS = ("profile crash", "allow *")
-"""The caps that allow a Ceph user to report crashes. One of them is enough."""
 
 
 def _wanted_caps_by_user(facts: Facts) -> dict[str, Mapping[str, str]]:
@@ -176,13 +179,13 @@ def _wanted_caps_by_user(facts: Facts) -> dict[str, Mapping[str, str]]:
             if is_set_up_by_us or will_be_taken_over:
                 caps_of_daemons[kind.about.entity(daemon.id)] = kind.about.caps
     existing_users = {user.entity for user in facts.cluster.auth} if facts.cluster else set()
-    caps_of_services = {
-        csi_users.latest_generation(existing_users, user): CAPS[user]
-        for host in facts.hosts.values()
-        for service in host.services
-        if service.config_hash
-        for user in COLLECTORS.get(service.name, ())
-    }
+    caps_of_services = {}
+    for host in facts.hosts.values():
+        for service in host.services:
+            if not service.config_hash:
+                continue
+            for user in COLLECTORS.get(service.name, ()):
+                caps_of_services[csi_users.latest_generation(existing_users, user)] = CAPS[user]
     return {ADMIN: CAPS[ADMIN], **caps_of_services, **caps_of_daemons}
 
 

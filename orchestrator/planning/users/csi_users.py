@@ -20,8 +20,8 @@ from orchestrator.shared.wording import pluralize
 NAME = "csi"
 AES, AES256K = "aes", "aes256k"
 TYPES = (AES, AES256K)
-FIELD = "spec.security.cephx.csi.keyType"
-ALLOWED = "spec.security.cephx.allowedCiphers"
+KEY_TYPE_FIELD = "spec.security.cephx.csi.keyType"
+ALLOWED_CIPHERS_FIELD = "spec.security.cephx.allowedCiphers"
 ENTITIES = tuple(
     f"client.csi-{name}"
     for name in ("rbd-provisioner", "rbd-node", "cephfs-provisioner", "cephfs-node")
@@ -59,7 +59,7 @@ def _generations(cluster: Cluster) -> list[dict[int, str]]:
     return [key_generations.csi_users(names, base) for base in ENTITIES]
 
 
-def _is_behind(spec: CephClusterSpec, cluster: Cluster) -> bool:
+def _has_old_generation(spec: CephClusterSpec, cluster: Cluster) -> bool:
     wanted = spec.security.cephx.csi.key_generation
     return bool(rotation(spec)) and any(
         max(users) < wanted for users in _generations(cluster) if users
@@ -73,7 +73,7 @@ def _users_to_remove(spec: CephClusterSpec, cluster: Cluster | None) -> list[str
     field, all old users are kept, because mounted volumes may still need them.
     """
     policy = spec.security.cephx.csi
-    if not (cluster and rotation(spec) and policy.keep_prior_key_count_max is not None):
+    if not cluster or not rotation(spec) or policy.keep_prior_key_count_max is None:
         return []
     to_remove = []
     for users in _generations(cluster):
@@ -87,7 +87,7 @@ def _users_to_remove(spec: CephClusterSpec, cluster: Cluster | None) -> list[str
 
 def _rotation_reasons(spec: CephClusterSpec, cluster: Cluster) -> Iterator[str]:
     policy = spec.security.cephx.csi
-    if _is_behind(spec, cluster):
+    if _has_old_generation(spec, cluster):
         yield f"the drivers get users of generation {policy.key_generation}"
     if retired := _users_to_remove(spec, cluster):
         yield (
@@ -142,7 +142,7 @@ def _needs_new_key(spec: CephClusterSpec, cluster: Cluster | None) -> bool:
         return True
     if not cluster.auth:
         return False  # Ceph did not list its users
-    missing = len(_users(cluster)) < len(ENTITIES) or _is_behind(spec, cluster)
+    missing = len(_newest_users(cluster)) < len(ENTITIES) or _has_old_generation(spec, cluster)
     return missing or bool(_users_with_wrong_key(spec, cluster))
 
 
@@ -161,16 +161,20 @@ def _key_type_reason(spec: CephClusterSpec, cluster: Cluster) -> str:
     wrong = _users_with_wrong_key(spec, cluster)
     if wrong:
         return (
-            f"{FIELD} is {key_type(spec)}, and "
+            f"{KEY_TYPE_FIELD} is {key_type(spec)}, and "
             f"{_describe_users(wrong)}: new users "
             "with the wanted type are created, and the old ones stay for mounted volumes"
         )
     listed = spec.security.cephx.allowed_ciphers or ()
     refused = [cipher for cipher in listed if cipher not in cluster.ciphers]
-    return f"{ALLOWED} has {refused[0]}, and the mons refuse such keys" if refused else ""
+    return (
+        f"{ALLOWED_CIPHERS_FIELD} has {refused[0]}, and the mons refuse such keys"
+        if refused
+        else ""
+    )
 
 
-def _users(cluster: Cluster) -> list[AuthEntity]:
+def _newest_users(cluster: Cluster) -> list[AuthEntity]:
     known = {user.entity: user for user in cluster.auth}
     names = (latest_generation(known, base) for base in ENTITIES)
     return [known[name] for name in names if name in known]
@@ -179,7 +183,9 @@ def _users(cluster: Cluster) -> list[AuthEntity]:
 def _users_with_wrong_key(spec: CephClusterSpec, cluster: Cluster) -> list[AuthEntity]:
     wanted_type = spec.security.cephx.csi.key_type
     return [
-        user for user in _users(cluster) if wanted_type and user.key_type not in {"", wanted_type}
+        user
+        for user in _newest_users(cluster)
+        if wanted_type and user.key_type not in {"", wanted_type}
     ]
 
 
@@ -189,8 +195,8 @@ def _describe_users(users: Sequence[AuthEntity]) -> str:
     first, *others = (user.entity for user in users if user.key_type == kind)
     if not others:
         return f"{first} has a key of the type {kind}"
-    rest = others[0] if len(others) == 1 else f"{len(others)} more"
-    return f"{first} and {rest} have keys of the type {kind}"
+    others_text = others[0] if len(others) == 1 else f"{len(others)} more"
+    return f"{first} and {others_text} have keys of the type {kind}"
 
 
 def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
@@ -207,7 +213,8 @@ def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
         allowed_types = ",".join(cipher for cipher in TYPES if cipher in listed)
         users = [user.entity for user in cluster.auth if user.key_type in surplus]
         text = (
-            f"{ALLOWED} leaves out {surplus[0]}, but the mons still accept such keys, because "
+            f"{ALLOWED_CIPHERS_FIELD} leaves out {surplus[0]}, "
+            "but the mons still accept such keys, because "
             f"{pluralize(len(users), 'user has', 'users have')} one"
             f"{': ' if users else ''}{', '.join(users[:3])}; give them "
             f"other keys, then run: ceph mon set auth_allowed_ciphers {allowed_types}"
@@ -221,8 +228,10 @@ def warnings_to_mute(spec: CephClusterSpec, facts: Facts) -> tuple[str, ...]:
     They are muted only if the orchestrator enabled aes in the mons. If somebody else enabled aes
     earlier, the warnings stay visible.
     """
-    hosts, cluster = facts.hosts.values(), facts.cluster
-    if spec.csi.skip_user_creation or key_type(spec) != AES or not facts.platform.has_volume_claims:
+    hosts = facts.hosts.values()
+    cluster = facts.cluster
+    is_kubernetes = facts.platform.has_volume_claims
+    if spec.csi.skip_user_creation or key_type(spec) != AES or not is_kubernetes:
         return ()
     if cluster is None:
         return WARNINGS if any(_supports_key_types(host.ceph_version) for host in hosts) else ()

@@ -26,10 +26,13 @@ def has_only_run_mons(facts: Facts) -> bool:
     empty until the first mgr starts, and it stays filled even if that mgr is removed.
     """
     cluster = facts.cluster
-    if cluster is None or cluster.failed_queries or cluster.osds or cluster.mgr_modules.available:
+    if cluster is None or cluster.failed_queries:
+        return False
+    if cluster.osds or cluster.mgr_modules.available:
         return False
     # `conf.ours` is "all" if the host's whole ceph.conf comes from us.
-    made_by_us = {host.conf.ours for host, _ in facts.daemons(DaemonType.MON)} == {"all"}
+    mon_hosts = [host for host, _ in facts.daemons(DaemonType.MON)]
+    made_by_us = bool(mon_hosts) and all(host.conf.ours == "all" for host in mon_hosts)
     return made_by_us and all(host.reachable for host in facts.hosts.values())
 
 
@@ -41,9 +44,8 @@ def steps(context: Context) -> Iterator[ConfigStep]:
     cluster = context.view.cluster
     if cluster is None or not has_only_run_mons(context.view):
         return
-    if leftover_users := tuple(
-        user.entity for user in cluster.auth if user.entity in BOOTSTRAP_USERS
-    ):
+    leftover_users = [user.entity for user in cluster.auth if user.entity in BOOTSTRAP_USERS]
+    if leftover_users:
         reason = "an interrupted creation of the cluster has left it"
         users = (Subject(Noun.USER, user) for user in leftover_users)
         changes = [Change(action=Action.REMOVE, subject=user, reason=reason) for user in users]
