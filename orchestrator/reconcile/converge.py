@@ -69,7 +69,7 @@ def _converge_despite_failures(key: ClusterKey, world: World, timeout: WaitLimit
         result = _repeat_rounds(key, world, timeout)
         if not (result.failed and result.outcome):
             break
-        if _hold_refused_stops(result, world):
+        if _remember_refused_stops(result, world):
             continue
         earlier_failures = failures
         failures = (*earlier_failures, *result.outcome.failures)
@@ -85,7 +85,7 @@ def _converge_despite_failures(key: ClusterKey, world: World, timeout: WaitLimit
     return replace(result, outcome=replace(outcome, failures=failures)) if outcome else result
 
 
-def _hold_refused_stops(result: Result, world: World) -> bool:
+def _remember_refused_stops(result: Result, world: World) -> bool:
     """Let the gate delay the daemons that a module refused to stop. Return whether any is new.
 
     Such a refusal is no fault of the host, whose other daemons must still be repaired.
@@ -93,7 +93,7 @@ def _hold_refused_stops(result: Result, world: World) -> bool:
     if result.outcome is None or result.outcome.canceled or isinstance(result.step, ObjectStep):
         return False
     refused = start_checks.refused_stops(result.outcome)
-    is_new = not refused.keys() <= world.memory.refused_stops.keys()
+    is_new = any(name not in world.memory.refused_stops for name in refused)
     world.memory.refused_stops.update(refused)
     return is_new
 
@@ -112,18 +112,15 @@ def _skip_failed_hosts(result: Result, world: World) -> bool:
         return False  # the fault is in Ceph, not in the host
     changed_hosts = {change.host for change in result.step.changes}
     failure_by_host = {failure.host: failure for failure in outcome.failures}
-    if (
-        not _only_tasks_failed(outcome)
-        or not failure_by_host.keys() <= changed_hosts
-        or failure_by_host.keys() <= world.memory.failed_hosts.keys()
-    ):
+    is_on_changed_hosts = all(host in changed_hosts for host in failure_by_host)
+    has_new_host = any(host not in world.memory.failed_hosts for host in failure_by_host)
+    if not (_only_tasks_failed(outcome) and is_on_changed_hosts and has_new_host):
         return False
     changes_on_failed_hosts = [
         change for change in result.step.changes if change.host in failure_by_host
     ]
-    is_new_failure = not world.memory.failed_changes.keys() >= set(
-        skipped_steps.change_keys(result.step)
-    )
+    change_keys = skipped_steps.change_keys(result.step)
+    is_new_failure = any(key not in world.memory.failed_changes for key in change_keys)
     if is_new_failure and all(map(early_starts.is_osd_start, changes_on_failed_hosts)):
         return False  # a dead disk says nothing about the other daemons of its host
     world.memory.failed_hosts.update(failure_by_host)
@@ -139,17 +136,14 @@ def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequenc
     point to a general problem, such as a lost connection, and not to a fault in these changes.
     Nor is a failed step skipped if Ansible itself failed, or if the step changes mons.
     """
-    step, outcome = result.step, result.outcome
-    if (
-        step is None
-        or outcome is None
-        or outcome.canceled
-        or set(outcome.failures) <= set(earlier_failures)
-    ):
+    step = result.step
+    outcome = result.outcome
+    if step is None or outcome is None or outcome.canceled:
         return False
-    if not result.is_planned_again and (
-        not _only_tasks_failed(outcome) or skipped_steps.changes_mons(step)
-    ):
+    if set(outcome.failures) <= set(earlier_failures):
+        return False
+    is_skippable = _only_tasks_failed(outcome) and not skipped_steps.changes_mons(step)
+    if not (result.is_planned_again or is_skippable):
         return False
     failed_step = step
     if result.is_planned_again and result.plan.first:  # the step succeeded, but is needed again
@@ -191,9 +185,9 @@ def _repeat_rounds(key: ClusterKey, world: World, timeout: WaitLimit) -> Result:
     Stop early if a round fails, or if there is a problem that waiting does not solve.
     """
     waited = 0.0
-    has_regathered = has_asked_all = False
+    has_regathered = has_refreshed_all_hosts = False
     applied_changes: set[skipped_steps.ChangeKey] = set()
-    hosts_in_work: Collection[HostName] = ()
+    hosts_of_last_step: Collection[HostName] = ()
     while True:
         began = timeout.clock()
         result = reconcile(key, world)
@@ -205,8 +199,8 @@ def _repeat_rounds(key: ClusterKey, world: World, timeout: WaitLimit) -> Result:
             world.on_wait(transient)
             timeout.sleep(PAUSE_SECONDS)
             waited += max(PAUSE_SECONDS, timeout.clock() - began)
-            expire_facts(key, world, {*hosts_in_work, *_awaited_hosts(result, world, waited)})
-            has_asked_all = False
+            expire_facts(key, world, {*hosts_of_last_step, *_awaited_hosts(result, world, waited)})
+            has_refreshed_all_hosts = False
         elif result.step and _is_same_work(result.plan.first, result.step):
             # The step succeeded but is planned again. The facts may be outdated, so gather them
             # once more before this counts as a failure.
@@ -215,19 +209,19 @@ def _repeat_rounds(key: ClusterKey, world: World, timeout: WaitLimit) -> Result:
             has_regathered = True
             world.cache.facts.pop(key, None)
         elif result.step is None or result.plan.converged:
-            if has_asked_all or not expire_old_facts(key, world):
+            if has_refreshed_all_hosts or not expire_old_facts(key, world):
                 return result
-            has_asked_all = True
+            has_refreshed_all_hosts = True
         else:
-            has_regathered = has_asked_all = False
+            has_regathered = has_refreshed_all_hosts = False
             if _is_progress(result.step, applied_changes):
                 waited = 0.0
             applied_changes.update(skipped_steps.change_keys(result.step))
-            hosts_in_work = {change.host for change in result.step.changes if change.host}
+            hosts_of_last_step = {change.host for change in result.step.changes if change.host}
 
 
 def _awaited_hosts(result: Result, world: World, waited: float) -> set[HostName]:
-    """Return the hosts that a wait must ask. A long wait asks all of them now and then."""
+    """Return the hosts whose facts a wait refreshes. A long wait refreshes all now and then."""
     if result.facts is None or not fresh_facts.is_large(result.facts):
         return set()
     hosts = fresh_facts.awaited(result.plan, result.facts)

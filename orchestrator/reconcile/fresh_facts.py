@@ -1,9 +1,9 @@
 """Chooses the hosts whose facts are gathered again during a run on a large cluster.
 
 Gathering facts from 500 hosts takes about a minute, and rolling work waits hundreds of times. So a
-wait asks only the hosts of the mons, which report Ceph's state, and the hosts that are in work. The
-facts of the other hosts grow old. They are gathered again before a step depends on them, when Ceph
-contradicts them, and before the run ends.
+wait asks only the hosts of the mons, which report Ceph's state, and the hosts being changed. To
+"ask" a host is to gather its facts. The facts of the other hosts grow old. They are gathered again
+before a step depends on them, when Ceph contradicts them, and before the run ends.
 
 This module does no I/O.
 """
@@ -35,7 +35,7 @@ _LISTED_BY_CEPH = (DaemonType.MON, DaemonType.MGR, DaemonType.OSD)
 class Ages:
     """When each host was last asked for its facts.
 
-    The hosts in `hanging` let the timeout pass. A run asks them again only if it waits for them.
+    The hosts in `hanging` have timed out. A run asks them again only if it waits for them.
     """
 
     asked_at: dict[HostName, datetime] = field(default_factory=dict)
@@ -69,7 +69,7 @@ def _is_watched(host: Host) -> bool:
     services = (daemon for daemon in host.daemons if daemon.type not in _LISTED_BY_CEPH)
     return (
         any(daemon.type in {DaemonType.MON, DaemonType.MGR} for daemon in host.daemons)
-        or not all(daemon.serves for daemon in services)
+        or any(not daemon.serves for daemon in services)
         or any(addon.not_serving or not addon.running for addon in host.addons)
     )
 
@@ -80,16 +80,16 @@ def contradicted(facts: Facts) -> set[HostName]:
     return {
         host.name
         for host, osd in facts.daemons(DaemonType.OSD)
-        if is_up.get(osd.osd_uuid, osd.running) != osd.running
+        if osd.osd_uuid in is_up and is_up[osd.osd_uuid] != osd.running
     }
 
 
 def awaited(plan: Plan, facts: Facts) -> set[HostName]:
     """Return the hosts that the plan waits for, and the host of the OSD that restarts next."""
-    named = {reason.host for reason in plan.blocked if reason.transient and reason.host}
+    blocking_hosts = {reason.host for reason in plan.blocked if reason.transient and reason.host}
     next_osd = str(plan.restarts.waiting[0]) if plan.restarts and plan.restarts.waiting else None
     osds = facts.daemons(DaemonType.OSD)
-    return named | {host.name for host, osd in osds if osd.id == next_osd}
+    return blocking_hosts | {host.name for host, osd in osds if osd.id == next_osd}
 
 
 def with_peers(facts: Facts, hosts: Collection[HostName]) -> set[HostName]:
@@ -116,13 +116,16 @@ def too_old_for_first_step(plan: Plan, facts: Facts, ages: Ages, now: datetime) 
     relied_on = {*_targets(step, facts), *peers, *contradicted(facts)}
     if isinstance(step, AddonStep):  # such as the other holders of a virtual IP
         relied_on |= {host.name for host in facts.hosts.values() if host.addons}
-    old = ages.older(relied_on, now - MAX_AGE)
-    if not (step.stops or isinstance(step, KeyStep | MoveStep)):
-        old |= ages.older(facts.hosts, now - MAX_AGE_ELSEWHERE)
-    if not old:
-        return old
-    ahead = (name for later in plan.steps[1:_STEPS_AHEAD] for name in _targets(later, facts))
-    return old | ages.older(ahead, now - MAX_AGE)
+    outdated_hosts = ages.older(relied_on, now - MAX_AGE)
+    is_rolling = bool(step.stops) or isinstance(step, KeyStep | MoveStep)
+    if not is_rolling:
+        outdated_hosts |= ages.older(facts.hosts, now - MAX_AGE_ELSEWHERE)
+    if not outdated_hosts:
+        return outdated_hosts
+    hosts_of_next_steps = (
+        name for later in plan.steps[1:_STEPS_AHEAD] for name in _targets(later, facts)
+    )
+    return outdated_hosts | ages.older(hosts_of_next_steps, now - MAX_AGE)
 
 
 def _targets(step: Step, facts: Facts) -> tuple[HostName, ...]:

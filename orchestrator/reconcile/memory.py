@@ -63,8 +63,8 @@ class Memory:
       hosts
     - `is_new_cluster`: this run creates the cluster, so no earlier release has known it
     - `now`: the time of the plan
-    - `seen_descriptions`: by label, what the mons called current when this workstation's files last
-      matched it; None in Kubernetes, where the API server has the only description
+    - `seen_descriptions`: the mons store a description of each applied object. These are the ones,
+      by label, that this workstation's files last matched. None in Kubernetes.
     - `saved_plan`: the signatures of the changes in the file of `run --plan`
     - `image_error`: why the manifest's image was refused; the running image is used instead
     - `has_budget_loop`: the operator updates the PodDisruptionBudgets in a separate loop

@@ -73,7 +73,7 @@ __all__ = [
 
 Pass = Callable[[Plan, Inputs], Plan]
 
-CLUSTER: tuple[Planner, ...] = (
+CLUSTER_PLANNERS: tuple[Planner, ...] = (
     location.propose,
     cluster.propose_mons,
     cluster.propose_settings,
@@ -87,7 +87,7 @@ CLUSTER: tuple[Planner, ...] = (
     stretch.propose,
 )
 PLANNERS: tuple[Planner, ...] = (
-    *CLUSTER,
+    *CLUSTER_PLANNERS,
     package_plan.propose,
     images.propose,
     all_resources.propose,
@@ -127,7 +127,8 @@ def _planners_and_passes(
         *final_checks,
         _explain_waiting,
     )
-    return PLANNERS if memory.has_budget_loop else (*PLANNERS, budgets.propose), passes
+    planners = PLANNERS if memory.has_budget_loop else (*PLANNERS, budgets.propose)
+    return planners, passes
 
 
 def _planners_of_task(
@@ -138,7 +139,7 @@ def _planners_of_task(
         case Adoption() if objects.children:
             return (all_resources.propose_resources_only,)
         case Adoption():
-            return (*CLUSTER, *operations.PLANNERS, first_step.propose)
+            return (*CLUSTER_PLANNERS, *operations.PLANNERS, first_step.propose)
         case ObjectDeletion(objects=to_delete):
             deletion = partial(leaving.propose_deletion, to_delete=to_delete)
             return cluster.require_admin_host, deletion
@@ -178,7 +179,8 @@ def plan_spec(
 def _plan_all(objects: Objects, facts: Facts, memory: Memory) -> Plan:
     if isinstance(memory.mode, Resources) and _must_resources_wait(objects, facts):
         return Plan()
-    terms = views.read_terms(objects, facts, memory)  # of the manifests as the admin wrote them
+    # The terms are the admin's limits on changes. They are read before any default is filled in.
+    terms = views.read_terms(objects, facts, memory)
     if not isinstance(memory.mode, Adoption | Validation):
         objects = images.with_default_image(objects, facts)
     view = views.build_view(objects, facts, memory)
@@ -203,8 +205,10 @@ def _must_resources_wait(objects: Objects, facts: Facts) -> bool:
     Either there is no quorum, or the mons formed one with empty ("blank") stores, or stretch mode
     must be set up first.
     """
-    is_stretching = objects.children and stretch.blocks_resources(objects.cluster.spec, facts)
-    return facts.cluster is None or any(census.blank_quorum_reasons(facts)) or bool(is_stretching)
+    awaits_stretch_mode = bool(objects.children) and stretch.blocks_resources(
+        objects.cluster.spec, facts
+    )
+    return facts.cluster is None or any(census.blank_quorum_reasons(facts)) or awaits_stretch_mode
 
 
 def _release(inputs: Inputs) -> Proposal:
@@ -224,8 +228,14 @@ def _explain_delayed_resources(plan: Plan, _inputs: Inputs) -> Plan:
     """If the gate has delayed the step, give its reasons to each resource that has changes."""
     if plan.steps:
         return plan
-    own_reasons = {reason for resource in plan.resources.values() for reason in resource.blocked}
-    delays = [reason for reason in plan.blocked if reason not in own_reasons and not reason.object]
+    reasons_of_resources = {
+        reason for resource in plan.resources.values() for reason in resource.blocked
+    }
+    delays = [
+        reason
+        for reason in plan.blocked
+        if reason not in reasons_of_resources and not reason.object
+    ]
     resources = {
         key: replace(resource, blocked=(*resource.blocked, *delays))
         for key, resource in plan.resources.items()

@@ -32,8 +32,9 @@ def plan_with_answers(
     while True:
         steps = plan.steps if all_steps else plan.steps[:1]
         changes = (change for step in steps for change in step.changes)
-        before, facts = facts, with_answers(facts, _question(changes), ask)
-        new_answers = facts.start_obstacles.keys() - before.start_obstacles.keys()
+        answered_before = facts.start_obstacles.keys()
+        facts = with_answers(facts, _question(changes), ask)
+        new_answers = facts.start_obstacles.keys() - answered_before
         if not any(facts.start_obstacles[name] for name in new_answers):
             return facts, plan
         plan = plan_again(facts)  # another daemon may be next now
@@ -43,13 +44,12 @@ def with_answers(facts: Facts, question: Question, ask: Ask) -> Facts:
     """Return the facts with the answers for those of the daemons that run in pods."""
     if not question:
         return facts
-    unasked = {
-        str(daemon.name): question[daemon.name]
-        for host in facts.hosts.values()
-        for daemon in host.daemons
-        if daemon.name in question and daemon.name not in facts.start_obstacles
-        if supervisor.has_running_pod(host, daemon)
-    }
+    unasked = {}
+    for host in facts.hosts.values():
+        for daemon in host.daemons:
+            needs_answer = daemon.name in question and daemon.name not in facts.start_obstacles
+            if needs_answer and supervisor.has_running_pod(host, daemon):
+                unasked[str(daemon.name)] = question[daemon.name]
     if not unasked:
         return facts
     answers = {**dict.fromkeys(unasked), **ask(unasked)}
@@ -63,13 +63,13 @@ def refused_stops(outcome: Outcome) -> dict[str, StartObstacle]:
     end them within a run, because the question is not asked again.
     """
     causes = causes_of(outcome.failures)
-    is_only_refusal = all(failure.causes for failure in outcome.failures) and all(
-        cause.code in _OBSTACLE_CODES for cause in causes
-    )
+    if any(not failure.causes for failure in outcome.failures):
+        return {}
+    if any(cause.code not in _OBSTACLE_CODES for cause in causes):
+        return {}
     return {
         cause.object: StartObstacle(message=cause.message, code=cause.code, transient=False)
         for cause in causes
-        if is_only_refusal
     }
 
 

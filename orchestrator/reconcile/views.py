@@ -44,16 +44,26 @@ def build_view(objects: Objects, facts: Facts, memory: Memory) -> View:
         view = replace(view, start_obstacles={**view.start_obstacles, **memory.refused_stops})
     failed = memory.failed_hosts
     return view.with_predicted_hosts(
-        {name: _failed(host, failed[name]) for name, host in view.hosts.items() if name in failed}
+        {
+            name: _as_failed(host, failed[name])
+            for name, host in view.hosts.items()
+            if name in failed
+        }
     )
 
 
 def read_terms(objects: Objects, facts: Facts, memory: Memory) -> Terms:
-    """Return what holds edits back. Nothing does while the cluster is created, or for a task."""
-    is_task = memory.mode and not isinstance(memory.mode, Resources)
-    if is_task or objects.cluster.deleting or memory.is_new_cluster or facts.cluster is None:
+    """Return the admin's limits on changes: required approvals, restart hours, and allowed hosts.
+
+    There are none while the cluster is created or deleted, or for a special task.
+    """
+    if memory.mode and not isinstance(memory.mode, Resources):
         return terms.NO_TERMS
-    annotations, approved, versions = objects.cluster.annotations, memory.saved_plan, {}
+    if objects.cluster.deleting or memory.is_new_cluster or facts.cluster is None:
+        return terms.NO_TERMS
+    annotations = objects.cluster.annotations
+    approved = memory.saved_plan
+    versions = {}
     if approved is not None or terms.requires_approval(annotations):
         deleted = memory.mode.deleted if isinstance(memory.mode, Resources) else ()
         versions = descriptions.versions(objects, facts, deleted)
@@ -61,7 +71,7 @@ def read_terms(objects: Objects, facts: Facts, memory: Memory) -> Terms:
         records = facts.requests.approved.items()
         valid = (record for name, record in records if record.version == versions.get(name))
         approved = frozenset(signature for record in valid for signature in record.signatures)
-    seen = memory.seen_descriptions
+    seen_descriptions = memory.seen_descriptions
     return Terms(
         now=memory.now,
         restart_hours=terms.read_hours(annotations),
@@ -69,7 +79,9 @@ def read_terms(objects: Objects, facts: Facts, memory: Memory) -> Terms:
         approved=approved,
         versions=versions,
         is_saved_plan=memory.saved_plan is not None,
-        conflicts=descriptions.conflicts(objects, facts, seen) if seen else {},
+        conflicts=descriptions.conflicts(objects, facts, seen_descriptions)
+        if seen_descriptions
+        else {},
     )
 
 
@@ -80,7 +92,7 @@ def with_confirmations(cluster: CephCluster, facts: Facts, memory: Memory) -> Vi
     return replace(view, unconfirmed_fields=unconfirmed) if unconfirmed else view
 
 
-def _failed(host: Host, failure: Failure) -> Host:
+def _as_failed(host: Host, failure: Failure) -> Host:
     text = f"it failed in this run: {failure.message}"
     return replace(host, reachable=False, error=text, refusal="HostFailed", devices=())
 
@@ -102,27 +114,11 @@ def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
         view = view.with_directives(conversions.directives(view))
     view = view.with_directives(in_service.directives(view))
     if not only_checks_manifest:
-        objects = addons.with_mgr_options(
-            objects, view
-        )  # add-ons' options depend on Ceph's version
+        # The options of add-ons depend on Ceph's version.
+        objects = addons.with_mgr_options(objects, view)
 
     is_deletion = objects.cluster.deleting and not isinstance(memory.mode, Resources)
-    usable = cluster_hosts.drop_unrelated_hosts(view, deleting=is_deletion)
-    excluded: tuple[Reason, ...] = ()
-    if not is_deletion:
-        usable, excluded = foreign_hosts.exclude(usable)
-    outside_hosts = view.hosts.keys() - {
-        name for name, host in usable.hosts.items() if host.reachable
-    }
-    # `all_in_service` keeps unrelated hosts, because any host may get a client's keyring.
-    views = Views(
-        all_hosts=view,
-        cluster_hosts=usable,
-        in_service=in_service.without_decommissioned(usable),
-        all_in_service=replace(
-            in_service.without_decommissioned(view), non_member_hosts=frozenset(outside_hosts)
-        ),
-    )
+    views, excluded = _build_views(view, is_deletion=is_deletion)
     if is_deletion:
         cluster_location = location.locate_for_deletion(objects.cluster.spec, views)
     elif isinstance(memory.mode, Adoption) and objects.children:
@@ -142,6 +138,26 @@ def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
     )
 
 
+def _build_views(view: View, *, is_deletion: bool) -> tuple[Views, tuple[Reason, ...]]:
+    """Return the views of several sets of hosts, and a reason for each host of another cluster."""
+    usable = cluster_hosts.drop_unrelated_hosts(view, deleting=is_deletion)
+    excluded: tuple[Reason, ...] = ()
+    if not is_deletion:
+        usable, excluded = foreign_hosts.exclude(usable)
+    member_hosts = {name for name, host in usable.hosts.items() if host.reachable}
+    outside_hosts = view.hosts.keys() - member_hosts
+    # `all_in_service` keeps unrelated hosts, because any host may get a client's keyring.
+    views = Views(
+        all_hosts=view,
+        cluster_hosts=usable,
+        in_service=in_service.without_decommissioned(usable),
+        all_in_service=replace(
+            in_service.without_decommissioned(view), non_member_hosts=frozenset(outside_hosts)
+        ),
+    )
+    return views, excluded
+
+
 def _for_mode(cluster_location: Location, views: Views, memory: Memory) -> Location:
     """Return the location, always with an admin host if only the resources are planned.
 
@@ -149,7 +165,8 @@ def _for_mode(cluster_location: Location, views: Views, memory: Memory) -> Locat
     """
     if not isinstance(memory.mode, Resources | Validation):
         return cluster_location
-    cluster, hosts = views.all_hosts.cluster, views.all_hosts.hosts
+    cluster = views.all_hosts.cluster
+    hosts = views.all_hosts.hosts
     admin_host = cluster_location.layout.admin_host or next(iter(hosts), None)
     layout = replace(
         cluster_location.layout, fsid=cluster.fsid if cluster else None, admin_host=admin_host
@@ -218,8 +235,8 @@ def _images(
 
 def _packages(objects: Objects, facts: Facts, memory: Memory) -> PackagePlan:
     failed = _failures(memory, PackageStep)
-    # With `has_one_image` (Kubernetes), all daemons run from an image and need no packages.
-    if objects.cluster.deleting or memory.mode or facts.platform.has_one_image or failed:
+    is_kubernetes = facts.platform.has_one_image
+    if objects.cluster.deleting or memory.mode or is_kubernetes or failed:
         return PackagePlan()
     if _failures(memory, ImageStep):
         return PackagePlan(stops_upgrade=True)
