@@ -10,10 +10,10 @@ from markupsafe import Markup
 
 from orchestrator.shared.redact import redact
 
-HIDDEN_KINDS = frozenset({"Cc", "Cf", "Cs", "Co", "Zl", "Zp"})
+INVISIBLE_CATEGORIES = frozenset({"Cc", "Cf", "Cs", "Co", "Zl", "Zp"})
 """Unicode categories of invisible characters, such as those that change the text's direction."""
 
-KEPT = frozenset("\n\t")
+ALLOWED_WHITESPACE = frozenset("\n\t")
 
 
 def clean(value: object) -> object:
@@ -28,5 +28,8 @@ def clean(value: object) -> object:
 
 
 def _escape_if_invisible(character: str) -> str:
-    hidden = character not in KEPT and unicodedata.category(character) in HIDDEN_KINDS
-    return f"\\u{ord(character):04x}" if hidden else character
+    is_invisible = (
+        character not in ALLOWED_WHITESPACE
+        and unicodedata.category(character) in INVISIBLE_CATEGORIES
+    )
+    return f"\\u{ord(character):04x}" if is_invisible else character

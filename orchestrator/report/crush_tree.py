@@ -45,7 +45,7 @@ class Tree:
 
 def tree(osds: Sequence[OsdFill], ratios: Mapping[str, float]) -> Tree:
     return Tree(
-        roots=_buckets(osds, 0),
+        roots=_buckets(osds, depth=0),
         is_dense=len(osds) > MAX_LABELED_OSDS,
         nearfull=ratios.get("nearfull", 0.85),
         backfillfull=ratios.get("backfillfull", 0.9),
@@ -54,23 +54,26 @@ def tree(osds: Sequence[OsdFill], ratios: Mapping[str, float]) -> Tree:
 
 def _buckets(osds: Sequence[OsdFill], depth: int) -> list[Bucket]:
     """Return the buckets at this depth of the tree, in natural order: host2 before host10."""
+    # `osd.place` lists the buckets above an OSD, from the root down.
     osds_by_bucket = grouped(
         (osd for osd in osds if len(osd.place) > depth), lambda osd: osd.place[depth]
     )
-    return [
-        Bucket(
+    buckets = []
+    for name in sorted(osds_by_bucket, key=_natural_sort_key):
+        below = osds_by_bucket[name]
+        bucket = Bucket(
             name=name,
-            buckets=_buckets(osds_by_bucket[name], depth + 1),
-            osds=[osd for osd in osds_by_bucket[name] if len(osd.place) == depth + 1],
-            now=max((osd.now for osd in osds_by_bucket[name] if osd.now is not None), default=None),
-            after=max(
-                (osd.after for osd in osds_by_bucket[name] if osd.after is not None), default=None
-            ),
+            buckets=_buckets(below, depth + 1),
+            osds=[osd for osd in below if len(osd.place) == depth + 1],
+            now=max((osd.now for osd in below if osd.now is not None), default=None),
+            after=max((osd.after for osd in below if osd.after is not None), default=None),
         )
-        for name in sorted(
-            osds_by_bucket, key=lambda name: re.sub(r"\d+", lambda n: n[0].zfill(9), name)
-        )
-    ]
+        buckets.append(bucket)
+    return buckets
+
+
+def _natural_sort_key(name: str) -> str:
+    return re.sub(r"\d+", lambda number: number[0].zfill(9), name)
 
 
 def current_fills(cluster: Cluster) -> tuple[OsdFill, ...]:
@@ -86,7 +89,8 @@ def current_fills(cluster: Cluster) -> tuple[OsdFill, ...]:
 
 
 def _fill(osd: Osd, cluster: Cluster, order: Sequence[str]) -> OsdFill:
-    usage, location = (cluster.osd_usage or {}).get(osd.id), leaf(osd, cluster).location
+    usage = (cluster.osd_usage or {}).get(osd.id)
+    location = leaf(osd, cluster).location
     if not osd.in_:
         share = None
     elif usage and usage.size:

@@ -21,5 +21,8 @@ def render_last_run(
     record = parse(stored)
     if record is None:
         raise StoreError(f"{key}: another version noted the last run; run again and then report")
-    tasks = {run.run: read(home.runs(key), run.run, run.playbook) for run in record.runs}
+    tasks = {}
+    for playbook_run in record.runs:
+        run_id = playbook_run.run
+        tasks[run_id] = read(home.runs(key), run_id, playbook_run.playbook)
     return page(record, tasks, status, created_at, running=files.FileLock(home).is_held(key))

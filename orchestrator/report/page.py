@@ -59,7 +59,8 @@ def page(
     spans = sections.spans(record, tasks)
     rows = sections.run_rows(record, tasks, spans)
     results = sections.results_in_host_order(record, tasks)
-    cards, reasons = sections.host_cards(record, status), _reasons(record)
+    cards = sections.host_cards(record, status)
+    reasons = _reasons(record)
     is_still_running = running and record.ending is Ending.OPEN
     return _template("page.html.j2").render(
         tree=crush_tree.tree(record.fills, record.full_ratios),
@@ -107,6 +108,7 @@ def picture(
 def audit(report: AuditReport, created_at: datetime) -> str:
     """Render the HTML page of `orchestrator audit`."""
     cluster = report.cluster
+    # Without measured usage ({}), None makes `current_fills` still list the OSDs.
     fills = crush_tree.current_fills(replace(cluster, osd_usage=cluster.osd_usage or None))
     tree = crush_tree.tree(fills, cluster.full_ratios)
     return _template("audit.html.j2").render(

@@ -155,7 +155,7 @@ def _host_summary(host: Host, facts: Facts) -> SeenHost:
         address=host.address or next((cidr.split("/")[0] for cidr in host.addresses), ""),
         groups=tuple(group for group in host.groups if group != "ungrouped"),
         ceph_version=host.ceph_version,
-        error="" if host.reachable else host.error or host.unreachable_code,
+        error="" if host.reachable else (host.error or host.unreachable_code),
         daemons=tuple(
             SeenDaemon(
                 name=daemon.name, running=daemon.running, state=_daemon_state_text(daemon, facts)

@@ -76,7 +76,8 @@ class Recorder:
         `progress.run` identifies the playbook run that the event comes from.
         """
         record = self._record
-        if record and not (record.runs and record.runs[-1].run == progress.run):
+        last_run_id = record.runs[-1].run if record and record.runs else None
+        if record and progress.run != last_run_id:
             self._record_playbook_run(record, progress)
         self._view.on_progress(progress)
 

@@ -13,7 +13,7 @@ from orchestrator.shared import wording
 
 SLOWEST = 12
 """The number of tasks in the table of the slowest tasks."""
-NAMES = 6
+MAX_HOST_NAMES = 6
 """The maximum number of host names in a list. Further hosts are only counted."""
 
 Tasks = Mapping[str, Sequence[TaskResult]]
@@ -87,7 +87,7 @@ def _run_row(
         seconds=span.end - span.start,
         has_artifacts=bool(results),
         hosts=len({result.host for result in results}),
-        changed_on=wording.join_limited(tuple(dict.fromkeys(changed)), NAMES),
+        changed_on=wording.join_limited(tuple(dict.fromkeys(changed)), MAX_HOST_NAMES),
         changes=playbook_run.changes,
         tasks=task_rows(results, span.name),
         failed=any(result.state in BAD for result in results),
@@ -99,7 +99,9 @@ def task_rows(results: Sequence[TaskResult], run: str) -> tuple[TaskRow, ...]:
     grouped: dict[tuple[str, str], list[TaskResult]] = {}
     for result in sorted(results, key=lambda result: result.start):
         grouped.setdefault((result.role, result.task), []).append(result)
-    return tuple(_task_row(run, role, task, of_task) for (role, task), of_task in grouped.items())
+    return tuple(
+        _task_row(run, role, task, task_results) for (role, task), task_results in grouped.items()
+    )
 
 
 def _task_row(playbook_name: str, role: str, task: str, results: Sequence[TaskResult]) -> TaskRow:
@@ -136,10 +138,12 @@ def _span(playbook_run: PlaybookRun, results: Sequence[TaskResult]) -> Span:
     start = _parse_start_time(playbook_run.run) or first_task_start
     end = max((result.start + result.seconds for result in results), default=start)
     name = playbook_run.playbook.removesuffix(".yml")
-    return Span(name=name, start=min(start, first_task_start or start), end=max(start, end))
+    earliest_start = min(start, first_task_start) if first_task_start else start
+    return Span(name=name, start=earliest_start, end=max(start, end))
 
 
 def _parse_start_time(run_id: str) -> float:
+    """Return the Unix time with which the id of a run begins, or 0.0 if it has none."""
     try:
         start = datetime.strptime(f"{run_id.partition('-')[0]}+0000", "%Y%m%dT%H%M%S.%f%z")
     except ValueError:
@@ -152,10 +156,12 @@ def host_cards(record: RunRecord, status: Mapping[str, Any]) -> tuple[HostCard, 
     disks: dict[str, list[Mapping[str, Any]]] = {}
     for disk in (status.get("storage") or {}).get("devices") or ():
         disks.setdefault(str(disk.get("host", "")), []).append(disk)
-    seen = {host.name: host for host in record.hosts}
-    names = (*seen, *(name for name in disks if name not in seen))
+    summary_by_name = {host.name: host for host in record.hosts}
+    names = (*summary_by_name, *(name for name in disks if name not in summary_by_name))
     return tuple(
-        HostCard(seen=seen.get(name) or SeenHost(name=name), disks=tuple(disks.get(name, ())))
+        HostCard(
+            seen=summary_by_name.get(name) or SeenHost(name=name), disks=tuple(disks.get(name, ()))
+        )
         for name in names
     )
 

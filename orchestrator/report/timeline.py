@@ -20,12 +20,12 @@ MOST_BARS = 300
 Further tasks are only counted. `MOST_LANES` limits the number of hosts in the same way.
 """
 
-THINNEST = 1.5  # the minimum width of a bar, on the scale of `AXIS`
+MIN_BAR_WIDTH = 1.5  # the minimum width of a bar, on the scale of `AXIS`
 MOST_TICKS = 5
-LAST_TICK = 92.0
+LAST_TICK_PERCENT = 92.0
 """No tick is drawn beyond 92 % of the axis, because its text would not fit."""
 
-STEPS = (1, 2, 5)  # the interval between ticks is one of these times a power of ten
+TICK_FACTORS = (1, 2, 5)  # the interval between ticks is one of these times a power of ten
 BAD = frozenset({TaskState.FAILED, TaskState.UNREACHABLE})
 
 
@@ -84,19 +84,19 @@ class Timeline:
 def timeline(spans: Sequence[Span], results: Sequence[TaskResult]) -> Timeline:
     """Build the timeline chart, from the start of the first playbook to the end of the last."""
     begin = min((span.start for span in spans), default=0.0)
-    seconds = max(max((span.end for span in spans), default=0.0) - begin, 0.001)
+    end = max((span.end for span in spans), default=0.0)
+    seconds = max(end - begin, 0.001)  # never 0, because positions are divided by it
     results_by_host = grouped(results, lambda result: result.host)
-    chosen = set(
-        sorted(
-            results_by_host, key=lambda name: _host_priority(results_by_host[name]), reverse=True
-        )[:MOST_LANES]
+    hosts = sorted(
+        results_by_host, key=lambda name: _host_priority(results_by_host[name]), reverse=True
     )
+    chosen = set(hosts[:MOST_LANES])
     return Timeline(
         seconds=seconds,
         runs=tuple(_run_bar(span, begin, seconds) for span in spans),
         lanes=tuple(
-            _lane(name, of_host, begin, seconds)
-            for name, of_host in results_by_host.items()
+            _lane(name, host_results, begin, seconds)
+            for name, host_results in results_by_host.items()
             if name in chosen
         ),
         ticks=ticks(seconds),
@@ -115,14 +115,15 @@ def _run_bar(span: Span, begin: float, seconds: float) -> Bar:
 
 
 def _lane(name: str, results: Sequence[TaskResult], begin: float, seconds: float) -> Lane:
-    kept = sorted(results, key=_task_priority, reverse=True)[:MOST_BARS]
+    shown_results = sorted(results, key=_task_priority, reverse=True)[:MOST_BARS]
     return Lane(
         name=name,
         label=_lane_summary(name, results),
         bars=tuple(
-            _bar(result, begin, seconds) for result in sorted(kept, key=lambda result: result.start)
+            _bar(result, begin, seconds)
+            for result in sorted(shown_results, key=lambda result: result.start)
         ),
-        omitted=len(results) - len(kept),
+        omitted=len(results) - len(shown_results),
     )
 
 
@@ -141,7 +142,7 @@ def _bar_position(offset: float, length: float, axis_seconds: float) -> tuple[fl
 
     The bar stays on the axis and is wide enough to be seen.
     """
-    width = min(max(length / axis_seconds * AXIS, THINNEST), AXIS)
+    width = min(max(length / axis_seconds * AXIS, MIN_BAR_WIDTH), AXIS)
     x = min(max(offset / axis_seconds * AXIS, 0.0), AXIS - width)
     return round(x, 1), round(width, 1)
 
@@ -165,14 +166,14 @@ def ticks(seconds: float) -> tuple[Tick, ...]:
             text=duration(number * step) if number else "0",
         )
         for number in range(count + 1)
-        if number * step / seconds * 100 <= LAST_TICK
+        if number * step / seconds * 100 <= LAST_TICK_PERCENT
     )
 
 
 def _tick_interval(seconds: float) -> float:
     scale = 0.001
     while True:
-        for factor in STEPS:
+        for factor in TICK_FACTORS:
             if seconds / (factor * scale) <= MOST_TICKS:
                 return factor * scale
         scale *= 10
