@@ -68,9 +68,13 @@ def with_generation(home: Home, cluster: CephCluster) -> CephCluster:
     As in Kubernetes, this number grows with each change of the spec. The number is only
     computed here. Call `store_generation` to save it.
     """
-    stored, digest = _read(_generation_path(home, cluster)), _digest(cluster)
-    known = int(stored.get("generation", 0))
-    return replace(cluster, generation=known if stored.get("spec") == digest else known + 1)
+    stored = _read(_generation_path(home, cluster))
+    digest = _digest(cluster)
+    stored_generation = int(stored.get("generation", 0))
+    return replace(
+        cluster,
+        generation=stored_generation if stored.get("spec") == digest else stored_generation + 1,
+    )
 
 
 def store_generation(home: Home, cluster: CephCluster) -> None:
@@ -78,7 +82,8 @@ def store_generation(home: Home, cluster: CephCluster) -> None:
 
     `orchestrator run` calls this when it starts to apply the spec.
     """
-    path, digest = _generation_path(home, cluster), _digest(cluster)
+    path = _generation_path(home, cluster)
+    digest = _digest(cluster)
     if _read(path).get("spec") != digest:
         _write(path, {"generation": with_generation(home, cluster).generation, "spec": digest})
 
@@ -186,13 +191,16 @@ class IdentityFile:
 
 
 def seen_descriptions(home: Home, key: ClusterKey) -> dict[str, Applied]:
-    """Return what the mons called current when the files of this workstation last matched it."""
+    """Return the descriptions that this workstation's files last matched.
+
+    The mons store a description of each applied object, which reveals edits from elsewhere.
+    """
     stored = _read(home.cluster_folder(key) / "applied.json")
     return {name: Applied.parse(document) for name, document in stored.items()}
 
 
 def store_seen_descriptions(home: Home, key: ClusterKey, seen: Mapping[str, Applied]) -> None:
-    """Save them. If that fails, the next run may only ask for a needless confirmation."""
+    """Save the `seen_descriptions`. A failure costs only a needless confirmation later."""
     with suppress(StoreError):
         documents = {name: record.document for name, record in seen.items()}
         _write(home.cluster_folder(key) / "applied.json", documents)

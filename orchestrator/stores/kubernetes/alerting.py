@@ -34,9 +34,9 @@ OBJECTS = (
     (CONFIG_MAP, PROBE),
 )
 """All of the objects. The rules are deleted first, so that they do not alert on the others."""
-_ROOKS_RULES = "prometheus-ceph-rules"
+_RULES_OF_ROOK = "prometheus-ceph-rules"
 """The PrometheusRule in which Rook's chart and examples have Ceph's alerts."""
-_HASH = "ceph-orchestrator/hash"
+_HASH_ANNOTATION = "ceph-orchestrator/hash"
 """The annotation with a hash of the object as we wrote it.
 
 We compare only the fields that we want, so without it we would not notice that one was dropped.
@@ -60,11 +60,10 @@ class Alerting:
     ) -> None:
         """Create or update the objects. `ceph_groups` are the groups of Ceph's own rules."""
         namespace = cluster.key.namespace
-        deployments, services = (
-            self.connection.list(kind, namespace, labels=alerting_objects.DAEMON_LABELS)
-            for kind in (DEPLOYMENT, SERVICE)
-        )
-        if self.connection.get(PROMETHEUS_RULE, namespace, _ROOKS_RULES):
+        daemon_labels = alerting_objects.DAEMON_LABELS
+        deployments = self.connection.list(DEPLOYMENT, namespace, labels=daemon_labels)
+        services = self.connection.list(SERVICE, namespace, labels=daemon_labels)
+        if self.connection.get(PROMETHEUS_RULE, namespace, _RULES_OF_ROOK):
             ceph_groups = ()  # Rook's PrometheusRule has Ceph's alerts, so we do not add them again
             self._delete(PROMETHEUS_RULE, CEPH_RULES)
         image = running_image(self.raw) or cluster.spec.ceph_version.image
@@ -81,10 +80,11 @@ class Alerting:
             self._delete(kind, name)
 
     def _write(self, body: Object) -> None:
-        kind, namespace = Kind(body["apiVersion"], body["kind"]), key_of(self.raw).namespace
+        kind = Kind(body["apiVersion"], body["kind"])
+        namespace = key_of(self.raw).namespace
         body["metadata"] |= {
             "namespace": namespace,
-            "annotations": {_HASH: config_hashes.config_hash(body=body)},
+            "annotations": {_HASH_ANNOTATION: config_hashes.config_hash(body=body)},
             "ownerReferences": [ownership.reference(metadata(self.raw))],
         }
         live = self.connection.get(kind, namespace, body["metadata"]["name"])

@@ -10,7 +10,7 @@ import re
 from itertools import accumulate
 from typing import Any
 
-DEEPEST = 100
+MAX_DEPTH = 100
 """The deepest level that is decoded. Deeper values are read as empty.
 
 That loses nothing valid: our manifest parser has a lower limit, and refuses such an object.
@@ -24,7 +24,7 @@ _DEPTH_CHANGE_BY_BYTE = {bracket[0]: step for bracket, step in _DEPTH_CHANGE_BY_
 
 
 def decode(data: bytes) -> Any:  # noqa: ANN401 - JSON
-    return json.loads(_without_deep_values(data) if _depth(data) > DEEPEST else data)
+    return json.loads(_without_deep_values(data) if _depth(data) > MAX_DEPTH else data)
 
 
 def _depth(data: bytes) -> int:
@@ -39,13 +39,15 @@ def _depth(data: bytes) -> int:
 
 
 def _without_deep_values(data: bytes) -> bytes:
-    """Return the JSON text with every list and object at the level `DEEPEST` emptied."""
-    pieces, start, depth = [], 0, 0
+    """Return the JSON text with every list and object at the level `MAX_DEPTH` emptied."""
+    pieces = []
+    start = 0
+    depth = 0
     for token in _STRING_OR_BRACKET.finditer(data):
         depth_change = _DEPTH_CHANGE_BY_BRACKET.get(token[0], 0)
         depth += depth_change
-        if depth_change > 0 and depth == DEEPEST:  # copy up to the opening bracket
+        if depth_change > 0 and depth == MAX_DEPTH:  # copy up to the opening bracket
             pieces.append(data[start : token.end()])
-        elif depth_change < 0 and depth == DEEPEST - 1:  # continue at its closing bracket
+        elif depth_change < 0 and depth == MAX_DEPTH - 1:  # continue at its closing bracket
             start = token.start()
     return b"".join((*pieces, data[start:]))

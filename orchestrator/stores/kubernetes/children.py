@@ -7,6 +7,7 @@ from orchestrator.kinds import states
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model import defects
 from orchestrator.model.manifest import children
+from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Children
 from orchestrator.model.operator_settings import OperatorSettings
@@ -26,13 +27,20 @@ class Parsed(NamedTuple):
     is_unparsable: bool = False
 
 
+def _admin_kinds() -> list[Kind]:
+    """Return the kinds that must be in the cluster's namespace, so that no tenant creates them."""
+    return [kind for kind in CHILDREN if not kind.cluster_namespace]
+
+
 def parse_isolated(raw: Object, prepared: children.Object, cluster: CephCluster) -> Parsed:
     """Validate one resource. An exception is not raised, but returned in `problems`.
 
     `prepared` is the resource `raw` with the other objects that its validation needs. Its `defect`
     describes an exception that was raised while these were collected.
     """
-    defect, kind, key = prepared.defect, prepared.kind, key_of(raw)
+    defect = prepared.defect
+    kind = prepared.kind
+    key = key_of(raw)
     if not defect:
         try:
             child, problems, warnings = children.parse_one(prepared, cluster)
@@ -61,9 +69,14 @@ def list_valid_resources(
     Raises StoreError.
     """
     finder = Finder(connection, cluster.key.namespace, settings or OperatorSettings())
-    kinds = (kind for kind in CHILDREN if with_tenants or not kind.cluster_namespace)
-    parsed = (parse_isolated(*pair, cluster) for kind in kinds for pair in finder.resources(kind))
-    return tuple(child for child, problems, *_ in parsed if not (problems or child.deleting))
+    kinds = CHILDREN if with_tenants else _admin_kinds()
+    valid = []
+    for kind in kinds:
+        for raw, prepared in finder.resources(kind):
+            parsed = parse_isolated(raw, prepared, cluster)
+            if not parsed.problems and not parsed.child.deleting:
+                valid.append(parsed.child)
+    return tuple(valid)
 
 
 def not_ready(connection: Connection, namespace: str) -> Iterator[str]:
@@ -71,7 +84,8 @@ def not_ready(connection: Connection, namespace: str) -> Iterator[str]:
     finder = Finder(connection, namespace)
     for kind in CHILDREN:
         for raw in finder.objects(kind):
-            status, key = raw.get("status") or {}, key_of(raw)
+            status = raw.get("status") or {}
+            key = key_of(raw)
             if condition_times.find_condition(status, states.READY).get("status") == "False":
                 name = key.name if key.namespace == namespace else key
                 yield f"{kind.name} {name} ({status.get('phase')})"
@@ -80,7 +94,7 @@ def not_ready(connection: Connection, namespace: str) -> Iterator[str]:
 def status_messages(connection: Connection, namespace: str) -> Iterator[str]:
     """Yield the messages in the conditions of the admin's resources. Raises StoreError."""
     finder = Finder(connection, namespace)
-    for kind in (kind for kind in CHILDREN if not kind.cluster_namespace):
+    for kind in _admin_kinds():
         for raw in finder.objects(kind):
             conditions = (raw.get("status") or {}).get("conditions") or ()
             yield from (str(condition.get("message", "")) for condition in conditions)

@@ -41,10 +41,10 @@ def release(connection: Connection, claim: Object, *, keep: bool = False) -> Non
             partial(_secret_or_config_map, connection, kind, claim),
             _without_our_finalizer,
         )
-    read = partial(_object_bucket, connection, claim)
-    if (object_bucket := read()) and not keep:
+    read_object_bucket = partial(_object_bucket, connection, claim)
+    if (object_bucket := read_object_bucket()) and not keep:
         connection.delete(OBJECT_BUCKET, "", key_of(object_bucket).name, uid=uid_of(object_bucket))
-    change_finalizers(connection, OBJECT_BUCKET, read, _without_our_finalizer)
+    change_finalizers(connection, OBJECT_BUCKET, read_object_bucket, _without_our_finalizer)
 
 
 def _secret_or_config_map(connection: Connection, kind: Kind, claim: Object) -> Object | None:
@@ -56,8 +56,10 @@ def _secret_or_config_map(connection: Connection, kind: Kind, claim: Object) -> 
     """
     key = key_of(claim)
     raw = connection.get(kind, key.namespace, key.name)
-    orphaned = raw and not metadata(raw).get("ownerReferences")
-    return raw if raw and (orphaned or context.is_owned(raw, claim)) else None
+    if not raw:
+        return None
+    is_orphan = not metadata(raw).get("ownerReferences")
+    return raw if is_orphan or context.is_owned(raw, claim) else None
 
 
 def _object_bucket(connection: Connection, claim: Object) -> Object | None:

@@ -23,7 +23,7 @@ CLIENT_PROFILE = Kind("csi.ceph.io/v1", "ClientProfile")
 CEPH_CONNECTION = Kind("csi.ceph.io/v1", "CephConnection")
 
 SECRETS = {"rbd": "rook-csi-rbd-provisioner", "cephFs": "rook-csi-cephfs-provisioner"}
-PARTS = {"rbd": "radosNamespace", "cephFs": "subVolumeGroup"}
+LOCATION_FIELDS = {"rbd": "radosNamespace", "cephFs": "subVolumeGroup"}
 """Maps `rbd` and `cephFs` to the ClientProfile field that says where volumes are stored."""
 
 MOUNTING = ("kernelMountOptions", "fuseMountOptions")
@@ -99,25 +99,27 @@ class ClientProfiles:
             )
 
     def _ensure_profile(self, namespace: str, wanted: ClientProfile) -> Object:
-        home = self.operator_namespace or namespace
-        live = self.connection.get(CLIENT_PROFILE, home, wanted.cluster_id)
+        profile_namespace = self.operator_namespace or namespace
+        live = self.connection.get(CLIENT_PROFILE, profile_namespace, wanted.cluster_id)
         if live and not _has_same_target(live.get("spec") or {}, namespace, wanted):
             raise _cluster_id_taken_error(wanted)
         if live and is_being_deleted(live):
             return live
-        cluster_profile = self.connection.get(CLIENT_PROFILE, home, namespace)
+        cluster_profile = self.connection.get(CLIENT_PROFILE, profile_namespace, namespace)
         spec = build_spec(namespace, wanted, (cluster_profile or {}).get("spec") or {})
-        return self._create_or_merge(CLIENT_PROFILE, home, wanted.cluster_id, spec)
+        return self._create_or_merge(CLIENT_PROFILE, profile_namespace, wanted.cluster_id, spec)
 
-    def _create_or_merge(self, kind: Kind, home: str, name: str, spec: Mapping[str, Any]) -> Object:
+    def _create_or_merge(
+        self, kind: Kind, profile_namespace: str, name: str, spec: Mapping[str, Any]
+    ) -> Object:
         """Create the Kubernetes object, or merge the given fields into its spec.
 
         A field with the value None is removed.
         """
-        live = self.connection.get(kind, home, name)
+        live = self.connection.get(kind, profile_namespace, name)
         if live is None:
             head = {"apiVersion": kind.api_version, "kind": kind.name}
-            meta = {"name": name, "namespace": home}
+            meta = {"name": name, "namespace": profile_namespace}
             return self.connection.create(
                 kind, {**head, "metadata": meta, "spec": _with_node_secret(_deep_merge({}, spec))}
             )
@@ -131,12 +133,12 @@ class ClientProfiles:
 
         This never deletes the cluster-wide ClientProfile or a ClientProfile of another cluster.
         """
-        home = self.operator_namespace or namespace
+        profile_namespace = self.operator_namespace or namespace
         if not cluster_id or cluster_id == namespace or not self._is_crd_installed:
             return
-        live = self.connection.get(CLIENT_PROFILE, home, cluster_id)
+        live = self.connection.get(CLIENT_PROFILE, profile_namespace, cluster_id)
         if live and _cluster_of(live) == namespace:
-            self.connection.delete(CLIENT_PROFILE, home, cluster_id, uid=uid_of(live))
+            self.connection.delete(CLIENT_PROFILE, profile_namespace, cluster_id, uid=uid_of(live))
 
     def delete_for_cluster(self, namespace: str, now: datetime) -> bool:
         """Delete the ClientProfile and the CephConnection of a deleted cluster.
@@ -147,15 +149,15 @@ class ClientProfiles:
         Returns False while the CSI operator is still deleting a ClientProfile. The caller must
         then try again later. After the timeout `DELETION_TIMEOUT`, the method returns True anyway.
         """
-        home = self.operator_namespace or namespace
+        profile_namespace = self.operator_namespace or namespace
         if not self._is_crd_installed:
             return True
-        self.connection.delete(CLIENT_PROFILE, home, namespace)
-        profiles = self.connection.list(CLIENT_PROFILE, home)
-        using = [profile for profile in profiles if _cluster_of(profile) == namespace]
-        if not using:
-            self.connection.delete(CEPH_CONNECTION, home, namespace)
-        return not any(_is_recently_deleted(profile, now) for profile in using)
+        self.connection.delete(CLIENT_PROFILE, profile_namespace, namespace)
+        profiles = self.connection.list(CLIENT_PROFILE, profile_namespace)
+        cluster_profiles = [profile for profile in profiles if _cluster_of(profile) == namespace]
+        if not cluster_profiles:
+            self.connection.delete(CEPH_CONNECTION, profile_namespace, namespace)
+        return not any(_is_recently_deleted(profile, now) for profile in cluster_profiles)
 
     @property
     def _is_crd_installed(self) -> bool:
@@ -168,7 +170,8 @@ def is_up_to_date(existing: Mapping[str, Object], namespace: str, wanted: Client
     `existing` has all ClientProfiles by name. The caller lists them once, so this function
     needs no API request.
     """
-    live, cluster_profile = existing.get(wanted.cluster_id), existing.get(namespace) or {}
+    live = existing.get(wanted.cluster_id)
+    cluster_profile = existing.get(namespace) or {}
     if live is None or live is cluster_profile or is_being_deleted(live):
         return False
     spec = live.get("spec") or {}
@@ -223,7 +226,8 @@ def _has_same_target(
     A ClientProfile can have two sections, `rbd` and `cephFs`. Only the section in
     `wanted.section` is compared.
     """
-    location_field, section = PARTS[wanted.section], existing_spec.get(wanted.section)
+    location_field = LOCATION_FIELDS[wanted.section]
+    section = existing_spec.get(wanted.section)
     if section is not None and (section.get(location_field) or "") != wanted.fields[location_field]:
         return False
     return bool((existing_spec.get("cephConnectionRef") or {}).get("name") == namespace)

@@ -24,7 +24,7 @@ from orchestrator.stores.kubernetes.deletion_intent import (
     DeletionIntents,
 )
 
-Finalizers = Callable[[list[str]], list[str]]
+ChangeFinalizers = Callable[[list[str]], list[str]]
 
 FINALIZER = "cephcluster.ceph.rook.io"
 """Rook's finalizer of a CephCluster."""
@@ -86,7 +86,7 @@ class OneCluster:
     key: ClusterKey
     uid: str
     latest: Object = field(default_factory=dict)
-    with_settings: Callable[[Object], Object] = dict
+    with_settings: Callable[[Object], Object] = dict  # by default, a plain copy
     unchecked_image: str = ""
 
     def as_planned(self, raw: Object) -> Object:
@@ -140,12 +140,12 @@ class OneCluster:
         """Remove the finalizer, so that Kubernetes can delete the object."""
         self._update_finalizers(lambda names: [name for name in names if name != FINALIZER])
 
-    def _update_finalizers(self, change: Finalizers) -> None:
+    def _update_finalizers(self, change: ChangeFinalizers) -> None:
         change_finalizers(self.connection, CEPH_CLUSTER, self.read, change)
 
 
 def change_finalizers(
-    connection: Connection, kind: Kind, read: Callable[[], Object | None], change: Finalizers
+    connection: Connection, kind: Kind, read: Callable[[], Object | None], change: ChangeFinalizers
 ) -> None:
     """Change the finalizers of a Kubernetes object.
 
@@ -154,7 +154,7 @@ def change_finalizers(
     Raises StoreError.
     """
 
-    def changed() -> Object | None:
+    def read_and_write() -> Object | None:
         raw = read()
         if raw is None:
             return None
@@ -165,7 +165,7 @@ def change_finalizers(
         meta = {**metadata(raw), "finalizers": after}
         return connection.replace(kind, {**raw, "metadata": meta})
 
-    retry_on_conflict(changed)
+    retry_on_conflict(read_and_write)
 
 
 def annotate(connection: Connection, key: ClusterKey, name: str, value: str | None) -> None:
@@ -177,7 +177,7 @@ def annotate(connection: Connection, key: ClusterKey, name: str, value: str | No
             return None
         merged = {**(metadata(raw).get("annotations") or {}), name: value}
         raw["metadata"]["annotations"] = {
-            note: text for note, text in merged.items() if text is not None
+            annotation: text for annotation, text in merged.items() if text is not None
         }
         return connection.replace(CEPH_CLUSTER, raw)
 

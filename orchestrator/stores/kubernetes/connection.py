@@ -38,10 +38,14 @@ MOST_CONNECTIONS = 64
 Each informer needs one open connection. Additional connections are closed after use.
 """
 
-FORBIDDEN, NOT_FOUND, CONFLICT, GONE, BROKEN = 403, 404, 409, 410, 500
+FORBIDDEN = 403
+NOT_FOUND = 404
+CONFLICT = 409
+GONE = 410
+INTERNAL_SERVER_ERROR = 500
 
-IN_A_POD = "KUBERNETES_SERVICE_HOST"
-MERGE = "application/merge-patch+json"
+IN_POD_VARIABLE = "KUBERNETES_SERVICE_HOST"
+MERGE_PATCH = "application/merge-patch+json"
 
 
 class ConflictError(StoreError):
@@ -178,7 +182,8 @@ class Connection:
                 _request_timeout=(CONNECT_SECONDS, ANSWER_SECONDS),
             )
             trim_object = partial(excerpts.trim_listed_object, kind.api_version, kind.name, labels)
-            return pages.read_list(request_page, trim_object)[0]  # without the resourceVersion
+            objects, _resource_version = pages.read_list(request_page, trim_object)
+            return objects
 
     def create(self, kind: Kind, body: Mapping[str, Any]) -> Object:
         """Create the object. Raises ConflictError if an object with this name exists."""
@@ -213,7 +218,7 @@ class Connection:
                 body=dict(body),
                 name=name,
                 namespace=namespace or None,
-                content_type=MERGE,
+                content_type=MERGE_PATCH,
             )
 
     def delete(
@@ -253,7 +258,7 @@ def connect(kubeconfig: Path | None = None, context: str = "") -> Connection:
     """
     try:
         settings = client.Configuration()
-        if kubeconfig is None and IN_A_POD in os.environ:
+        if kubeconfig is None and IN_POD_VARIABLE in os.environ:
             config.load_incluster_config(client_configuration=settings)
         else:
             config.load_kube_config(
@@ -307,7 +312,11 @@ def _error_class(error: Any) -> type[StoreError]:  # noqa: ANN401 - two classes 
         return ForbiddenError
     if error.status == NOT_FOUND:
         return NotFoundError
-    return StoreUnavailableError if not error.status or error.status >= BROKEN else StoreError
+    return (
+        StoreUnavailableError
+        if not error.status or error.status >= INTERNAL_SERVER_ERROR
+        else StoreError
+    )
 
 
 def retry_on_conflict(change: Callable[[], Object | None], *, times: int = 10) -> Object | None:

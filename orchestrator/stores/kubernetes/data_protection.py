@@ -67,7 +67,8 @@ def _is_protected(raw: Raw) -> bool:
 
 def _set_finalizer(connection: Connection, kind: Kind, raw: Raw, *, present: bool) -> None:
     def change(names: list[str]) -> list[str]:
-        return [*(name for name in names if name != FINALIZER), *([FINALIZER] if present else ())]
+        others = [name for name in names if name != FINALIZER]
+        return [*others, FINALIZER] if present else others
 
     def read() -> Object | None:
         key = key_of(raw)

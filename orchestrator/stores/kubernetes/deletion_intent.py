@@ -33,8 +33,10 @@ from orchestrator.stores.kubernetes.connection import (
     translate_errors,
 )
 
-KEEP_DATA, DELETE_DATA = "keep-data", "delete-data"
-INDIRECT, CAUSE_UNKNOWN = "IndirectDeletion", "DeletionCauseUnknown"
+KEEP_DATA = "keep-data"
+DELETE_DATA = "delete-data"
+INDIRECT = "IndirectDeletion"
+CAUSE_UNKNOWN = "DeletionCauseUnknown"
 
 DEFINITION = Kind("apiextensions.k8s.io/v1", "CustomResourceDefinition")
 NAMESPACE = Kind("v1", "Namespace")
@@ -82,23 +84,25 @@ class DeletionIntents:
             return DeletionDecision(DeletionIntent.WAIT, INDIRECT, str(earlier.get("message")))
         if annotation:
             text = f"the annotation {DELETION_ANNOTATION} is neither {KEEP_DATA} nor {DELETE_DATA}"
-            return _waiting(CAUSE_UNKNOWN, text, kind, raw)
+            return _wait_decision(CAUSE_UNKNOWN, text, kind, raw)
         try:
             if self.is_terminating(cluster_namespace):
                 return DeletionDecision(
                     DeletionIntent.WAIT, INDIRECT, namespace_message(cluster_namespace)
                 )
-            cause = next(self._causes(kind, raw, cluster_namespace), "")
+            cause = next(self._signs_of_indirect_deletion(kind, raw, cluster_namespace), "")
         except StoreError as error:
             text = f"it is not known whether this deletion was aimed at the data ({error})"
-            return _waiting(CAUSE_UNKNOWN, text, kind, raw)
+            return _wait_decision(CAUSE_UNKNOWN, text, kind, raw)
         return (
-            _waiting(INDIRECT, cause, kind, raw)
+            _wait_decision(INDIRECT, cause, kind, raw)
             if cause
             else DeletionDecision(DeletionIntent.DELETE)
         )
 
-    def _causes(self, kind: TableKind, raw: Raw, cluster_namespace: str) -> Iterator[str]:
+    def _signs_of_indirect_deletion(
+        self, kind: TableKind, raw: Raw, cluster_namespace: str
+    ) -> Iterator[str]:
         """Yield each sign that the object was deleted indirectly.
 
         A tenant's object is one outside the cluster's namespace, such as an OBC. For such an
@@ -152,12 +156,11 @@ class DeletionIntents:
         """Return our CRDs that are being deleted. API discovery lists no `create` verb for them."""
         if self._terminating_crds is None:
             versions = {kind.api_version for kind in _OUR_KINDS}
-            not_creatable = {
-                (version, resource["name"])
-                for version in versions
-                for resource in self._discover(version)
-                if "create" not in resource["verbs"]
-            }
+            not_creatable = set()
+            for version in versions:
+                for resource in self._discover(version):
+                    if "create" not in resource["verbs"]:
+                        not_creatable.add((version, resource["name"]))
             self._terminating_crds = tuple(
                 kind.crd
                 for kind in _OUR_KINDS
@@ -239,8 +242,9 @@ def _deleted_at(raw: Raw | None) -> str:
     return text_at(raw, "metadata", "deletionTimestamp")
 
 
-def _waiting(reason: str, cause: str, kind: TableKind, raw: Raw) -> DeletionDecision:
-    namespace, name = text_at(raw, "metadata", "namespace"), text_at(raw, "metadata", "name")
+def _wait_decision(reason: str, cause: str, kind: TableKind, raw: Raw) -> DeletionDecision:
+    namespace = text_at(raw, "metadata", "namespace")
+    name = text_at(raw, "metadata", "name")
     command = f"kubectl -n {namespace} annotate --overwrite {kind.name.lower()} {name}"
     return DeletionDecision(
         DeletionIntent.WAIT,

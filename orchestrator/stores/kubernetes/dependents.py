@@ -11,7 +11,9 @@ from orchestrator.stores.kubernetes.connection import (
     Kind,
 )
 
-BLOCKING = sorted((kind for kind in KINDS if kind.blocks_deletion), key=lambda kind: kind.name)
+BLOCKING_KINDS = sorted(
+    (kind for kind in KINDS if kind.blocks_deletion), key=lambda kind: kind.name
+)
 """The resource kinds that block the deletion of a CephCluster.
 
 They are in the same order as in Rook's status condition.
@@ -27,9 +29,9 @@ def children(connection: Connection, namespace: str) -> Iterator[tuple[str, tupl
     An item looks like `("CephBlockPools", ("a", "b"))`. Raises StoreError if a kind cannot be
     listed. The cluster is then not deleted, because resources of that kind may still exist.
     """
-    versions = {kind.api_version for kind in BLOCKING}
+    versions = {kind.api_version for kind in BLOCKING_KINDS}
     served = {api_kind for version in versions for api_kind in connection.served(version)}
-    for kind in BLOCKING:
+    for kind in BLOCKING_KINDS:
         api_kind = Kind(kind.api_version, kind.name)
         resources = connection.list(api_kind, namespace) if api_kind in served else ()
         if resources:

@@ -37,17 +37,22 @@ class Events:
         replaces the former one. The same text is written again only after `REPEAT_INTERVAL`.
         """
         text = message[:LONGEST_MESSAGE]
-        key, about = key_of(raw), reference(raw)
-        digest = _digest(about["uid"], kind, reason, topic or text)
-        name = f"{key.name[: NAME_LIMIT - 1 - len(digest)].rstrip('.-')}.{digest}"
+        key = key_of(raw)
+        involved_object = reference(raw)
+        digest = _digest(involved_object["uid"], kind, reason, topic or text)
+        prefix = key.name[: NAME_LIMIT - len(f".{digest}")].rstrip(".-")
+        name = f"{prefix}.{digest}"
         if topic and self._recent_text(name) == text:
             return
         existing = self.connection.get(EVENT, key.namespace, name)
         if existing:
-            again = {"count": int(existing.get("count") or 1) + 1, "lastTimestamp": self._stamp()}
-            self.connection.patch(EVENT, key.namespace, name, {**again, "message": text})
+            repetition = {
+                "count": int(existing.get("count") or 1) + 1,
+                "lastTimestamp": self._timestamp_now(),
+            }
+            self.connection.patch(EVENT, key.namespace, name, {**repetition, "message": text})
         else:
-            self.connection.create(EVENT, self._event(about, name, (kind, reason, text)))
+            self.connection.create(EVENT, self._event(involved_object, name, (kind, reason, text)))
         if topic:
             with self._lock:
                 self._recent.pop(name, None)  # reinsert, so that the dict stays ordered by age
@@ -58,12 +63,12 @@ class Events:
 
         Older entries are dropped from `_recent`, which maps Event names to their text and time.
         """
-        expired = self.now() - REPEAT_INTERVAL
+        expiry_time = self.now() - REPEAT_INTERVAL
         with self._lock:
             while self._recent:
                 oldest_name = next(iter(self._recent))
                 _, written_at = self._recent[oldest_name]
-                if written_at > expired:
+                if written_at > expiry_time:
                     break
                 del self._recent[oldest_name]
             return self._recent[name][0] if name in self._recent else None
@@ -81,12 +86,12 @@ class Events:
             "reason": reason,
             "message": message,
             "source": {"component": component(involved_object["kind"])},
-            "firstTimestamp": self._stamp(),
-            "lastTimestamp": self._stamp(),
+            "firstTimestamp": self._timestamp_now(),
+            "lastTimestamp": self._timestamp_now(),
             "count": 1,
         }
 
-    def _stamp(self) -> str:
+    def _timestamp_now(self) -> str:
         return timestamp(self.now())
 
 
@@ -96,8 +101,8 @@ def component(kind: str) -> str:
     For a CephCluster, this is rook-ceph-cluster-controller. The names are the same as in Rook,
     because people filter Events by them.
     """
-    words = re.sub(r"(?<=[a-z])(?=[A-Z])", "-", kind).lower()
-    return f"rook-{words}-controller"
+    hyphenated = re.sub(r"(?<=[a-z])(?=[A-Z])", "-", kind).lower()
+    return f"rook-{hyphenated}-controller"
 
 
 def _digest(*parts: str) -> str:

@@ -22,19 +22,19 @@ Object = dict[str, Any]
 
 SMALL_BYTES = 16_384
 """The size limit. A normal OBC's Secret, set of labels or status is far smaller."""
-_MAX_OWN_ENTRIES = 16
+_MAX_OUR_ENTRIES = 16
 _LAST_APPLIED = "orchestrator.ceph.io/last-applied"
 """This annotation has a copy of the whole object, which no informer needs."""
 
 _KINDS = {(kind.api_version, kind.name): kind for kind in CHILDREN}
-_OWN_NAME_PARTS = (
+_OUR_NAME_PARTS = (
     "ceph-orchestrator/",
     "ceph.io",
     "rook.io",
     "objectbucket.io/",
     "do_not_reconcile",
 )
-_OWN_STATUS = ("conditions", "info", "observedGeneration", "phase")
+_OUR_STATUS_FIELDS = ("conditions", "info", "observedGeneration", "phase")
 
 
 class Excerpt(dict[str, Any]):
@@ -68,11 +68,11 @@ def trim_resource(kind: Kind, raw: Raw) -> Excerpt:
     excerpt = Excerpt(_without_managed_fields(trimmed))
     excerpt.errors = tuple(errors)
     if errors:
-        excerpt["metadata"] = {**_own_metadata(mapping_at(raw, "metadata")), **excerpt["metadata"]}
+        excerpt["metadata"] = {**_our_metadata(mapping_at(raw, "metadata")), **excerpt["metadata"]}
     if "status" in raw:
         status = readable_status(raw)
         if is_tenant_kind and not _is_small(status):
-            status = {key: status[key] for key in _OWN_STATUS if _is_small(status.get(key))}
+            status = {key: status[key] for key in _OUR_STATUS_FIELDS if _is_small(status.get(key))}
         excerpt["status"] = status
     return excerpt
 
@@ -101,30 +101,33 @@ def trim_watched_object(raw: Object) -> Object:
     meta = excerpt["metadata"]
     if _LAST_APPLIED in mapping_at(meta, "annotations"):
         meta["annotations"] = {**meta["annotations"], _LAST_APPLIED: ""}
-    for name in [name for name, value in meta.items() if not _is_small(value)]:
-        own_entries = _own_metadata(meta).get(name)
+    oversized = [name for name, value in meta.items() if not _is_small(value)]
+    for name in oversized:
+        our_entries = _our_metadata(meta).get(name)
         value = meta.pop(name)
         if isinstance(value, Mapping):
             digest = hashlib.sha256(json.dumps(value, sort_keys=True).encode()).hexdigest()
-            meta[name] = {**(own_entries or {}), "digest": digest}
-        elif own_entries:
-            meta[name] = own_entries
+            meta[name] = {**(our_entries or {}), "digest": digest}
+        elif our_entries:
+            meta[name] = our_entries
     return excerpt
 
 
-def _own_metadata(meta: Raw) -> Object:
+def _our_metadata(meta: Raw) -> Object:
     """Return our own labels, annotations and finalizers, which say who must clean up."""
 
     def is_ours(name: str, text: str = "") -> bool:
-        return len(name + text) <= 2 * NAME_LIMIT and any(part in name for part in _OWN_NAME_PARTS)
+        return len(name + text) <= 2 * NAME_LIMIT and any(part in name for part in _OUR_NAME_PARTS)
 
     finalizers = value_at(meta, "finalizers")
     names = filter(is_ours, finalizers) if isinstance(finalizers, list) else ()
-    own_entries: Object = {"finalizers": list(names)[-_MAX_OWN_ENTRIES:]}
+    our_entries: Object = {"finalizers": list(names)[-_MAX_OUR_ENTRIES:]}
     for field in ("labels", "annotations"):
-        pairs = [pair for pair in texts_at(meta, field).items() if is_ours(*pair)]
-        own_entries[field] = dict(pairs[:_MAX_OWN_ENTRIES])
-    return own_entries
+        pairs = [
+            (name, text) for name, text in texts_at(meta, field).items() if is_ours(name, text)
+        ]
+        our_entries[field] = dict(pairs[:_MAX_OUR_ENTRIES])
+    return our_entries
 
 
 def _without_managed_fields(raw: Raw) -> Object:
@@ -134,4 +137,5 @@ def _without_managed_fields(raw: Raw) -> Object:
 
 
 def _is_small(value: object) -> bool:
+    """Return whether the value exists, and is within the size limit."""
     return value is not None and len(json.dumps(value)) <= SMALL_BYTES

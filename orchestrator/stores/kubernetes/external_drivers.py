@@ -48,7 +48,8 @@ def _mon_addresses(ceph_state: Cluster, *, msgr2: bool) -> Iterator[str]:
 
 def _requires_msgr2(spec: CephClusterSpec, ceph_state: Cluster) -> bool:
     """Return whether clients must use the protocol msgr2."""
-    has_msgr1 = any(endpoints.parse_ip_and_ports(mon.addrs)[1].v1 for mon in ceph_state.mons)
+    ips_and_ports = (endpoints.parse_ip_and_ports(mon.addrs) for mon in ceph_state.mons)
+    has_msgr1 = any(ports.v1 for _, ports in ips_and_ports)
     return spec.network.connections.only_msgr2 or not has_msgr1
 
 
@@ -77,16 +78,17 @@ def map_warnings(spec: CephClusterSpec, ceph_state: Cluster) -> Iterator[Reason]
 
 def client_profile_spec(cluster: CephCluster, ceph_state: Cluster) -> dict[str, Any]:
     """Return the spec of the cluster-wide ClientProfile of an external cluster."""
-    spec, namespace = cluster.spec, cluster.key.namespace
+    spec = cluster.spec
+    namespace = cluster.key.namespace
     kernel_options = spec.csi.cephfs.kernel_mount_options
     if not kernel_options and _requires_msgr2(spec, ceph_state):
         encrypted = spec.network.connections.encryption.enabled
         kernel_options = f"ms_mode={'secure' if encrypted else 'prefer-crc'}"
     # `MOUNTING` has the field names `kernelMountOptions` and `fuseMountOptions`.
-    given = zip(MOUNTING, (kernel_options, spec.csi.cephfs.fuse_mount_options), strict=True)
+    text_by_field = zip(MOUNTING, (kernel_options, spec.csi.cephfs.fuse_mount_options), strict=True)
     # The sections `rbd` and `cephFs` each refer to the Secret of their provisioner.
     sections = {name: secrets(namespace, name) for name in SECRETS}
-    mount_options = {name: parse_mount_options(text) for name, text in given if text}
+    mount_options = {name: parse_mount_options(text) for name, text in text_by_field if text}
     return {
         "cephConnectionRef": {"name": namespace},
         **sections,

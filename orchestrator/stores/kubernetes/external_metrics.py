@@ -26,7 +26,8 @@ from orchestrator.stores.kubernetes.connection import (
 
 ENDPOINTS = Kind("v1", "Endpoints")
 
-NAME, MONITOR = "rook-ceph-mgr-external", "rook-ceph-mgr"
+SERVICE_NAME = "rook-ceph-mgr-external"
+MONITOR_NAME = "rook-ceph-mgr"
 PORT_NAME = "http-external-metrics"
 
 
@@ -70,9 +71,9 @@ class Metrics:
             if live and is_ours(live, uid_of(self.raw)):
                 self.connection.delete(kind, namespace, name)
         elif live is None:
-            whole = {"apiVersion": kind.api_version, "kind": kind.name, **body}
-            whole["metadata"]["namespace"] = namespace
-            self.connection.create(kind, whole)
+            full_body = {"apiVersion": kind.api_version, "kind": kind.name, **body}
+            full_body["metadata"]["namespace"] = namespace
+            self.connection.create(kind, full_body)
         elif not has_wanted_values(live, body):
             self.connection.patch(kind, namespace, name, body)
 
@@ -88,8 +89,8 @@ def has_wanted_values(live: Any, wanted: Any) -> bool:  # noqa: ANN401 - JSON
         fields = live if isinstance(live, Mapping) else {}
         return all(has_wanted_values(fields.get(key), value) for key, value in wanted.items())
     if isinstance(wanted, list):
-        same = isinstance(live, list) and len(live) == len(wanted)
-        return same and all(
+        has_same_length = isinstance(live, list) and len(live) == len(wanted)
+        return has_same_length and all(
             has_wanted_values(live_item, wanted_item)
             for live_item, wanted_item in zip(live, wanted, strict=True)
         )
@@ -97,7 +98,7 @@ def has_wanted_values(live: Any, wanted: Any) -> bool:  # noqa: ANN401 - JSON
 
 
 def _labels(cluster: CephCluster) -> dict[str, str]:
-    return {"app": MONITOR, "rook_cluster": cluster.key.namespace}
+    return {"app": MONITOR_NAME, "rook_cluster": cluster.key.namespace}
 
 
 def service(cluster: CephCluster) -> Object:
@@ -105,7 +106,7 @@ def service(cluster: CephCluster) -> Object:
     port = cluster.spec.monitoring.external_mgr_prometheus_port
     service_port = {"name": PORT_NAME, "port": port, "targetPort": port, "protocol": "TCP"}
     return {
-        "metadata": {"name": NAME, "labels": _labels(cluster)},
+        "metadata": {"name": SERVICE_NAME, "labels": _labels(cluster)},
         "spec": {"type": "ClusterIP", "ports": [service_port]},
     }
 
@@ -116,17 +117,17 @@ def endpoints(cluster: CephCluster, active_mgr_ip: str) -> Object:
     If the manifest does not list the active mgr, its address replaces the first one.
     """
     monitoring = cluster.spec.monitoring
-    named = list(monitoring.external_mgr_endpoints)
-    ips = [endpoint.ip for endpoint in named]
-    if named and active_mgr_ip and active_mgr_ip not in ips:
-        named[0] = named[0].model_copy(update={"ip": active_mgr_ip})
+    listed = list(monitoring.external_mgr_endpoints)
+    ips = [endpoint.ip for endpoint in listed]
+    if listed and active_mgr_ip and active_mgr_ip not in ips:
+        listed[0] = listed[0].model_copy(update={"ip": active_mgr_ip})
     elif active_mgr_ip in ips:
-        first = ips.index(active_mgr_ip)
-        named = [named[first], *named[:first], *named[first + 1 :]]
-    addresses = [endpoint.model_dump(by_alias=True, exclude_defaults=True) for endpoint in named]
+        active_index = ips.index(active_mgr_ip)
+        listed = [listed[active_index], *listed[:active_index], *listed[active_index + 1 :]]
+    addresses = [endpoint.model_dump(by_alias=True, exclude_defaults=True) for endpoint in listed]
     port = {"name": PORT_NAME, "port": monitoring.external_mgr_prometheus_port, "protocol": "TCP"}
     return {
-        "metadata": {"name": NAME, "labels": _labels(cluster)},
+        "metadata": {"name": SERVICE_NAME, "labels": _labels(cluster)},
         "subsets": [{"addresses": addresses, "ports": [port]}],
     }
 
@@ -140,7 +141,7 @@ def service_monitor(cluster: CephCluster) -> Object:
     )
     labels = {"rook_cluster": cluster.key.namespace, "team": "rook", **user_labels}
     return {
-        "metadata": {"name": MONITOR, "labels": labels},
+        "metadata": {"name": MONITOR_NAME, "labels": labels},
         "spec": {
             "namespaceSelector": {"matchNames": [cluster.key.namespace]},
             "selector": {"matchLabels": _labels(cluster)},

@@ -129,7 +129,7 @@ class Finder:
                 if kind_name not in claims.DELIVERED:  # not a Secret or ConfigMap
                     raise
                 self._raise_if_server_is_down(error)
-                failures[kind_name, namespace, name] = Finding((), str(error))
+                failures[kind_name, namespace, name] = Finding((), str(error))  # () is no field
                 return None
 
         try:
@@ -169,7 +169,7 @@ class Finder:
                 None if self.gets_by_name else self._list_claim_objects(kind).get((namespace, name))
             )
             # The list may have only a trimmed copy (`Excerpt`). Then read the whole object.
-            is_complete = listed and not isinstance(listed, excerpts.Excerpt)
+            is_complete = bool(listed) and not isinstance(listed, excerpts.Excerpt)
             return listed if is_complete else self.connection.get(kind, namespace, name)
         table_kind = next(candidate for candidate in KINDS if candidate.name == kind_name)
         return self._list_resources(table_kind, namespace).get((namespace, name))

@@ -50,8 +50,8 @@ class IdentityObjects:
         fsid = self._fsid_from_secret(key)
         if fsid is not None:
             return StoredIdentity(fsid=fsid, established=self._had_quorum(key))
-        lost = self._fsid_from_status(key)
-        return StoredIdentity(fsid=lost, established=True) if lost else None
+        fsid_in_status = self._fsid_from_status(key)
+        return StoredIdentity(fsid=fsid_in_status, established=True) if fsid_in_status else None
 
     def begin(self, key: ClusterKey, fsid: Fsid | None) -> Fsid:
         """Return the fsid for a new cluster.

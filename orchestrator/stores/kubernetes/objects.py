@@ -57,7 +57,7 @@ MOST_SINGLE_READS = 10
 TENANT_KINDS = tuple(kind for kind in CHILDREN if kind.cluster_namespace)
 
 Listed = Mapping[str, Sequence[tuple[Object, children.Object]]]
-"""The objects of each kind, by the kind's name. Each is a pair: its excerpt, and it prepared."""
+"""The objects of each kind, by the kind's name. Each is a pair: excerpt and prepared object."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -151,7 +151,8 @@ class Objects:
         `listed` has the kinds that the caller has already listed. The others are read here. Only
         resources that have changed since the last call are validated again.
         """
-        finder, listed = self._finder(cluster.key.namespace), listed or {}
+        finder = self._finder(cluster.key.namespace)
+        listed = listed or {}
         lists = (
             listed[kind.name] if kind.name in listed else finder.resources(kind)
             for kind in CHILDREN
@@ -225,14 +226,13 @@ class Objects:
 
         def parsed(raw: Object, prepared: children.Object) -> ChildResource:
             old = cached.get(uid_of(raw))
-            is_reusable = old and not (
-                old.lacks_context or old.is_unparsable or prepared.lacks_context
-            )
-            if old and is_reusable and (old.raw, old.child.context) == (raw, prepared.context):
+            if old is None or old.lacks_context or old.is_unparsable or prepared.lacks_context:
+                return _parse_resource(raw, prepared, cluster)
+            if (old.raw, old.child.context) == (raw, prepared.context):
                 return old
             return _parse_resource(raw, prepared, cluster)
 
-        return tuple(parsed(*pair) for pair in raw_and_prepared)
+        return tuple(parsed(raw, prepared) for raw, prepared in raw_and_prepared)
 
     def _cached_resources(self, cluster: CephCluster) -> Mapping[str, ChildResource] | None:
         """Return the last resources read, by uid. Return None if the CephCluster has changed."""
@@ -258,7 +258,8 @@ class Objects:
         fresh = []
         for resource in resources:
             with suppress(StoreError):
-                raw, kind = self._reread_object(resource.api_kind, resource.raw), resource.kind
+                raw = self._reread_object(resource.api_kind, resource.raw)
+                kind = resource.kind
                 if raw and finder.cluster_namespace(kind, raw) == cluster.key.namespace:
                     excerpt = excerpts.trim_resource(kind, raw)
                     fresh.append(_parse_resource(excerpt, finder.prepared(kind, excerpt), cluster))
@@ -290,7 +291,8 @@ class Objects:
         return {plural: names for plural, names in by_plural.items() if names}
 
     def _dependents_in_namespace(self, resource: ChildResource, other: TableKind) -> Iterator[str]:
-        key, reference = key_of(resource.raw), resource.kind.needed_by[other.name]
+        key = key_of(resource.raw)
+        reference = resource.kind.needed_by[other.name]
         for raw in self._list_objects(other, key.namespace):
             spec = immutable.with_original_values(other, raw).get("spec") or {}
             if key.name in referenced_names(spec.get(reference)):
@@ -316,7 +318,7 @@ class Objects:
             self.connection,
             resource.api_kind,
             read,
-            lambda names: [*names, *({finalizer} - set(names))],
+            lambda names: [*names] if finalizer in names else [*names, finalizer],
         )
         return exists
 
@@ -344,15 +346,16 @@ class Objects:
             return
         failures: list[Exception] = []
         for kind in CHILDREN:
-            if kind.remove:
-                # We may lack the right to list a kind that can be in any namespace.
-                ignored_errors = (ForbiddenError,) if kind.cluster_namespace else ()
-                with suppress(*ignored_errors):
-                    for raw in filter(is_being_deleted, self._list_objects(kind, namespace)):
-                        try:
-                            self._release_orphan(kind, raw, namespace)
-                        except Exception as error:  # noqa: BLE001 - raised after the others
-                            failures.append(error)
+            if not kind.remove:
+                continue
+            # We may lack the right to list a kind that can be in any namespace.
+            ignored_errors = (ForbiddenError,) if kind.cluster_namespace else ()
+            with suppress(*ignored_errors):
+                for raw in filter(is_being_deleted, self._list_objects(kind, namespace)):
+                    try:
+                        self._release_orphan(kind, raw, namespace)
+                    except Exception as error:  # noqa: BLE001 - raised after the others
+                        failures.append(error)
         if failures:
             raise failures[0]
 
@@ -371,7 +374,8 @@ class Objects:
         """
         finder = self._finder("")
         deleted = filter(is_being_deleted, finder.objects_of_all_clusters(kind))
-        return frozenset(finder.cluster_namespace(kind, raw) for raw in deleted) - {""}
+        namespaces = (finder.cluster_namespace(kind, raw) for raw in deleted)
+        return frozenset(namespace for namespace in namespaces if namespace)
 
     def _release_object(self, kind: TableKind, raw: Object) -> None:
         if kind.name == bucket_names.KIND:
@@ -409,7 +413,7 @@ class Objects:
     def write_status(self, resource: ChildResource, state: State) -> bool:
         """Write `state` into the object's status. Return whether the status has changed.
 
-        The fields in `Kind.polled_fields` are refreshed regularly, so they do not count as a
+        The fields in `TableKind.polled_fields` are refreshed regularly, so they do not count as a
         change.
 
         If the object was edited since we read it, nothing is written, because `state` describes
@@ -420,7 +424,7 @@ class Objects:
             return False  # an unchanged status costs no API request
         written = False
 
-        def write_status() -> Object | None:
+        def read_and_write() -> Object | None:
             nonlocal written
             current = self._reread_if_unedited(resource)
             if current is None:
@@ -434,7 +438,7 @@ class Objects:
             updated = {**current, "status": after}
             return self.connection.replace(resource.api_kind, updated, subresource="status")
 
-        retry_on_conflict(write_status)
+        retry_on_conflict(read_and_write)
         return written
 
     def _status(
@@ -463,8 +467,9 @@ class Objects:
     def _reread_if_unedited(self, resource: ChildResource) -> Object | None:
         """Read the object again. Returns None if it is gone or was edited."""
         current = self._reread_object(resource.api_kind, resource.raw)
-        same = current and metadata(current).get("generation") == resource.generation
-        return current if same else None
+        if current and metadata(current).get("generation") == resource.generation:
+            return current
+        return None
 
     def _reread_object(self, kind: Kind, raw: Object) -> Object | None:
         """Read the object again. Returns None if it was deleted.
@@ -515,7 +520,8 @@ def _dependents_anywhere(
     - For other kinds, search all namespaces. A name from another namespace has the form
       `namespace/name`.
     """
-    key, reference = resource.child.key, resource.kind.needed_by[other.name]
+    key = resource.child.key
+    reference = resource.kind.needed_by[other.name]
     for dependent in resources:
         if dependent.kind is other and _may_refer_to(dependent, reference, key.name):
             if dependent.child.key.namespace == key.namespace:
@@ -538,7 +544,7 @@ def _cluster_id(raw: Object) -> str:
 
 
 def _parse_resource(raw: Object, prepared: children.Object, cluster: CephCluster) -> ChildResource:
-    child, problems, warnings, is_unknown = parse_isolated(raw, prepared, cluster)
+    child, problems, warnings, is_unparsable = parse_isolated(raw, prepared, cluster)
     return ChildResource(
         kind=prepared.kind,
         raw=raw,
@@ -547,7 +553,7 @@ def _parse_resource(raw: Object, prepared: children.Object, cluster: CephCluster
         warnings="; ".join(warnings),
         cluster_namespace=cluster.key.namespace,
         lacks_context=prepared.lacks_context,
-        is_unparsable=is_unknown,
+        is_unparsable=is_unparsable,
     )
 
 

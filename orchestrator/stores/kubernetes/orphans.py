@@ -31,7 +31,7 @@ from orchestrator.stores.kubernetes.connection import (
 FORMER_OWNER = "ceph-orchestrator/former-owner"
 """A label that finds an orphan, and an annotation with the owner reference that it had."""
 
-OWNED = (DEPLOYMENT, SECRET, CONFIG_MAP, SERVICE, DISRUPTION_BUDGET, CRON_JOB, ENDPOINT_SLICE)
+OWNED_KINDS = (DEPLOYMENT, SECRET, CONFIG_MAP, SERVICE, DISRUPTION_BUDGET, CRON_JOB, ENDPOINT_SLICE)
 
 
 @dataclass(slots=True)
@@ -43,7 +43,7 @@ class Orphans:
 
     def disown(self, kind: TableKind, owner: Raw) -> None:
         """Remove the references to `owner`, so that its objects outlive it. Raises StoreError."""
-        self._edit(kind, owner, "", partial(_without_owner, uid=uid_of(owner)))
+        self._edit(kind, owner, labels="", edit=partial(_without_owner, uid=uid_of(owner)))
 
     def adopt(self, kind: TableKind, owner: Raw) -> bool:
         """Make `owner` the owner of its predecessor's objects. Return whether there were any."""
@@ -56,7 +56,8 @@ class Orphans:
 
         `edit` returns the changed object, or None if the object needs no change.
         """
-        to_edit = [pair for pair in self._candidates(kind, owner, labels) if edit(pair[1])]
+        candidates = self._candidates(kind, owner, labels)
+        to_edit = [(dependent_kind, raw) for dependent_kind, raw in candidates if edit(raw)]
         for dependent_kind, dependent in to_edit:
             retry_on_conflict(partial(self._write, dependent_kind, dependent, edit))
         return bool(to_edit)
@@ -77,7 +78,7 @@ class Orphans:
                 if live := self.connection.get(dependent_kind, namespace, name):
                     yield dependent_kind, live
             return
-        for dependent_kind in OWNED:
+        for dependent_kind in OWNED_KINDS:
             cache_key = (dependent_kind, namespace, labels)
             if cache_key not in self._lists:
                 listed = self.connection.list(dependent_kind, namespace, labels=labels)
@@ -125,7 +126,8 @@ def _with_owner(raw: Object, kind: TableKind, owner: Raw) -> Object | None:
     ]
     metadata = {
         **raw["metadata"],
-        **{part: _without_former_owner(raw, part) for part in ("labels", "annotations")},
+        "labels": _without_former_owner(raw, "labels"),
+        "annotations": _without_former_owner(raw, "annotations"),
         "ownerReferences": [*others, {**reference, "uid": uid_of(owner), **flags}],
     }
     return {**raw, "metadata": metadata}

@@ -2,7 +2,7 @@
 
 Kubernetes limits a page only by the number of its objects, and each may have 1.5 MiB. Once decoded,
 an object can take 40 times as much memory. So each object is trimmed at once, by a function that
-the caller passes as `cut`.
+the caller passes as `trim`.
 """
 
 import threading
@@ -16,9 +16,10 @@ from orchestrator.shared import kube_requests
 from orchestrator.stores.kubernetes import answers
 
 Object = dict[str, Any]
-Ask = Callable[..., Any]
+RequestPage = Callable[..., Any]
 """Sends one list request with `limit` and `_continue`, and returns urllib3's unread response."""
 Cut = Callable[[Object], Object]
+"""Returns a trimmed copy of an object."""
 
 FIRST_SIZE, GROWTH = 64, 8
 """The number of objects on the first page, and the factor by which it grows or shrinks."""
@@ -28,50 +29,52 @@ PLANNED_BYTES = 3 * 2**20
 """The page size to aim for, estimated from the size of the objects on the previous page."""
 _CHUNK_BYTES = 2**16
 
-_decoding = threading.Lock()
+_decoding_lock = threading.Lock()
 """Lets only one thread decode a page at a time, to limit memory. The GIL serializes them anyway."""
 
 
-def read_list(ask: Ask, cut: Cut) -> tuple[list[Object], str]:
-    """Return the objects of a list, each trimmed by `cut`, and the list's resourceVersion."""
+def read_list(request_page: RequestPage, trim: Cut) -> tuple[list[Object], str]:
+    """Return the objects of a list, each trimmed by `trim`, and the list's resourceVersion."""
     try:
-        return _read_pages(ask, cut)
+        return _read_pages(request_page, trim)
     except Exception as error:
         if kube_requests.http_status(error) != HTTPStatus.GONE:
             raise
-    return _read_pages(ask, cut)  # the continue token has expired
+    return _read_pages(request_page, trim)  # the continue token has expired
 
 
-def decode(data: bytes, cut: Cut) -> Object:
-    """Decode a response, and return it trimmed by `cut`."""
-    with _decoding:
-        return cut(answers.decode(data))
+def decode(data: bytes, trim: Cut) -> Object:
+    """Decode a response, and return it trimmed by `trim`."""
+    with _decoding_lock:
+        return trim(answers.decode(data))
 
 
-def _read_pages(ask: Ask, cut: Cut) -> tuple[list[Object], str]:
-    def cut_page(page: Object) -> Object:
+def _read_pages(request_page: RequestPage, trim: Cut) -> tuple[list[Object], str]:
+    def trim_page(page: Object) -> Object:
         listed = (item for item in page.get("items") or () if isinstance(item, dict))
-        return {"metadata": page.get("metadata") or {}, "items": list(map(cut, listed))}
+        return {"metadata": page.get("metadata") or {}, "items": list(map(trim, listed))}
 
     items: list[Object] = []
-    size, token = FIRST_SIZE, None
+    size = FIRST_SIZE
+    token: str | None = None
     while True:
-        data = _receive(ask, size, token)
+        data = _receive(request_page, size, token)
         if data is None:
             size = max(1, size // GROWTH)
             continue
-        page = decode(data, cut_page)
+        page = decode(data, trim_page)
         items += page["items"]
-        if not (token := page["metadata"].get("continue")):
+        token = page["metadata"].get("continue")
+        if not token:
             return items, str(page["metadata"].get("resourceVersion") or "")
         size_within_limit = size * PLANNED_BYTES // len(data)
         size = max(1, min(size_within_limit, size * GROWTH, kube_requests.PAGE_SIZE))
 
 
-def _receive(ask: Ask, size: int, token: str | None) -> bytes | None:
+def _receive(request_page: RequestPage, size: int, token: str | None) -> bytes | None:
     """Return one page, or None if a smaller one must be requested."""
     try:
-        response = ask(limit=size, _continue=token)
+        response = request_page(limit=size, _continue=token)
         data = bytearray()
         for chunk in response.stream(amt=_CHUNK_BYTES):
             data += chunk
