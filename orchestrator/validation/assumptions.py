@@ -35,20 +35,21 @@ _FULL_VERSION_PARTS = 3
 
 def enough_hosts(objects: Objects, platform: Platform) -> list[Host]:
     """Return hosts to use instead of an inventory: those named in annotations, and many more."""
-    named = (
-        name
-        for annotations in (
-            objects.cluster.annotations,
-            *(child.annotations for child in objects.children),
-        )
-        for key, value in annotations.items()
-        if _HOST_LIST_ANNOTATION.fullmatch(key)
-        for name in value.replace(",", " ").split()
+    names = [f"assumed-{number}" for number in range(_ASSUMED_HOST_COUNT)]
+    all_annotations = (
+        objects.cluster.annotations,
+        *(child.annotations for child in objects.children),
     )
-    names = dict.fromkeys((*(f"assumed-{number}" for number in range(_ASSUMED_HOST_COUNT)), *named))
+    for annotations in all_annotations:
+        for key, value in annotations.items():
+            if _HOST_LIST_ANNOTATION.fullmatch(key):
+                names += value.replace(",", " ").split()
     has_pods = platform.places_daemons
     # In Kubernetes, daemons run in pods, and each new mon gets the address of its own Service.
-    return [Host(name=HostName(name), pods=has_pods, mon_services=has_pods) for name in names]
+    return [
+        Host(name=HostName(name), pods=has_pods, mon_services=has_pods)
+        for name in dict.fromkeys(names)
+    ]
 
 
 def facts(objects: Objects, hosts: Sequence[Host]) -> Facts:

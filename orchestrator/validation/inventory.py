@@ -39,7 +39,8 @@ def read(members: Iterable[facts.Member], variables: Mapping[str, Variables]) ->
 
     `variables` has each host's variables, from `ansible-inventory --list`.
     """
-    hosts, known_inputs = [], {Input.SECRET_KEYS, Input.SECRET_VALUES}
+    hosts = []
+    known_inputs = {Input.SECRET_KEYS, Input.SECRET_VALUES}
     secret_facts = cache(_secret_facts)  # most hosts have the same Secrets
     for member in members:
         host_variables = variables.get(member.name, {})

@@ -23,11 +23,11 @@ from orchestrator.model.spec import CephCluster
 from orchestrator.planning.upgrades.image_versions import tag_error
 from orchestrator.shared.kube_names import LABEL_LIMIT
 
-SETTINGS = "rook-ceph-operator-config"
-_MAPS = ("annotations", "labels")
+SETTINGS_CONFIG_MAP = "rook-ceph-operator-config"
+_METADATA_MAPS = ("annotations", "labels")
 _INT64_LIMIT = 2**63
 _ANNOTATION_BYTES = 256 * 1024
-_FORM = "up to 63 letters, digits, '-', '_' and '.', with a letter or a digit at both ends"
+_LABEL_FORM = "up to 63 letters, digits, '-', '_' and '.', with a letter or a digit at both ends"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -50,7 +50,8 @@ def admit(files: Mapping[str, str], overriding: Collection[str], cluster: CephCl
     `files` maps file names to their text. The files in `overriding` change objects of the others.
     `cluster` is the CephCluster that the user selected.
     """
-    objects, _ = choice.apply_overrides(documents.read(files)[0], overriding)
+    all_documents = documents.read(files)[0]
+    objects, _ = choice.apply_overrides(all_documents, overriding)
     settings = _settings(objects)
     forbidden: tuple[Problem, ...] = ()
     try:
@@ -77,8 +78,10 @@ def admit(files: Mapping[str, str], overriding: Collection[str], cluster: CephCl
 
 def _settings(objects: Sequence[Document]) -> OperatorSettings | None:
     """Return the settings in the operator's ConfigMap, or None if the files do not have it."""
-    maps = [doc for doc in objects if (doc.kind, doc.key.name) == ("ConfigMap", SETTINGS)]
-    return operator_settings.read(texts_at(maps[-1].raw, "data")) if maps else None
+    config_maps = [
+        doc for doc in objects if (doc.kind, doc.key.name) == ("ConfigMap", SETTINGS_CONFIG_MAP)
+    ]
+    return operator_settings.read(texts_at(config_maps[-1].raw, "data")) if config_maps else None
 
 
 def _server_problems(objects: Sequence[Document]) -> Iterator[Problem]:
@@ -88,7 +91,7 @@ def _server_problems(objects: Sequence[Document]) -> Iterator[Problem]:
             continue  # not one of our kinds
         sections = {key: document.raw.get(key) for key in ("metadata", "spec")}
         # `place.problems` adds the file and the line to each finding.
-        yield from document.place.problems(list(_findings(sections, ())))
+        yield from document.place.problems(list(_findings(sections, path=())))
         if document.is_cluster and len(name := document.key.name) > LABEL_LIMIT:
             why = "is too long for the labels of its pods"
             remedy = f"use up to {LABEL_LIMIT} characters"
@@ -99,7 +102,7 @@ def _findings(value: object, path: Path) -> Iterator[Finding]:
     """Yield the invalid labels, annotations and integers in `value`, at any depth."""
     if isinstance(value, Mapping):
         # In a CephCluster, labels and annotations are nested under the daemon type.
-        for noun in _MAPS:
+        for noun in _METADATA_MAPS:
             if path[-1:] == (noun,) or path[:-1] == ("spec", noun):
                 texts = {key: text for key, text in value.items() if isinstance(text, str)}
                 yield from _check_labels_or_annotations(noun, texts, path)
@@ -118,10 +121,10 @@ def _check_labels_or_annotations(
     are_labels = noun == "labels"
     for key, value in entries.items():
         if not host_labels.KEY.fullmatch(key if are_labels else key.lower()):
-            remedy = f"write {_FORM}; a DNS name and a slash may come first"
+            remedy = f"write {_LABEL_FORM}; a DNS name and a slash may come first"
             yield Finding((*path, key), f"is no key of Kubernetes' {noun}", remedy)
         elif are_labels and not host_labels.VALUE.fullmatch(value):
-            yield Finding((*path, key), "is no value of a label", f"write {_FORM}", value)
+            yield Finding((*path, key), "is no value of a label", f"write {_LABEL_FORM}", value)
     size = sum(len(f"{key}{value}".encode()) for key, value in entries.items())
     if size > _ANNOTATION_BYTES and not are_labels:
         yield Finding(path, "are larger than 256 KiB", "shorten them")
@@ -130,12 +133,13 @@ def _check_labels_or_annotations(
 def _blockers(cluster: CephCluster, objects: Sequence[Document]) -> Iterator[Reason]:
     """Yield why the operator would do nothing for this CephCluster."""
     other_clusters = (doc.key for doc in objects if doc.is_cluster and doc.key != cluster.key)
-    if in_same_namespace := [
+    in_same_namespace = [
         key.name for key in other_clusters if key.namespace == cluster.key.namespace
-    ]:
+    ]
+    if in_same_namespace:
         yield choice.several_clusters_reason(in_same_namespace)
+    if cluster.spec.external.enable:
+        return
     version = cluster.spec.ceph_version
-    if not cluster.spec.external.enable and (
-        why := tag_error(version.image, allow_unsupported=version.allow_unsupported)
-    ):
+    if why := tag_error(version.image, allow_unsupported=version.allow_unsupported):
         yield Reason(code="ImageUnusable", message=why)

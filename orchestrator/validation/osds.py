@@ -58,12 +58,8 @@ def _failure_domains(objects: Objects, facts: Facts, disk_inventory: DiskInvento
         for key, pool in pools
         if pool.spec.failure_domain == feasible.HOST
     ]
-    impossible_pools = {
-        why.object
-        for why in _check_with_one_osd_per_host(
-            pools_with_host_domain, objects, facts, all_hosts
-        ).blocked
-    }
+    best_case = _check_with_one_osd_per_host(pools_with_host_domain, objects, facts, all_hosts)
+    impossible_pools = {why.object for why in best_case.blocked}
     blocked = (replace(why, dangling=why.object not in impossible_pools) for why in planned.blocked)
     return replace(planned, blocked=tuple(blocked))
 

@@ -35,7 +35,8 @@ def validate(objects: Objects, platform: Platform, inventory: Inventory | None) 
     # `inventory.known_secret_parts` adds the keys and values of Secrets, if the inventory shows
     # them.
     if inventory is None:
-        objects, known_inputs = assumptions.without_placements(objects), {Input.MANIFESTS}
+        objects = assumptions.without_placements(objects)
+        known_inputs = {Input.MANIFESTS}
         facts = assumptions.facts(objects, assumptions.enough_hosts(objects, platform))
         plans: list[Plan | ObjectPlan] = [*_plans(objects, facts)]
     else:
@@ -46,12 +47,11 @@ def validate(objects: Objects, platform: Platform, inventory: Inventory | None) 
         plans.append(
             Plan(notices=(*unreadable_secrets.notices(all_reasons, facts), *inventory.typos))
         )
-    blocked = [
-        why for plan in plans for why in plan.blocked if _follows_from_files(why, known_inputs)
-    ]
-    notices = [
-        why for plan in plans for why in plan.notices if _follows_from_files(why, known_inputs)
-    ]
+    blocked: list[Reason] = []
+    notices: list[Reason] = []
+    for plan in plans:
+        blocked += [why for why in plan.blocked if _follows_from_files(why, known_inputs)]
+        notices += [why for why in plan.notices if _follows_from_files(why, known_inputs)]
     mistakes = (
         *filter(_blocks_every_cluster, blocked),
         *(why for why in notices if why.code in codes.GRAVE),  # notices that count as errors
