@@ -113,11 +113,11 @@ class Workstation:
 
     def _update_orch_backend(self, result: one_round.Result) -> one_round.Result:
         """Store a snapshot of the cluster for our `ceph orch` backend, if that is enabled."""
-        facts, plan = result.facts, result.plan
-        if (
-            not (facts and plan.admin_host and orch_backend.is_on(facts))
-            or self.interruption.signal_number
-        ):
+        facts = result.facts
+        plan = result.plan
+        if not facts or not plan.admin_host or not orch_backend.is_on(facts):
+            return result
+        if self.interruption.signal_number:
             return result
         objects = Objects(cluster=self.cluster, children=self.world.children(self.cluster))
         records = orch_backend.snapshot(objects, facts, timestamp(self.world.now()))
@@ -136,7 +136,8 @@ class Workstation:
         The state files hold the cluster's status. They also record whether the mons have ever
         reached a quorum.
         """
-        world, report_error = self.world, self.recorder.record_write_error
+        world = self.world
+        report_error = self.recorder.record_write_error
         if not isinstance(world.statuses, optional_writes.Statuses):  # --wait runs many times
             world.statuses = optional_writes.Statuses(world.statuses, report_error)
             world.identities = optional_writes.Identities(world.identities, report_error)
@@ -173,6 +174,7 @@ class Workstation:
     def store_requests(self, plan: Plan, stored: Sequence[str], removed: Sequence[str]) -> Outcome:
         """Store and remove requests that consist only of a name. No cluster lock is taken."""
         self.world.cache.facts.clear()
+        # The document None removes a request.
         documents: dict[str, object] = {**dict.fromkeys(removed), **{name: {} for name in stored}}
         run_variables = variables.for_requests(plan.layout, documents, days=1)
         with self.interruption.catch_signals():
@@ -222,10 +224,13 @@ class Workstation:
             )
         # `survey` has the decision for each disk, and `skipped_host_messages` a message for each
         # skipped host. `unmatched` reports the names in the manifest that match no host or device.
-        survey, aside = planning.survey(self.cluster.spec, facts)
+        survey, skipped_host_messages = planning.survey(self.cluster.spec, facts)
         unmatched = tuple(planning.unmatched(survey))
         devices = device_report.drop_redundant_volumes(survey.devices)
-        return Listing(devices=devices, skipped_host_messages=aside, unmatched=unmatched), gathering
+        listing = Listing(
+            devices=devices, skipped_host_messages=skipped_host_messages, unmatched=unmatched
+        )
+        return listing, gathering
 
     def credentials(
         self, child: Child[Any], describe_access: Granting
@@ -245,7 +250,9 @@ class Workstation:
             host = plan.admin_host
             if facts.cluster is None or host is None or self.secrets is None:
                 reasons = "; ".join(reason.message for reason in plan.blocked)
-                problem = f"the cluster does not answer{reasons and ': '}{reasons}"
+                problem = "the cluster does not answer"
+                if reasons:
+                    problem += f": {reasons}"
                 return Credentials(access=Access(problem=problem)), outcome
             objects = Objects(cluster=self.cluster, children=self.world.children(self.cluster))
             access = check_user_exists(describe_access(child, objects, facts), facts.cluster)

@@ -83,14 +83,12 @@ class ClusterSelection:
         """
         if self.manifest is None:
             return _find_cluster(connection, self.key, namespace)
-        raw = _find_cluster(connection, self.manifest.key, "")
+        raw = _find_cluster(connection, self.manifest.key, namespace="")
         if self.preview:
             spec = self.manifest.spec.model_dump(mode="json", by_alias=True, exclude_unset=True)
             return {**raw, "spec": spec}
-        if (
-            parse_object(raw, source=f"CephCluster {key_of(raw)}").cluster.spec
-            != self.manifest.spec
-        ):
+        stored = parse_object(raw, source=f"CephCluster {key_of(raw)}").cluster
+        if stored.spec != self.manifest.spec:
             raise StoreError(
                 f"the manifest and the CephCluster {self.manifest.key} of Kubernetes differ; "
                 "kubectl apply it first, or leave -f out"
@@ -170,14 +168,14 @@ class KubernetesWorkstation(Workstation):
         One pass restarts only one daemon of each resource, and new pods take time to become ready,
         so the pass is repeated. Returns a Reason for each resource that is still not ready.
         """
-        until = time.monotonic() + patience_seconds
+        deadline = time.monotonic() + patience_seconds
         while True:
             # A pass returns the seconds until the next one. NEXT_PART_SECONDS means that it has
             # finished one stage of work, and that more follow.
             has_advanced = self.object_passes.run(self.managed) == NEXT_PART_SECONDS
             resources = self.object_passes.objects.found(self.cluster)
             is_progressing = any(resource.phase == Phase.PROGRESSING for resource in resources)
-            is_worth_waiting = is_progressing and time.monotonic() < until
+            is_worth_waiting = is_progressing and time.monotonic() < deadline
             if self.interruption.event.is_set() or not (has_advanced or is_worth_waiting):
                 break
             self.interruption.sleep(PAUSE_SECONDS)
@@ -240,7 +238,9 @@ def build_kubernetes_workstation(
     )
     csi_profiles = client_profiles(settings, connection)
     managed = clusters.create(raw)
-    managed.cancellation.token = managed.child_runner.cancellation.token = Token(interruption.event)
+    token = Token(interruption.event)
+    managed.cancellation.token = token
+    managed.child_runner.cancellation.token = token
     managed.world.children = partial(
         children.list_valid_resources, connection, settings=operator_config
     )
@@ -278,7 +278,7 @@ def _merged_children_lister(
     objects, such as the StorageClass of an ObjectBucketClaim.
     """
 
-    def children(cluster: CephCluster) -> Children:
+    def list_children(cluster: CephCluster) -> Children:
         by_key = {child.key: child for child in list_stored(cluster)}
         for child in manifest_children:
             stored = by_key.get(child.key, child)
@@ -286,7 +286,7 @@ def _merged_children_lister(
             by_key[child.key] = replace(child, cephx_status=stored.cephx_status, **stored_fields)
         return tuple(by_key.values())
 
-    return children
+    return list_children
 
 
 def _to_round_result(pass_result: PassResult, key: ClusterKey) -> Result:

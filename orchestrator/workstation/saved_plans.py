@@ -40,9 +40,11 @@ class SavedPlan:
 def document(workstation: Workstation, plan: Plan) -> dict[str, Any]:
     """Return the content of the file. `plan` is there for people and their tools to read."""
     changes = (*plan.changes, *plan.postponed)
-    signatures = {*map(terms.signature, changes)}
-    signatures |= {terms.upgrade_signature(plan.upgrade.target)} if plan.upgrade else set()
-    signatures |= {terms.ROTATION for change in changes if change.action is Action.ROTATE}
+    signatures = {terms.signature(change) for change in changes}
+    if plan.upgrade:
+        signatures.add(terms.upgrade_signature(plan.upgrade.target))
+    if any(change.action is Action.ROTATE for change in changes):
+        signatures.add(terms.ROTATION)
     return {
         "format": _FORMAT,
         "cluster": _cluster_name(workstation, plan),
@@ -69,25 +71,23 @@ def read(path: Path) -> SavedPlan:
 
 def differences(saved: SavedPlan, workstation: Workstation, plan: Plan) -> Iterator[str]:
     """Yield what has changed since the plan was saved. Work that is done by now does not count."""
-    if saved.cluster != (cluster := _cluster_name(workstation, plan)):
+    cluster = _cluster_name(workstation, plan)
+    if saved.cluster != cluster:
         yield f"it is for {saved.cluster}, and this is {cluster}"
         return
     described = _described(workstation)
     for name in sorted({*described, *saved.described}):
-        now, before = described.get(name, {}), saved.described.get(name, {})
+        now = described.get(name, {})
+        before = saved.described.get(name, {})
         if paths := sorted(path for path in {*now, *before} if now.get(path) != before.get(path)):
             yield f"the {name} has changed: {join_limited(paths)}"
-    is_upgrade_shown = (
-        plan.upgrade and terms.upgrade_signature(plan.upgrade.target) in saved.signatures
-    )
-    if plan.upgrade and not is_upgrade_shown:
+    if plan.upgrade and terms.upgrade_signature(plan.upgrade.target) not in saved.signatures:
         yield f"it does not show the upgrade to Ceph {plan.upgrade.target}"
     steps = (step for step in plan.steps if step.phase is not Phase.BUDGETS)
     for change in (change for step in steps for change in step.changes):
         is_shown = terms.signature(change) in saved.signatures
-        if not (
-            is_shown or _is_repair(change) or (plan.upgrade and change.action is Action.UPGRADE)
-        ):
+        is_part_of_upgrade = bool(plan.upgrade) and change.action is Action.UPGRADE
+        if not (is_shown or _is_repair(change) or is_part_of_upgrade):
             yield f"it does not show: {change.action} {change.subject} ({change.reason})"
 
 
@@ -102,12 +102,12 @@ def _cluster_name(workstation: Workstation, plan: Plan) -> str:
 
 def _described(workstation: Workstation) -> dict[str, Fields]:
     """Describe the manifests. A file may be shared, so it gets no digest of a Secret."""
-    cluster, world = workstation.cluster, workstation.world
+    cluster = workstation.cluster
+    world = workstation.world
     facts, _ = one_round.get_or_gather_facts(cluster.key, world, cluster)
     objects = Objects(cluster=cluster, children=world.children(cluster))
-    described = descriptions.of_files(objects, facts)
-    return {
-        name: {path: value for path, value in fields.items() if not redact.is_secret(path)}
-        for name, fields in described.items()
-        if not name.startswith("Secret/")
-    }
+    described: dict[str, Fields] = {}
+    for name, fields in descriptions.of_files(objects, facts).items():
+        if not name.startswith("Secret/"):
+            described[name] = {path: fields[path] for path in fields if not redact.is_secret(path)}
+    return described

@@ -62,12 +62,13 @@ def find_all_hosts(
     text = ""
     attempts = 3 if inventory.is_needed(facts) else 0
     for _attempt in range(attempts):
-        previous_text, text = text, inventory.text(facts, variables, inventory_dir)
+        previous_text = text
+        text = inventory.text(facts, variables, inventory_dir)
         if text != previous_text:
             with tempfile.TemporaryDirectory() as scratch:
                 Path(scratch, INVENTORY).write_text(text, encoding="utf-8")
                 facts, _ = _gather_facts((*inventories, Path(scratch, INVENTORY)), view, passwords)
-    return facts, {name for of_host in variables.values() for name in of_host}, text
+    return facts, {name for host_variables in variables.values() for name in host_variables}, text
 
 
 def _gather_facts(

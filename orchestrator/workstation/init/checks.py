@@ -27,7 +27,7 @@ _HOST_NAME = re.compile(r"\w[\w-]*")
 COPIES = 3
 _CLOCK_SAMPLES = 4
 _DRIFT_SECONDS = 0.05  # mon_clock_drift_allowed
-_SYNCHRONIZED = ("timedatectl", "show", "--value", "--property=NTPSynchronized")
+_IS_SYNCHRONIZED_COMMAND = ("timedatectl", "show", "--value", "--property=NTPSynchronized")
 
 
 class Check(NamedTuple):
@@ -87,11 +87,14 @@ def shared_networks(hosts: Sequence[Host]) -> list[str]:
 
 def _other_networks(plan: Plan, facts: Facts) -> Iterator[Check]:
     """Warn if the hosts share another network than the one that the mons will use."""
-    networks, used = shared_networks(list(facts.hosts.values())), [mon.address for mon in plan.mons]
-    others = [network for network in networks if not is_allowed_ip(used[0], [network], None)]
+    networks = shared_networks(list(facts.hosts.values()))
+    mon_address = plan.mons[0].address
+    others = [
+        network for network in networks if not is_allowed_ip(mon_address, [network], family=None)
+    ]
     if others:
         text = (
-            f"Ceph will use the network of {used[0]}, and the hosts also share "
+            f"Ceph will use the network of {mon_address}, and the hosts also share "
             f"{join_limited(others)}; if that is faster, set spec.network.addressRanges before "
             "the first run"
         )
@@ -100,9 +103,6 @@ def _other_networks(plan: Plan, facts: Facts) -> Iterator[Check]:
 
 def check_hosts_and_plan(plan: Plan, facts: Facts, shell: SshShell) -> Iterator[Check]:
     """Yield all checks for hosts that have passed `fatal_checks`."""
-    osd_counts = Counter(
-        decision.host for decision in plan.devices if decision.state is State.SELECTED
-    )
     yield Check("ok", "names", join_limited(list(facts.hosts)))
     yield from _warnings("clocks", _clocks(facts, shell), "they agree, and are synchronized")
     yield from (
@@ -118,22 +118,26 @@ def check_hosts_and_plan(plan: Plan, facts: Facts, shell: SshShell) -> Iterator[
         yield from _other_networks(plan, facts)
     memory_warnings = (note.message for note in plan.notices if note.code == "MemoryTight")
     yield from _warnings("memory", memory_warnings, "4 GiB for each OSD, and 4 more")
-    package_requests = (
-        request
-        for step in plan.steps
-        if isinstance(step, PackageStep)
-        for request in step.hosts.values()
-    )
-    versions = {
-        *(request.version for request in package_requests),
-        *(host.ceph_version for host in facts.hosts.values()),
-    }
+    yield _version_check(plan, facts)
+    yield from _disk_checks(plan, facts)
+
+
+def _version_check(plan: Plan, facts: Facts) -> Check:
     if pulls := [step for step in plan.steps if isinstance(step, ImageStep)]:
-        yield Check(
-            "ok", "image", f"the first run pulls and checks the {pulls[0].changes[0].subject}"
-        )
-    else:
-        yield Check("ok", "packages", f"Ceph {', '.join(sorted(versions - {''}))}")
+        image = pulls[0].changes[0].subject
+        return Check("ok", "image", f"the first run pulls and checks the {image}")
+    versions = {host.ceph_version for host in facts.hosts.values()}
+    for step in plan.steps:
+        if isinstance(step, PackageStep):
+            versions.update(request.version for request in step.hosts.values())
+    known_versions = sorted(version for version in versions if version)
+    return Check("ok", "packages", f"Ceph {', '.join(known_versions)}")
+
+
+def _disk_checks(plan: Plan, facts: Facts) -> Iterator[Check]:
+    osd_counts = Counter(
+        decision.host for decision in plan.devices if decision.state is State.SELECTED
+    )
     text = f"{pluralize(osd_counts.total(), 'empty disk')} on {pluralize(len(osd_counts), 'host')}"
     too_few_hosts = [
         f"{text}; safe pools need {COPIES} hosts. `orchestrator devices` shows all disks"
@@ -164,7 +168,7 @@ def _check_mon_reachability(plan: Plan, facts: Facts, shell: SshShell) -> Iterat
     hosts = facts.hosts.values()
     firewalled_hosts = [host.name for host in hosts if host.firewall_managed and host.closed_ports]
     addresses = [mon.address for mon in plan.mons if mon.host not in firewalled_hosts]
-    problems = list(_reach(addresses, facts, shell)) if addresses else []
+    problems = list(_connection_checks(addresses, facts, shell)) if addresses else []
     yield from problems
     if addresses and not problems:
         yield Check("ok", "networks", f"all hosts reach {join_limited(addresses)}")
@@ -177,7 +181,7 @@ def _check_mon_reachability(plan: Plan, facts: Facts, shell: SshShell) -> Iterat
         yield Check("ok", "ports", f"those of the mons are free, and {how}")
 
 
-def _reach(addresses: Sequence[str], facts: Facts, shell: SshShell) -> Iterator[Check]:
+def _connection_checks(addresses: Sequence[str], facts: Facts, shell: SshShell) -> Iterator[Check]:
     """Yield a failed check for each host that cannot connect to port 3300 of the addresses."""
     command = shells.program("reach", *addresses)
     answers, errors = shells.outputs(
@@ -185,15 +189,16 @@ def _reach(addresses: Sequence[str], facts: Facts, shell: SshShell) -> Iterator[
     )
     for host, why in errors.items():
         yield Check("warning", "networks", f"{host} could not be asked: {why}")
-    for host in filter(answers.get, answers):
-        text = f"{host} does not reach port 3300 of {answers[host]}; look at routes and firewalls"
-        yield Check("FAILED", "networks", text)
+    for host, unreachable in answers.items():
+        if unreachable:
+            text = f"{host} does not reach port 3300 of {unreachable}; look at routes and firewalls"
+            yield Check("FAILED", "networks", text)
 
 
 def _clocks(facts: Facts, shell: SshShell) -> Iterator[str]:
     """Yield warnings about clocks that are not synchronized or that differ too much."""
     answers, _ = shells.outputs(
-        facts.hosts, lambda host: shell.on_host(host, _SYNCHRONIZED, as_root=False)
+        facts.hosts, lambda host: shell.on_host(host, _IS_SYNCHRONIZED_COMMAND, as_root=False)
     )
     if unsynchronized := [host for host in facts.hosts if answers.get(host, "").strip() != "yes"]:
         yield f"nothing is known to set the clock of {join_limited(unsynchronized)}; install chrony"
@@ -218,7 +223,8 @@ def clock_skew_checks(ranges: Mapping[HostName, tuple[float, float]]) -> Iterato
 
 def clock_offset(command: Sequence[str]) -> tuple[float, float]:
     """Return the lower and upper bound, in seconds, of how far a remote clock is ahead of ours."""
-    lower_bounds, upper_bounds = list[float](), list[float]()
+    lower_bounds: list[float] = []
+    upper_bounds: list[float] = []
     with subprocess.Popen(
         command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0
     ) as clock:

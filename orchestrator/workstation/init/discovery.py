@@ -38,7 +38,11 @@ Disks = Mapping[str, Sequence[tuple[Device, str]]]
 
 
 def examine(
-    name: str, logins: Sequence[Variables], shared: Variables, view: ProgressView, given: Passwords
+    name: str,
+    logins: Sequence[Variables],
+    shared: Variables,
+    view: ProgressView,
+    passwords: Passwords,
 ) -> tuple[dict[str, str], list[Check]]:
     """Return the drafted files by path, and the checks. After a fatal check there are no files.
 
@@ -47,7 +51,7 @@ def examine(
     login_by_address = {_address_and_port(login): login for login in logins}
     with tempfile.TemporaryDirectory() as scratch:
         first_workstation = _build_workstation(
-            Path(scratch), _draft_files(name, login_by_address, shared, {}), view, given
+            Path(scratch), _draft_files(name, login_by_address, shared, disks={}), view, passwords
         )
         hosts = list(_gather_facts(first_workstation).hosts.values())
         if fatal := list(checks.fatal_checks(hosts)):
@@ -55,7 +59,7 @@ def examine(
         by_name = {checks.short_name(host): login_by_address[host.name] for host in hosts}
         disks = {checks.short_name(host): _disks(host) for host in hosts}
         texts = _draft_files(name, by_name, shared, disks, checks.shared_networks(hosts))
-        workstation = _build_workstation(Path(scratch), texts, view, given)
+        workstation = _build_workstation(Path(scratch), texts, view, passwords)
         facts = _gather_facts(workstation)
         with ssh_shell.opened(workstation) as shell:
             shell.connect(facts.hosts)
@@ -132,13 +136,14 @@ def _draft_files(
         "hosts": {host: without_empty(variables) for host, variables in hosts.items()},
     }
     usable_disks_per_host = [sum(not why for _, why in listed) for listed in disks.values()]
+    hosts_with_disks = sum(count > 0 for count in usable_disks_per_host)
     values = {
         "name": name,
         "inventory": yaml.safe_dump({"all": inventory}, sort_keys=False, width=1000),
         "hosts": len(hosts),
         "disks": disks,
         "networks": networks,
-        "domain": "host" if sum(map(bool, usable_disks_per_host)) >= checks.COPIES else "osd",
+        "domain": "host" if hosts_with_disks >= checks.COPIES else "osd",
     }
     paths = [INVENTORY, f"{MANIFESTS}/cluster.yaml"]
     if sum(usable_disks_per_host) >= checks.COPIES:
@@ -149,10 +154,10 @@ def _draft_files(
 def _render(file: str, values: Variables) -> str:
     source = (package_files(__package__) / f"{file}.j2").read_text("utf-8")
     template = jinja2.Template(source, trim_blocks=True, keep_trailing_newline=True)
-    return str(template.render(values, quoted=json.dumps, about=_about))
+    return str(template.render(values, quoted=json.dumps, about=_describe_disk))
 
 
-def _about(disk: Device, why: str) -> str:
+def _describe_disk(disk: Device, why: str) -> str:
     """Describe a disk for a YAML comment, without line breaks, which would end the comment."""
     parts = (
         wording.format_bytes(disk.size),
@@ -160,4 +165,5 @@ def _about(disk: Device, why: str) -> str:
         disk.model,
         why,
     )
-    return "".join(filter(str.isprintable, ", ".join(filter(None, parts))))
+    text = ", ".join(part for part in parts if part)
+    return "".join(character for character in text if character.isprintable())

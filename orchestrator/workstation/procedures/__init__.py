@@ -21,4 +21,5 @@ class FailedError(Exception):
 
     def __init__(self, outcome: Outcome, signal: int, advice: str = "") -> None:
         super().__init__(advice)
-        self.outcome, self.signal = outcome, signal
+        self.outcome = outcome
+        self.signal = signal

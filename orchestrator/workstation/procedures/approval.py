@@ -1,4 +1,4 @@
-"""Stores the approval of a plan in the mons."""
+"""Stores the approval of a plan in the mons' config-key store, for `orchestrator approve`."""
 
 from collections.abc import Collection
 
@@ -10,13 +10,17 @@ from orchestrator.workstation.procedures import BlockedError, mon_playbooks
 
 
 def approve(workstation: Workstation, plan_id: str) -> str:
-    """Approve the plan, if the files of this workstation lead to it too. Return its message."""
+    """Approve the plan with this id, and return the message with which it asked for approval.
+
+    Planning from this workstation's files must give the same id, or BlockedError is raised.
+    """
     plan, gathering = workstation.plan()
     mon_playbooks.require_facts(workstation, gathering)
     conflicts = [why.message for why in plan.blocked if why.code == terms.CONFLICT]
-    if conflicts and plan_id not in {approval.id for approval in plan.approvals}:
+    waiting_ids = [approval.id for approval in plan.approvals]
+    if conflicts and plan_id not in waiting_ids:
         raise BlockedError(f"refused: {conflicts[0]}\nnothing was changed")
-    require_waiting(plan_id, [approval.id for approval in plan.approvals])
+    require_waiting(plan_id, waiting_ids)
     world = workstation.world
     facts = world.cache.facts[workstation.cluster.key]
     entries = records.approvals(plan.approvals, [plan_id], facts, one_round.writer(world, plan))

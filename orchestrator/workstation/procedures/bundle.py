@@ -24,8 +24,17 @@ from orchestrator.report import cleaning
 from orchestrator.workstation import on_hosts, shells
 
 _CEPH_COMMANDS = (
-    *("status", "health detail", "versions", "df detail", "osd df tree", "osd dump", "mon dump"),
-    *("fs dump", "osd crush rule dump", "crash ls", "log last 1000"),
+    "status",
+    "health detail",
+    "versions",
+    "df detail",
+    "osd df tree",
+    "osd dump",
+    "mon dump",
+    "fs dump",
+    "osd crush rule dump",
+    "crash ls",
+    "log last 1000",
 )
 _BEFORE_SECRET = re2.compile(
     rb"(?i)(passw|passphrase|secret|token|credential|signature|authorization|endpoint=|temp_url"
@@ -57,12 +66,12 @@ def gather(
     )
     if facts.cluster:
         commands = {
-            f"ceph/{words.replace(' ', '-')}.txt": shell.as_admin(
-                ["timeout", "30", "ceph", *words.split()]
+            f"ceph/{command.replace(' ', '-')}.txt": shell.as_admin(
+                ["timeout", "30", "ceph", *command.split()]
             )
-            for words in _CEPH_COMMANDS
+            for command in _CEPH_COMMANDS
         }
-        command_outputs, command_errors = shells.outputs(commands, commands.__getitem__)
+        command_outputs, command_errors = shells.outputs(commands, lambda name: commands[name])
         options = (
             f"{option.who} {option.name} {display_value(option.name, option.value)}"
             for option in facts.cluster.config
@@ -79,7 +88,8 @@ def _orchestrator_files(
     workstation: on_hosts.Workstation, shell: shells.Shell, facts: Facts
 ) -> dict[str, str]:
     """Return the files that the orchestrator itself provides, such as the plan and the status."""
-    key, plan = workstation.cluster.key, workstation.plan()[0]
+    key = workstation.cluster.key
+    plan, _ = workstation.plan()
     if not facts.platform.has_api_server:  # in Kubernetes, the operator writes the status
         one_round.refresh_status(key, workstation.world)
     parts = {
@@ -103,8 +113,8 @@ def _orchestrator_files(
 
 
 def without_secrets(text: str) -> str:
-    cut = _BEFORE_SECRET.sub(lambda match: b"%s %s" % (match[1], _HIDDEN), text.encode())
-    return str(_URL_LOGIN_OR_BASE64.sub(_HIDDEN, cut), "utf-8")
+    truncated = _BEFORE_SECRET.sub(lambda match: b"%s %s" % (match[1], _HIDDEN), text.encode())
+    return str(_URL_LOGIN_OR_BASE64.sub(_HIDDEN, truncated), "utf-8")
 
 
 def write(file: Path, texts: Mapping[str, str]) -> None:
@@ -117,7 +127,8 @@ def write(file: Path, texts: Mapping[str, str]) -> None:
                     f"{cleaning.clean(line)}\n" for line in text.splitlines()
                 ).encode()
                 entry = tarfile.TarInfo(f"ceph-bundle/{name}")
-                entry.size, entry.mtime = len(content), int(time.time())
+                entry.size = len(content)
+                entry.mtime = int(time.time())
                 archive.addfile(entry, io.BytesIO(content))
     except BaseException:
         file.unlink()

@@ -31,12 +31,12 @@ def health(
 
     shell.connect(by_host)
     texts, _errors = shells.outputs(by_host, command)
-    return {
-        (host, path): disk_health
-        for host, text in texts.items()
-        for path, report in json.loads(text).items()
-        if (disk_health := smart.read(report))
-    }
+    health_by_disk = {}
+    for host, text in texts.items():
+        for path, report in json.loads(text).items():
+            if disk_health := smart.read(report):
+                health_by_disk[host, path] = disk_health
+    return health_by_disk
 
 
 def find_by_name(facts: Facts, name: str) -> list[tuple[HostName, Device]]:

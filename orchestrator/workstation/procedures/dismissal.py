@@ -15,11 +15,14 @@ _NO_ANSWER = "the mons do not list their records; `orchestrator plan` says why"
 
 def dismiss(workstation: Workstation, name: str) -> list[str]:
     """Remove the entries that `name` stands for from the mons' store, and return their keys."""
-    facts, plan = mon_playbooks.gather_facts(workstation), workstation.plan()[0]
+    facts = mon_playbooks.gather_facts(workstation)
+    plan, _ = workstation.plan()
     if facts.cluster is None or plan.admin_host is None:
         raise BlockedError(f"Error: {_NO_ANSWER}")
     if names := store_keys(facts, facts.cluster, name):
-        mon_playbooks.require_ok(workstation, workstation.store_requests(plan, [], names))
+        mon_playbooks.require_ok(
+            workstation, workstation.store_requests(plan, stored=[], removed=names)
+        )
         if not facts.platform.has_api_server:  # in Kubernetes, the operator writes the status
             workstation.refresh(wait_seconds=0)
     return names

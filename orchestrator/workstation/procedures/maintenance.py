@@ -6,7 +6,8 @@ from orchestrator.model.names import HostName
 from orchestrator.planning import budgets
 from orchestrator.workstation.on_hosts import Workstation
 
-ATTEMPTS, PAUSE_SECONDS = 10, 2.0
+ATTEMPTS = 10
+PAUSE_SECONDS = 2.0
 
 
 def await_guards(workstation: Workstation, host: HostName, sleep: Callable[[float], None]) -> str:
@@ -16,13 +17,15 @@ def await_guards(workstation: Workstation, host: HostName, sleep: Callable[[floa
     that protect the other nodes. The budgets are written here, because the operator may be slow,
     or not running.
     """
-    cluster, cached_facts = workstation.cluster, workstation.world.cache.facts
+    cluster = workstation.cluster
+    cached_facts = workstation.world.cache.facts
     missing = "Ceph does not say whether its maintenance is in force"
     for _ in range(ATTEMPTS):
         if cluster.key not in cached_facts:
             workstation.plan()  # called only to gather facts into the cache
         if facts := cached_facts.get(cluster.key):
-            if not (missing := budgets.missing_guard(cluster.spec, facts, host)):
+            missing = budgets.missing_guard(cluster.spec, facts, host)
+            if not missing:
                 break
             for step in budgets.plan(cluster.spec, facts).steps:
                 workstation.request(step)  # runs the step without the cluster lock

@@ -72,7 +72,8 @@ def run(
     workstation: Workstation, facts: Facts, playbook: str, extra: Mapping[str, object]
 ) -> Outcome | None:
     """Run the playbook on the host of a mon in quorum. Return None if none is reachable."""
-    cluster, hosts = facts.cluster, hosts_in_quorum(facts)
+    cluster = facts.cluster
+    hosts = hosts_in_quorum(facts)
     if cluster is None or not hosts:
         return None
     # Remember this host on the workstation, for `run_on_last_host`.
@@ -109,7 +110,7 @@ def run_on_last_host(
         "ceph_admin_host": host,
         "ceph_fsid": str(identity.fsid),
     }
-    # `if_listed`: the host is used only if it is still in the user's inventory.
+    # `optional_hosts`: the host is used only if it is still in the user's inventory.
     variables = Variables(
         playbook=playbook,
         targets=(),

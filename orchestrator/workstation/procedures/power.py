@@ -22,7 +22,7 @@ from orchestrator.workstation.on_hosts import Workstation
 from orchestrator.workstation.procedures import BlockedError, mon_playbooks
 
 PLAYBOOK = "shutdown.yml"
-_GIVEN_UP = frozenset({"stopped", "failed"})
+_FINAL_STATES = frozenset({"stopped", "failed"})
 _SERVICE_USERS = ("client.crash", "client.ceph-exporter", "client.nfs", "client.rgw.")
 _MIRROR_USERS = ("client.rbd-mirror.", "client.fs-mirror", "client.cephfs-mirror.")
 
@@ -38,7 +38,7 @@ class Daemons(Protocol):
     def start(self, types: Sequence[DaemonType]) -> None: ...
 
     def let_go(self) -> None:
-        """Remove the note."""
+        """Remove the note of `hold`, so that daemons may start again."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,7 +49,7 @@ class OnHosts:
     facts: Facts
 
     def hold(self, note: str) -> None:
-        self._run("held", (), shutdown_note=note)
+        self._run("held", types=(), shutdown_note=note)
 
     def stop(self, types: Sequence[DaemonType]) -> None:
         self._run("stopped", types)
@@ -58,19 +58,17 @@ class OnHosts:
         self._run("started", types)
 
     def let_go(self) -> None:
-        self._run("started", ())
+        self._run("started", types=())
 
-    def _run(self, state: str, types: Sequence[DaemonType], **more: object) -> None:
-        hosts = {
-            host.name: {
-                "shutdown_units": {
-                    supervisor.unit_name(daemon): str(daemon.type) for daemon in host.daemons
-                }
-            }
-            for host in self.facts.hosts.values()
-            if any(daemon.type in types or not types for daemon in host.daemons)
-        }
-        extra = {"shutdown_state": state, "shutdown_types": [*map(str, types)], **more}
+    def _run(self, state: str, types: Sequence[DaemonType], **more_variables: object) -> None:
+        """Run a stage on the hosts with daemons of these types, or with any if `types` is empty."""
+        hosts = {}
+        for host in self.facts.hosts.values():
+            daemons = [daemon for daemon in host.daemons if not types or daemon.type in types]
+            if daemons:
+                units = {supervisor.unit_name(daemon): str(daemon.type) for daemon in host.daemons}
+                hosts[host.name] = {"shutdown_units": units}
+        extra = {"shutdown_state": state, "shutdown_types": [*map(str, types)], **more_variables}
         stage = Variables(
             playbook=PLAYBOOK,
             targets=tuple(hosts),
@@ -106,23 +104,23 @@ class Power:
         note = self.note or f"by {name} at {timestamp(world.now())}"
         if self.facts.cluster:
             self.say("setting noout, norebalance, nobackfill and norecover")
-            self._in_ceph("begun", shutdown_note=note)
+            self._run_ceph_stage("begun", shutdown_note=note)
         self.daemons.hold(note)
         for types in STAGES:
             self._announce("stopping", types)
             self.daemons.stop(types)
 
     def start(self) -> None:
-        """Start the daemons that ran before. The flags go when the OSDs that can come are up."""
+        """Start the daemons that ran before. Unset the flags once the reachable OSDs are up."""
         gateways, mds, osds, mons = STAGES
         self._announce("starting", mons)
         self.daemons.start(mons)
-        self._in_ceph("answering")
+        self._run_ceph_stage("answering")
         self._announce("starting", osds)
         self.daemons.start(osds)
         self.say("waiting for the OSDs, and then unsetting the flags")
         ids = [int(osd.id) for _, osd in self.facts.daemons(DaemonType.OSD)]
-        self._in_ceph("ended", shutdown_osds=ids)
+        self._run_ceph_stage("ended", shutdown_osds=ids)
         for types in (mds, gateways):
             self._announce("starting", types)
             self.daemons.start(types)
@@ -141,7 +139,7 @@ class Power:
             world.cache.facts.pop(key, None)
             facts = mon_playbooks.gather_facts(self.workstation)
             idle = [row for row in roster.rows(facts) if row.host and not row.serves]
-            if world.now() >= deadline or all(row.state in _GIVEN_UP for row in idle):
+            if world.now() >= deadline or all(row.state in _FINAL_STATES for row in idle):
                 return [row.name for row in idle]
             world.pause(1.0)
 
@@ -164,19 +162,20 @@ class Power:
         if text := ", ".join(f"{count} {kind}" for kind, count in counts if count):
             self.say(f"{verb} {text}")
 
-    def _in_ceph(self, state: str, **more: object) -> None:
+    def _run_ceph_stage(self, state: str, **more_variables: object) -> None:
         """Send Ceph's commands from a host with a mon. In Kubernetes, any node stands for a pod."""
         mon_hosts = [host.name for host, _ in self.facts.daemons(DaemonType.MON)]
         reachable = (host.name for host in self.facts.hosts.values() if host.reachable)
         host = next(iter((*mon_playbooks.hosts_in_quorum(self.facts), *mon_hosts, *reachable)))
         fsids = (mon.fsid for _, mon in self.facts.daemons(DaemonType.MON))
+        fsid = next((fsid for fsid in fsids if fsid), Fsid(""))
         stage = variables.for_admin_host(
-            Layout(fsid=next(filter(None, fsids), Fsid("")), admin_host=host),
+            Layout(fsid=fsid, admin_host=host),
             PLAYBOOK,
             ceph_targets="ceph_targets",
             shutdown_cluster_state=state,
             shutdown_wait=self.wait_seconds,
-            **more,
+            **more_variables,
         )
         _run_stage(self.workstation, stage)
 
@@ -196,17 +195,18 @@ def connected_clients(shell: shells.Shell, facts: Facts) -> list[str]:
         mon: shell.as_admin(("ceph", "tell", f"mon.{mon}", "sessions"))
         for mon in (facts.cluster.quorum_names if facts.cluster else ())
     }
-    first, errors = shells.outputs(commands, commands.__getitem__)
-    second, later_errors = shells.outputs(first, commands.__getitem__)
-    lasting = set(_clients(first.values())) & set(_clients(second.values()))
+    first, errors = shells.outputs(commands, lambda mon: commands[mon])
+    second, later_errors = shells.outputs(first, lambda mon: commands[mon])
+    lasting_sessions = set(_clients(first.values())) & set(_clients(second.values()))
     unknown = (f"those of mon.{mon} ({why})" for mon, why in (errors | later_errors).items())
-    return [*sorted({name for name, _ in lasting}), *unknown]
+    return [*sorted({name for name, _ in lasting_sessions}), *unknown]
 
 
 def _clients(outputs: Iterable[str]) -> Iterator[tuple[str, object]]:
     """Yield the name and the nonce of each application's session."""
     for session in (session for text in outputs for session in _sessions(text)):
-        user, address = text_at(session, "entity_name"), mapping_at(session, "socket_addr")
+        user = text_at(session, "entity_name")
+        address = mapping_at(session, "socket_addr")
         if user.startswith("client.") and not user.startswith((*_SERVICE_USERS, *_MIRROR_USERS)):
             yield f"{user} at {text_at(address, 'addr').rpartition(':')[0]}", address.get("nonce")
 

@@ -14,7 +14,7 @@ from orchestrator.stores.kubernetes.clusters import annotate
 from orchestrator.stores.kubernetes.connection import DEPLOYMENT, POD, Connection
 from orchestrator.workstation.procedures import BlockedError
 
-_REPLICAS = "orchestrator.ceph.io/replicas-before-shutdown"
+_REPLICAS_ANNOTATION = "orchestrator.ceph.io/replicas-before-shutdown"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -27,14 +27,15 @@ class OnNodes:
     wait_seconds: float
 
     def hold(self, note: str) -> None:
+        """Mark the CephCluster as shut down, so that the operator starts nothing."""
         annotate(self.connection, self.key, SHUT_DOWN, note)
 
     def stop(self, types: Sequence[DaemonType]) -> None:
         def scale_down() -> list[str]:
             # It is repeated, because a step of the operator may have been under way.
-            for deployment in self._list(types):
+            for deployment in self._deployments(types):
                 if replicas := deployment["spec"].get("replicas", 1):
-                    self._scale(deployment["metadata"]["name"], 0, str(replicas))
+                    self._scale(deployment["metadata"]["name"], replicas=0, before=str(replicas))
             pods = self.connection.list(POD, self.key.namespace, labels=_selector(types))
             return [
                 pod["metadata"]["name"]
@@ -47,22 +48,27 @@ class OnNodes:
             raise BlockedError(f"{join_limited(running)} did not end; the same command goes on")
 
     def start(self, types: Sequence[DaemonType]) -> None:
-        for deployment in self._list(types):
-            if replicas := text_at(deployment, "metadata", "annotations", _REPLICAS):
-                self._scale(deployment["metadata"]["name"], int(replicas), None)
+        for deployment in self._deployments(types):
+            if replicas := text_at(deployment, "metadata", "annotations", _REPLICAS_ANNOTATION):
+                self._scale(deployment["metadata"]["name"], replicas=int(replicas), before=None)
 
     def let_go(self) -> None:
+        """Remove the mark of `hold`."""
         annotate(self.connection, self.key, SHUT_DOWN, None)
 
-    def _list(self, types: Sequence[DaemonType]) -> list[dict[str, Any]]:
+    def _deployments(self, types: Sequence[DaemonType]) -> list[dict[str, Any]]:
         return self.connection.list(DEPLOYMENT, self.key.namespace, labels=_selector(types))
 
     def _scale(self, name: str, replicas: int, before: str | None) -> None:
-        body = {"metadata": {"annotations": {_REPLICAS: before}}, "spec": {"replicas": replicas}}
+        body = {
+            "metadata": {"annotations": {_REPLICAS_ANNOTATION: before}},
+            "spec": {"replicas": replicas},
+        }
         self.connection.patch(DEPLOYMENT, self.key.namespace, name, body)
 
 
 def _selector(types: Sequence[DaemonType]) -> str:
     apps = [f"rook-ceph-{kind}" for kind in types]
-    apps += ["rook-ceph-nvmeof"] if DaemonType.RGW in types else []  # also a gateway
+    if DaemonType.RGW in types:
+        apps.append("rook-ceph-nvmeof")  # also a gateway
     return f"app in ({','.join(apps)})"

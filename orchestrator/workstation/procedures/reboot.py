@@ -35,8 +35,9 @@ from orchestrator.workstation.on_hosts import Workstation
 from orchestrator.workstation.procedures import BlockedError, mon_playbooks
 
 _PAUSE_SECONDS = 3.0
-_REQUEST_EXPIRY_DAYS, _LAST_REBOOT_EXPIRY_DAYS = 14, 400
-# How to continue. It is appended to the errors that interrupt a reboot.
+_REQUEST_EXPIRY_DAYS = 14
+_LAST_REBOOT_EXPIRY_DAYS = 400
+# This is appended to the errors that interrupt a reboot.
 GO_ON = "no other host was touched since; the same command goes on, and --cancel gives up"
 
 
@@ -54,6 +55,10 @@ class RebootOptions:
     def request(self) -> RebootRequest:
         hooks = tuple(name for name in ("before", "after") if getattr(self, name))
         return RebootRequest(names=tuple(sorted(self.names)), hooks=hooks)
+
+
+def _first_reason(reasons: Iterable[str]) -> str:
+    return next((reason for reason in reasons if reason), "")
 
 
 class Reboot:
@@ -89,31 +94,33 @@ class Reboot:
             name for name in in_maintenance if not reboots.foreign_request_reason(self._facts, name)
         ]
         self._require_ok(self._apply_changes(reboots.return_to_service(self._facts, unfinished)))
-        self._update_requests({}, unfinished)
+        self._update_requests(new={}, done=unfinished)
         self._print(f"given up: {', '.join(unfinished) or 'no reboot was under way'}")
         for name in ended_maintenances:
             self._print(f"{name}: its maintenance has ended, and noout is unset")
 
     def propose(self) -> list[Group]:
         """Print the plan, and return the groups of hosts. Raises NotFoundError or RefusedError."""
-        facts, arguments = self._facts, self._arguments
+        facts = self._facts
+        arguments = self._arguments
         # The `before` playbook may install updates, so only afterwards is it known which hosts ask.
         only_hosts_that_ask = arguments.if_needed and not arguments.before
         names = reboots.choose_hosts(facts, arguments.names, only_asking=only_hosts_that_ask)
         for request in reboots.reboot_requests(facts).values():
-            if missing_hooks := {*request.hooks} - {*arguments.request.hooks}:
+            if missing_hooks := set(request.hooks) - set(arguments.request.hooks):
                 raise RefusedError(
                     f"this reboot began with --{min(missing_hooks)}; give it again, or use --cancel"
                 )
         self.left_out = reboots.unreachable_before_reboot(facts, names)
         for name in self.left_out:
             self._print(f"{name} is unreachable, and is left for later")
-        if not (rounds := reboots.reboot_groups(facts, names)):
+        rounds = reboots.reboot_groups(facts, names)
+        if not rounds:
             self._print("no host asks for a reboot")
             return rounds
         self._print(escaping.lines(reboots.plan_lines(facts, rounds)))
         if not reboots.has_begun(facts, rounds[0][0]):
-            why = next(filter(None, self._restart_blockers(rounds[0])), "")
+            why = _first_reason(self._restart_blockers(rounds[0]))
             if why:
                 self._print(f"the first round must wait: {why}")
         return rounds
@@ -124,22 +131,23 @@ class Reboot:
             names = chain(*rounds, self.left_out)
             self._update_requests(dict.fromkeys(names, self._arguments.request))
         self._reboot_groups(rounds)
-        self._read_again(self.left_out)
-        returned = reboots.reboot_groups(self._facts, self.left_out)
+        self._expire_facts(self.left_out)
+        groups_back_online = reboots.reboot_groups(self._facts, self.left_out)
         self.left_out = reboots.unreachable_before_reboot(self._facts, self.left_out)
-        self._reboot_groups(returned)
+        self._reboot_groups(groups_back_online)
 
     def _reboot_groups(self, rounds: Sequence[Group]) -> None:
         """Reboot each group, but for its hosts that have become unreachable meanwhile."""
         remaining = list(rounds)
         while remaining:
-            remaining.remove(group := self._next_group(remaining))
-            self._read_again(fresh_facts.with_peers(self._facts, group))
-            away = reboots.unreachable_before_reboot(self._facts, group)
-            for name in away:
+            group = self._next_group(remaining)
+            remaining.remove(group)
+            self._expire_facts(fresh_facts.with_peers(self._facts, group))
+            unreachable = reboots.unreachable_before_reboot(self._facts, group)
+            for name in unreachable:
                 self._print(f"{name} is unreachable, and is left for later")
-            self.left_out += away
-            if reachable := tuple(name for name in group if name not in away):
+            self.left_out += unreachable
+            if reachable := tuple(name for name in group if name not in unreachable):
                 self._reboot_group(reachable)
 
     def _next_group(self, remaining: Sequence[Group]) -> Group:
@@ -152,13 +160,15 @@ class Reboot:
         allowed = (group for group in remaining if not any(self._restart_blockers(group)))
         return next(allowed, remaining[0])
 
-    def _read_again(self, hosts: Collection[HostName]) -> None:
+    def _expire_facts(self, hosts: Collection[HostName]) -> None:
         if hosts:
             one_round.expire_facts(self._workstation.cluster.key, self._workstation.world, hosts)
 
     def _reboot_group(self, group: Group) -> None:
         """Reboot one group, or resume its reboot. Once it serves again, end its maintenance."""
-        began, arguments, names = self._timeout.clock(), self._arguments, ", ".join(group)
+        began = self._timeout.clock()
+        arguments = self._arguments
+        names = ", ".join(group)
         is_resumed = reboots.has_begun(self._facts, group[0])
         if is_resumed:
             rebooted = {name: reboots.reboot_requests(self._facts)[name] for name in group}
@@ -188,9 +198,10 @@ class Reboot:
 
         Return the requests of the rebooted hosts.
         """
-        arguments, failure_text = self._arguments, f"{', '.join(group)} may not stop"
+        arguments = self._arguments
+        failure_text = f"{', '.join(group)} may not stop"
         with_peers = fresh_facts.with_peers(self._facts, group)
-        # `_reboot_groups` has just asked these hosts.
+        # `_reboot_groups` has just refreshed the facts of these hosts.
         self._poll(failure_text, lambda: self._try_maintenance(group), with_peers)
         serving_daemons = {name: reboots.serving_daemons(self._facts, (name,)) for name in group}
         if active := reboots.active_daemons(self._facts, group):
@@ -227,10 +238,12 @@ class Reboot:
         The caller reads only up to the first reason. So the last step runs only if nothing blocks:
         it starts the maintenance, which Ceph may still refuse.
         """
-        facts, force = self._facts, self._arguments.force
+        facts = self._facts
+        force = self._arguments.force
         yield from reboots.unsettled_reasons(facts)
         yield from (reason.message for reason in locks.foreign_lock_reasons(facts))
-        if not reboots.reboot_requests(facts).keys() >= {*group}:
+        requests = reboots.reboot_requests(facts)
+        if any(name not in requests for name in group):
             raise BlockedError("somebody has given this reboot up, or has done it")
         for host in (facts.hosts[name] for name in group):
             if not host.reachable:
@@ -275,14 +288,19 @@ class Reboot:
 
         Each poll asks Ceph and `hosts`. Before it gives up, it also asks the other hosts.
         """
-        key, world = self._workstation.cluster.key, self._workstation.world
-        clock, has_asked_all = self._timeout.clock, False
-        until, last_reason = clock() + self._timeout.seconds, ""
-        while why := next(filter(None, reasons()), ""):
-            if clock() >= until:
-                if has_asked_all or not one_round.expire_old_facts(key, world, also=hosts):
+        key = self._workstation.cluster.key
+        world = self._workstation.world
+        clock = self._timeout.clock
+        deadline = clock() + self._timeout.seconds
+        has_refreshed_all_hosts = False
+        last_reason = ""
+        while why := _first_reason(reasons()):
+            if clock() >= deadline:
+                if has_refreshed_all_hosts or not one_round.expire_old_facts(
+                    key, world, also=hosts
+                ):
                     raise BlockedError(f"stopped, because {failure}: {why}\n{GO_ON}")
-                has_asked_all = True
+                has_refreshed_all_hosts = True
                 continue
             if why != last_reason:
                 self._print(f"  waiting: {why}")
@@ -297,7 +315,8 @@ class Reboot:
             raise BlockedError("the cluster cannot be changed now; `orchestrator plan` says why")
         if not (step := next(work.steps(plan.layout, changes), None)):
             return None
-        key, world = self._workstation.cluster.key, self._workstation.world
+        key = self._workstation.cluster.key
+        world = self._workstation.world
         facts = world.cache.facts[key]
         outcome = self._workstation.request(step)  # runs the playbook, and drops the cached facts
         if fresh_facts.is_large(facts):

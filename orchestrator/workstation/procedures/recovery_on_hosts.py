@@ -48,7 +48,9 @@ class Recover:
 
     def propose(self) -> Recovery:
         """Scan the hosts, and return the plan. Raises RefusedError if the cluster is not known."""
-        workstation, backup, facts = self.workstation, self.backup, self._facts()
+        workstation = self.workstation
+        backup = self.backup
+        facts = self._facts()
         if not facts.cluster and (note := shutdown_note.read({}, facts)):
             raise RefusedError(shutdown_note.reason(note).message)
         fsid = membership.fsid(facts)
@@ -66,7 +68,7 @@ class Recover:
             passphrases=backup.passphrases if backup else {},
         )
         with workstation.interruption.catch_signals():
-            # `scan_hosts` scans the hosts. With a quorum, it reads only the marker ("begun").
+            # With a quorum, the scan reads only the marker ("begun").
             # Without one, it must read the mons' stores.
             scans, outcome = self._runner.scan_hosts(
                 "begun" if census.has_quorum(facts) else "stores"
@@ -123,10 +125,11 @@ class Recover:
         reach each other. The step SERVE waits until all PGs are active, and answers `unserved` if
         it times out.
         """
-        for step in (step for step in plan.steps if step.kind is StepKind.SERVE):
-            outcome = replace(self._runner, timeout_seconds=min(self.timeout_seconds, 60)).run(
-                plan, step
-            )
+        for step in plan.steps:
+            if step.kind is not StepKind.SERVE:
+                continue
+            runner = replace(self._runner, timeout_seconds=min(self.timeout_seconds, 60))
+            outcome = runner.run(plan, step)
             self._require_ok(outcome)
             if any(answer["unserved"] for answer in outcome.recovery.values()):
                 text = "the mons are back, but some data cannot be used; see `ceph health detail`"

@@ -35,11 +35,12 @@ from orchestrator.stores.kubernetes import children
 from orchestrator.stores.kubernetes.clusters import is_being_deleted, key_of, uid_of
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Kind
 
-PAUSED, PAUSED_WITH_BACKUP = "recovery", "recovery-from-backup"
+PAUSED = "recovery"
+PAUSED_WITH_BACKUP = "recovery-from-backup"
 """Values of the do-not-reconcile label, which pauses the operator during a recovery."""
 
 _PVC = Kind("v1", "PersistentVolumeClaim")
-_BY_HAND = "docs/recovery-kubernetes.md says how"
+_SEE_DOCS = "docs/recovery-kubernetes.md says how"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -137,7 +138,7 @@ class Recover:
         for note in notes:
             self.print_line(f"note: {note}")
         # The new store needs no copy, so no folder is named.
-        self._restore(runner, Recovery(kept=(store,), others=(), forced=False), "")
+        self._restore(runner, Recovery(kept=(store,), others=(), forced=False), copy_folder="")
 
     def _restore(self, runner: NodeRecoveryRunner, recovery: Recovery, copy_folder: str) -> None:
         """Pause the operator, restore the mons' Kubernetes objects, and resume the operator."""
@@ -145,18 +146,19 @@ class Recover:
         runner.reserve_addresses(recovery)
         _set_pause_label(runner, PAUSED_WITH_BACKUP if runner.backup else PAUSED)
         runner.carry_out(recovery, keys, copy_folder)
-        _set_pause_label(runner, None)
+        _set_pause_label(runner, value=None)
 
 
 def _blockers(runner: NodeRecoveryRunner, backup: Backup | None) -> Iterator[str]:
     """Yield the reasons why this command cannot recover the cluster."""
-    spec, api = runner.cluster["spec"], runner.api
+    spec = runner.cluster["spec"]
+    api = runner.api
     if value_at(spec, "external", "enable"):
         yield "the cluster is external; recover it where its mons are"
     if note := value_at(runner.cluster, "metadata", "annotations", SHUT_DOWN):
         yield shutdown_note.reason(str(note)).message
     if is_being_deleted(runner.cluster):
-        yield f"the CephCluster is being deleted, and must be gone or restored first; {_BY_HAND}"
+        yield f"the CephCluster is being deleted, and must be gone or restored first; {_SEE_DOCS}"
     if not api.connection.get(Kind("v1", "ServiceAccount"), api.namespace, "rook-ceph-osd"):
         yield f"{api.namespace} lacks the accounts of Ceph's pods; install the operator first"
     if backup and _fsid(runner) not in {"", backup.fsid}:
@@ -165,14 +167,14 @@ def _blockers(runner: NodeRecoveryRunner, backup: Backup | None) -> Iterator[str
     for namespace in backup_namespaces - {api.namespace}:
         yield f"the backup is of the namespace {namespace}, and volumes name their cluster by it"
     if "volumeClaimTemplate" in json.dumps(spec.get("mon")):
-        yield f"mons on PVCs must be brought back by hand; {_BY_HAND}"
+        yield f"mons on PVCs must be brought back by hand; {_SEE_DOCS}"
     if not runner.recorded_cluster["fsid"] and value_at(spec, "storage", "storageClassDeviceSets"):
         missing_pvcs = runner.missing_objects(lambda body: body["kind"] == _PVC.name)
         if missing_pvcs or not api.connection.list(
             _PVC, api.namespace, labels="ceph.rook.io/DeviceSet"
         ):
             claims = join_limited([body["metadata"]["name"] for body in missing_pvcs]) or "all"
-            yield f"PVCs of OSDs are missing ({claims}), and must be back first; {_BY_HAND}"
+            yield f"PVCs of OSDs are missing ({claims}), and must be back first; {_SEE_DOCS}"
 
 
 def _fsid(runner: NodeRecoveryRunner) -> str:
@@ -208,7 +210,8 @@ def _scan_result_lines(runner: NodeRecoveryRunner) -> Iterator[str]:
     for store in runner.mon_stores:
         # `commits` is the store's last Paxos version, and `epoch` is that of its monmap.
         state = f"version {store.commits} of {store.fsid}" if store.epoch else "nothing"
-        state += ", and knows no OSD" if store.epoch and store.is_blank else ""
+        if store.epoch and store.is_blank:
+            state += ", and knows no OSD"
         yield f"  {store.node}: the store of mon.{store.mon} has {state}"
     for mon, node in runner.damaged_stores:
         # Removed mons leave their folders behind, and those are not worth a line.
@@ -225,7 +228,8 @@ def _scan_result_lines(runner: NodeRecoveryRunner) -> Iterator[str]:
 def _restore_lines(
     runner: NodeRecoveryRunner, recovery: Recovery, copy_folder: str
 ) -> Iterator[str]:
-    newest, folder = recovery.kept[0], jobs.data_dir(runner.cluster["spec"])
+    newest = recovery.kept[0]
+    folder = jobs.data_dir(runner.cluster["spec"])
     kept = _names([store.mon for store in recovery.kept])
     yield f"cluster {newest.fsid} comes back from {kept}, with the users and options stored there:"
     for mon, address in sorted(runner.services(recovery).items()):
@@ -279,5 +283,6 @@ def _pause_label(cluster: Raw) -> object:
 def _set_pause_label(runner: NodeRecoveryRunner, value: str | None) -> None:
     """Pause the operator, or resume it with None. Do nothing if the CephCluster is not applied."""
     if uid_of(runner.cluster):
-        key, body = key_of(runner.cluster), {"metadata": {"labels": {DO_NOT_RECONCILE: value}}}
+        key = key_of(runner.cluster)
+        body = {"metadata": {"labels": {DO_NOT_RECONCILE: value}}}
         runner.api.connection.patch(CEPH_CLUSTER, key.namespace, key.name, body)

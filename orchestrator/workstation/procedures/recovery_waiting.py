@@ -12,7 +12,7 @@ from orchestrator.workstation import on_hosts
 from orchestrator.workstation.procedures import mon_playbooks
 
 _PAUSE_SECONDS = 10.0
-_ACTIVE = r"\bactive\b"
+_ACTIVE_STATE_PATTERN = r"\bactive\b"
 
 
 def wait_until_serving(
@@ -29,8 +29,9 @@ def wait_until_serving(
         plan, gathering = workstation.plan()
         mon_playbooks.require_facts(workstation, gathering)
         missing = dict(_missing(plan, workstation.world.cache.facts[workstation.cluster.key]))
-        if missing and tuple(missing) not in seen_states:
-            seen_states.add(tuple(missing))
+        names = tuple(missing)
+        if names and names not in seen_states:  # a new state is progress
+            seen_states.add(names)
             deadline = time.monotonic() + timeout_seconds
             print_line(f"waiting: {join_limited(list(missing))}")
         if not missing or time.monotonic() >= deadline:
@@ -43,11 +44,12 @@ def _missing(plan: Plan, facts: Facts) -> Iterator[tuple[str, str]]:
 
     Progress is detected by comparing the names only, because the messages contain times.
     """
-    for change in (change for step in plan.steps for change in step.changes):
-        yield str(change.subject), f"the operator has yet to {change.action} {change.subject}"
+    for step in plan.steps:
+        for change in step.changes:
+            yield str(change.subject), f"the operator has yet to {change.action} {change.subject}"
     for reason in plan.blocked:
         yield str(reason.subject or reason.code), plans.reason_text(reason)
     if facts.cluster is None:
         yield "the mons", "the mons do not answer yet"
-    elif not ok_to_stop.are_pgs_healthy(ok_to_stop.pgmap(facts.cluster), _ACTIVE):
+    elif not ok_to_stop.are_pgs_healthy(ok_to_stop.pgmap(facts.cluster), _ACTIVE_STATE_PATTERN):
         yield "placement groups", "PgsNotActive: some data cannot be used; see `ceph health detail`"

@@ -11,7 +11,7 @@ SHORTEST_PAUSE, LONGEST_PAUSE = 2.0, 30.0
 STALLED_SECONDS = 120.0
 """How long to keep waiting while the plan has neither steps nor a temporary blocker."""
 
-STUCK = frozenset({"OsdDataCannotMove", "OsdNotStopped", "RebuildBlocked"})
+STUCK_CODES = frozenset({"OsdDataCannotMove", "OsdNotStopped", "RebuildBlocked"})
 
 
 def run_until_done(
@@ -26,18 +26,20 @@ def run_until_done(
     """
     began = last_progress = wait_limit.clock()
     while True:
-        result, now = run(), wait_limit.clock()
+        result = run()
+        now = wait_limit.clock()
         if result.plan.steps or any(reason.transient for reason in result.plan.blocked):
             last_progress = now
         timed_out = now - began >= wait_limit.seconds or now - last_progress > STALLED_SECONDS
         if timed_out or result.failed or is_stuck(result.plan) or _has_ended(proposal, result):
             return result
         on_wait(result.plan)
-        wait_limit.sleep(min(max(SHORTEST_PAUSE, (now - began) / 20), LONGEST_PAUSE))
+        pause = (now - began) / 20  # the longer the work takes, the less often we check
+        wait_limit.sleep(min(max(SHORTEST_PAUSE, pause), LONGEST_PAUSE))
 
 
 def is_stuck(plan: Plan) -> bool:
-    return any(reason.code in STUCK for reason in plan.blocked)
+    return any(reason.code in STUCK_CODES for reason in plan.blocked)
 
 
 def _has_ended(proposal: RequestChange, result: Result) -> bool:

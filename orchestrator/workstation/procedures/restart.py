@@ -40,17 +40,20 @@ def checked_restart_order(
     # Add what a running upgrade or a maintenance asks of each daemon.
     facts = views.view_with_directives(objects, facts)
     # `queue` has (host, daemon) pairs. The gate decides whether the cluster can spare a daemon now.
-    queue, gate = requested_restarts.in_order(names, facts), Gate(spec=cluster.spec, view=facts)
+    queue = requested_restarts.in_order(names, facts)
+    gate = Gate(spec=cluster.spec, view=facts)
     if why := requested_restarts.why_blocked(gate, queue):
         raise RefusedError(why)
-    if osds := gate.osds_needing_ok_to_stop([queue[0][1].name]):
+    _, first_daemon = queue[0]
+    if osds := gate.osds_needing_ok_to_stop([first_daemon.name]):
         _check_placement_groups(workstation, osds[0])
     return [daemon.name for _, daemon in queue]
 
 
 def _check_placement_groups(workstation: Workstation, osd: OsdId) -> None:
     """Ask `ceph osd ok-to-stop` by gathering facts again. Raise RefusedError if Ceph refuses."""
-    cache, key = workstation.world.cache, workstation.cluster.key
+    cache = workstation.world.cache
+    key = workstation.cluster.key
     # Fact gathering asks `ok-to-stop` for the OSDs that the cache lists as waiting for a restart.
     cache.pending_restarts[key] = Restarts(waiting=(osd,))
     cache.facts.pop(key, None)
@@ -84,24 +87,31 @@ def follow(
             result = workstation.run(patience_seconds=wait_limit.seconds, lock_seconds=lock_seconds)
             if result.failed or result.plan.blocked:
                 return result
-    return _await(workstation, names, wait_limit)
+    return _wait_for_restarts(workstation, names, wait_limit)
 
 
-def _await(workstation: Workstation, names: Collection[str], timeout: WaitLimit) -> Result:
+def _wait_for_restarts(
+    workstation: Workstation, names: Collection[str], timeout: WaitLimit
+) -> Result:
     """Wait until all daemons have restarted and serve. Each finished daemon resets the timeout."""
-    fewest_remaining, deadline = len(names) + 1, 0.0
-    while remaining := _unfinished(facts := mon_playbooks.gather_facts(workstation), names):
+    fewest_remaining = len(names) + 1
+    deadline = 0.0
+    while True:
+        facts = mon_playbooks.gather_facts(workstation)
+        remaining = _unfinished(facts, names)
+        if not remaining:
+            return Result(plan=Plan())
         text = f"still to restart, or to serve again: {', '.join(remaining)}"
         wait_reason = Reason(code="RestartWaits", message=text)
         if len(remaining) < fewest_remaining:
-            fewest_remaining, deadline = len(remaining), timeout.clock() + timeout.seconds
+            fewest_remaining = len(remaining)
+            deadline = timeout.clock() + timeout.seconds
             workstation.world.on_wait(wait_reason)
         if timeout.clock() >= deadline:
             return Result(plan=Plan(blocked=(wait_reason, *workstation.plan()[0].blocked)))
         timeout.sleep(_PAUSE_SECONDS)
         hosts = {row.host for row in roster.rows(facts) if row.host and row.name in remaining}
         one_round.expire_facts(workstation.cluster.key, workstation.world, hosts)
-    return Result(plan=Plan())
 
 
 def _unfinished(facts: Facts, names: Collection[str]) -> list[str]:
@@ -109,5 +119,6 @@ def _unfinished(facts: Facts, names: Collection[str]) -> list[str]:
     # If the stored requests could not be read, no daemon counts as done. The roster has one row for
     # each daemon.
     is_known = facts.requests.are_known
-    done = {row.name for row in roster.rows(facts) if row.serves and is_known}
-    return sorted(set(names) - (done - facts.requests.restarts.keys()))
+    serving = {row.name for row in roster.rows(facts) if row.serves and is_known}
+    done = serving - facts.requests.restarts.keys()
+    return sorted(set(names) - done)

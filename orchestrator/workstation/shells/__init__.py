@@ -29,10 +29,10 @@ class Shell(Protocol):
     def connect(self, hosts: Collection[HostName]) -> None:
         """Prepare `on_host` and `log` for these hosts."""
 
-    def on_host(self, host: HostName, words: Sequence[str]) -> list[str]:
-        """Return a command that runs `words` as root, with access to the host's disks."""
+    def on_host(self, host: HostName, argv: Sequence[str]) -> list[str]:
+        """Return a command that runs `argv` as root, with access to the host's disks."""
 
-    def as_admin(self, words: Sequence[str], *, terminal: bool = False) -> list[str]:
+    def as_admin(self, argv: Sequence[str], *, terminal: bool = False) -> list[str]:
         """Return a command that runs one of Ceph's programs as client.admin."""
 
     def log(self, daemon: Process, *, since: int, tail: int, follow: bool) -> list[str]:
@@ -45,15 +45,15 @@ class Shell(Protocol):
         """Return the daemon rows with details that the facts lack, such as a pod's memory use."""
 
 
-def program(name: str, *words: object) -> list[str]:
+def program(name: str, *argv: object) -> list[str]:
     """Return the command for a file of `programs/`. These need only Python 3.9."""
     source = (files(__package__) / "programs" / f"{name}.py").read_text("utf-8")
-    return ["python3", "-I", "-c", source, *map(str, words)]
+    return ["python3", "-I", "-c", source, *map(str, argv)]
 
 
 def output(command: Sequence[str]) -> str:
     try:
-        done = subprocess.run(
+        process = subprocess.run(
             command,
             input="",
             capture_output=True,
@@ -63,9 +63,9 @@ def output(command: Sequence[str]) -> str:
         )
     except subprocess.TimeoutExpired:
         raise UnreachableError(f"no answer within {_TIMEOUT_SECONDS} s") from None
-    if done.returncode:
-        raise UnreachableError(done.stderr.strip()[-500:] or f"exit code {done.returncode}")
-    return done.stdout
+    if process.returncode:
+        raise UnreachableError(process.stderr.strip()[-500:] or f"exit code {process.returncode}")
+    return process.stdout
 
 
 def outputs(
@@ -74,9 +74,12 @@ def outputs(
     """Run a command for each key, in parallel. Return the outputs and the errors, both by key."""
     with ThreadPoolExecutor(_MAX_PARALLEL) as pool:
         jobs = {key: pool.submit(lambda key: output(command(key)), key) for key in keys}
-    errors = {
-        key: str(error)
-        for key, job in jobs.items()
-        if isinstance(error := job.exception(), UnreachableError)
-    }
-    return {key: job.result() for key, job in jobs.items() if key not in errors}, errors
+    texts = {}
+    errors = {}
+    for key, job in jobs.items():
+        error = job.exception()
+        if isinstance(error, UnreachableError):
+            errors[key] = str(error)
+        else:
+            texts[key] = job.result()
+    return texts, errors

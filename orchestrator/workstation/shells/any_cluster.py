@@ -17,7 +17,7 @@ from orchestrator.workstation.shells import UnreachableError, connections
 _HERE = Path(__file__).parent
 _TIMEOUT_SECONDS = 300
 _SSH_FAILED = 255
-_SHOWN_LINES = 3
+_STDERR_LINES = 3
 
 
 def from_host(
@@ -27,7 +27,9 @@ def from_host(
 
     `login` has Ansible's connection variables, and `ssh_arguments` has further arguments for ssh.
     """
-    host, user, port = (login[f"ansible_{name}"] for name in ("host", "user", "port"))
+    host = login["ansible_host"]
+    user = login["ansible_user"]
+    port = login["ansible_port"]
     # find_ceph.sh looks for a working `ceph` command, and runs ask_ceph.sh (its $1) with it.
     script = f"set -- {shlex.quote(_script('ask_ceph'))}\n{_script('find_ceph')}"
     options = list(ssh_arguments)
@@ -98,14 +100,14 @@ def _with_passwords(
         return _run(ssh_connections.command("host", ("sh", "-s"), as_root=as_root), script)
 
 
-def _why_no_answer(done: subprocess.CompletedProcess[str]) -> str:
-    if "--ask-become-pass" in done.stderr:
-        return _stderr_tail(done).removeprefix("Error: ")
-    if "RADOS permission denied" in done.stderr:
+def _why_no_answer(process: subprocess.CompletedProcess[str]) -> str:
+    if "--ask-become-pass" in process.stderr:
+        return _stderr_tail(process).removeprefix("Error: ")
+    if "RADOS permission denied" in process.stderr:
         return "no admin's key is accepted; name a host that has one, such as cephadm's `_admin`"
-    if "timed out" in done.stderr:
+    if "timed out" in process.stderr:
         return "the mons do not answer, so they may have no quorum; bring back those that are down"
-    stderr = _stderr_tail(done)
+    stderr = _stderr_tail(process)
     quoted_stderr = f". It said: {stderr}" if stderr else ""
     return (
         "no `ceph` with an admin's key gets an answer from the mons; name a host where `ceph -s` "
@@ -123,11 +125,11 @@ def from_pod(kubeconfig: Path, operator_namespace: str, namespace: str) -> str:
     errors = []
     for pod_namespace, name, options in pods:
         kubectl = ("kubectl", f"--kubeconfig={kubeconfig}", f"--namespace={pod_namespace}")
-        inside = ("sh", "-c", _script("ask_ceph"), "sh", "ceph", *options)
-        done = _run([*kubectl, "exec", f"deployment/{name}", "--", *inside], "")
-        if not done.returncode:
-            return done.stdout
-        errors.append(f"{name}: {_stderr_tail(done)}")
+        pod_command = ("sh", "-c", _script("ask_ceph"), "sh", "ceph", *options)
+        process = _run([*kubectl, "exec", f"deployment/{name}", "--", *pod_command], stdin="")
+        if not process.returncode:
+            return process.stdout
+        errors.append(f"{name}: {_stderr_tail(process)}")
     raise UnreachableError(
         f"no pod can ask the cluster in the namespace {namespace}; name it with --namespace, or "
         f"start Rook's toolbox. {'; '.join(errors)}"
@@ -157,5 +159,5 @@ def _run(
         raise UnreachableError(f"{command[0]} got no answer within {_TIMEOUT_SECONDS} s") from None
 
 
-def _stderr_tail(done: subprocess.CompletedProcess[str]) -> str:
-    return " ".join(done.stderr.strip().splitlines()[-_SHOWN_LINES:])
+def _stderr_tail(process: subprocess.CompletedProcess[str]) -> str:
+    return " ".join(process.stderr.strip().splitlines()[-_STDERR_LINES:])

@@ -30,7 +30,9 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from typing import NoReturn
 
-_GO, _READY = "orchestrator-go", "orchestrator-ready"
+_GO = "orchestrator-go"
+_READY = "orchestrator-ready"
+_STDIN, _STDOUT, _STDERR = 0, 1, 2
 _COLONS = (b":", "\N{FULLWIDTH COLON}".encode())  # su translates its prompt
 _SILENT_SECONDS = 60
 _CHUNK = 1 << 16
@@ -44,10 +46,10 @@ class RefusedError(Exception):
     """Privilege escalation has failed."""
 
 
-def remote_script(template: str, words: Sequence[str]) -> str:
+def remote_script(template: str, argv: Sequence[str]) -> str:
     """Insert a command into `template`, the command line from Ansible's become plugin.
 
-    The command `words` is wrapped in a script that discards input lines until it reads _GO, then
+    The command `argv` is wrapped in a script that discards input lines until it reads _GO, then
     prints _READY, and then executes the command.
 
     `su` and `sudo -i` each quote their argument again in a different way, so the command is passed
@@ -55,9 +57,9 @@ def remote_script(template: str, words: Sequence[str]) -> str:
     """
     script = (
         f'while read -r line || exit; [ "$line" != {_GO} ]; do :; done; '
-        f"printf {_READY}; exec {shlex.join(words)}"
+        f"printf {_READY}; exec {shlex.join(argv)}"
     )
-    comment = " ".join(word for word in words if re.fullmatch(r"[\w.,:=/@-]{1,100}", word))
+    comment = " ".join(word for word in argv if re.fullmatch(r"[\w.,:=/@-]{1,100}", word))
     encoded = base64.b64encode(script.encode(errors="surrogateescape")).decode()
     return template.replace("{command}", f'eval "$(echo {encoded} | base64 -d)" # {comment}')
 
@@ -68,23 +70,27 @@ def _log_in(become: Mapping[str, str], sink: int, sources: Sequence[int]) -> dic
     `sink` is the child's input, and `sources[0]` its standard output. First wait for the success
     message of sudo or su. Then send _GO, and wait until the remote script answers _READY.
     """
+    stdout = sources[0]
     received = dict.fromkeys(sources, b"")
-    password, success = become["password"].encode(), become["success"].encode()
+    password = become["password"].encode()
+    success = become["success"].encode()
     is_answered = False
     # Read until the line with the success message is complete.
-    while b"\n" not in received[sources[0]].partition(success)[2]:
+    while b"\n" not in received[stdout].partition(success)[2]:
         source = _receive(received, become)
-        if success not in received[sources[0]] and _is_prompt(received[source], become["prompt"]):
+        if success not in received[stdout] and _is_prompt(received[source], become["prompt"]):
             if is_answered or not password:
                 state = "wrong" if password else "missing"
                 raise RefusedError(f"the password of {become['method']} is {state}; {_REMEDY}")
             os.write(sink, password + b"\n")
-            received[source], is_answered = b"", True
+            received[source] = b""
+            is_answered = True
     received = dict.fromkeys(sources, b"")
     os.write(sink, f"{_GO}\n".encode())
-    while _READY.encode() not in received[sources[0]]:
+    while _READY.encode() not in received[stdout]:
         _receive(received, become)
-    return received | {sources[0]: received[sources[0]].partition(_READY.encode())[2]}
+    _, _, after_ready = received[stdout].partition(_READY.encode())
+    return received | {stdout: after_ready}
 
 
 def _is_prompt(text: bytes, prompt: str) -> bool:
@@ -150,30 +156,31 @@ def _with_pipes(command: Sequence[str], become: Mapping[str, str]) -> int:
     for descriptor in (child_stdin, child_stdout, child_stderr):
         os.close(descriptor)
     first_output = _log_in(become, sink, (output, errors))
-    _copy_in_thread(0, sink, closes=[sink])
-    error_copy = _copy_in_thread(errors, 2, first_output[errors], closes=[errors])
-    _copy(output, 1, first_output[output], closes=[output])
+    _copy_in_thread(_STDIN, sink, closes=[sink])
+    error_copy = _copy_in_thread(errors, _STDERR, first_output[errors], closes=[errors])
+    _copy(output, _STDOUT, first_output[output], closes=[output])
     error_copy.join()
     return child.wait()
 
 
 def _with_terminal(command: Sequence[str], become: Mapping[str, str]) -> int:
     """Run the command in a pty, log in, relay the user's terminal, and return its exit code."""
-    mode, size = termios.tcgetattr(0), termios.tcgetwinsize(0)
+    mode = termios.tcgetattr(_STDIN)
+    size = termios.tcgetwinsize(_STDIN)
     pid, terminal = pty.fork()
-    if not pid:
-        termios.tcsetwinsize(0, size)
+    if not pid:  # this is the child
+        termios.tcsetwinsize(_STDIN, size)
         os.execvp(command[0], list(command))  # noqa: S606 - it needs no shell
     signal.signal(
-        signal.SIGWINCH, lambda *_: termios.tcsetwinsize(terminal, termios.tcgetwinsize(0))
+        signal.SIGWINCH, lambda *_: termios.tcsetwinsize(terminal, termios.tcgetwinsize(_STDIN))
     )
     first_output = _log_in(become, terminal, (terminal,))
-    tty.setraw(0, termios.TCSADRAIN)
+    tty.setraw(_STDIN, termios.TCSADRAIN)
     try:
-        _copy_in_thread(0, terminal)
-        _copy(terminal, 1, first_output[terminal])
+        _copy_in_thread(_STDIN, terminal)
+        _copy(terminal, _STDOUT, first_output[terminal])
     finally:
-        termios.tcsetattr(0, termios.TCSADRAIN, mode)
+        termios.tcsetattr(_STDIN, termios.TCSADRAIN, mode)
     return os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1])
 
 
@@ -188,7 +195,7 @@ def main() -> NoReturn:
         run = _with_terminal if streams == "terminal" else _with_pipes
         code = run(command, become)
     except (RefusedError, OSError) as error:
-        os.write(2, f"Error: {error}\n".encode())
+        os.write(_STDERR, f"Error: {error}\n".encode())
         code = 1
     # Exit at once, because a thread may still wait for input. A negative code means that a signal
     # ended the child; report it as 128 plus the signal's number, as shells do.

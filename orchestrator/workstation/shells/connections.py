@@ -40,13 +40,13 @@ class Connections:
         }
 
     def command(
-        self, name: str, words: Sequence[str], *, as_root: bool = True, terminal: bool = False
+        self, name: str, argv: Sequence[str], *, as_root: bool = True, terminal: bool = False
     ) -> list[str]:
-        """Return the command line that runs `words` through the connection of this name."""
+        """Return the command line that runs `argv` through the connection of this name."""
         become = self.logins.get(name, {}).get("become")
         if not (as_root and become):
-            return self._as_user(name, words, terminal=terminal)
-        script = become_relay.remote_script(become["template"], words)
+            return self._as_user(name, argv, terminal=terminal)
+        script = become_relay.remote_script(become["template"], argv)
         relay = [
             sys.executable,
             "-I",
@@ -57,12 +57,12 @@ class Connections:
         command = self._as_user(name, ("sh", "-c", script), terminal=terminal)
         return [*relay, name, "terminal" if terminal else "pipes", *command]
 
-    def _as_user(self, name: str, words: Sequence[str], *, terminal: bool) -> list[str]:
+    def _as_user(self, name: str, argv: Sequence[str], *, terminal: bool) -> list[str]:
         if self.logins.get(name, {}).get("is_local"):
-            return list(words)
+            return list(argv)
         if not (self.folder / name).is_socket():
             raise UnreachableError("this needs a host with the connection `ssh` or `local`")
-        return [*_ssh(self.folder / name, "-qtt" if terminal else "-T"), shlex.join(words)]
+        return [*_ssh(self.folder / name, "-qtt" if terminal else "-T"), shlex.join(argv)]
 
 
 def name_of(host: str) -> str:

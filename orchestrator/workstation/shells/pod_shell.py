@@ -23,13 +23,13 @@ from orchestrator.shared import kube_objects
 from orchestrator.stores.kubernetes.connection import connect
 from orchestrator.workstation import shells
 
-_WITH_CONF = 'CEPH_CONF="$CEPH_ORCHESTRATOR_TOOLS_DIR/$0/$0.config" exec "$@"'
+_RUN_WITH_CONF = 'CEPH_CONF="$CEPH_ORCHESTRATOR_TOOLS_DIR/$0/$0.config" exec "$@"'
 """A script that runs its arguments with a cluster's ceph.conf. `$0` is the cluster's namespace."""
 
 
 @dataclass
 class PodShell:
-    """Builds the commands for one cluster. `words` is always a program with its arguments.
+    """Builds the commands for one cluster. `argv` is always a program with its arguments.
 
     A `Row` describes one Ceph daemon in a listing. A `Process` may also be another program.
     """
@@ -41,8 +41,8 @@ class PodShell:
     def connect(self, hosts: Collection[HostName]) -> None:
         """Do nothing, because each call of kubectl opens its own connection."""
 
-    def on_host(self, host: HostName, words: Sequence[str]) -> list[str]:
-        """Return a command that runs `words` in an OSD's pod on that node, which sees its disks."""
+    def on_host(self, host: HostName, argv: Sequence[str]) -> list[str]:
+        """Return a command that runs `argv` in an OSD's pod on that node, which sees its disks."""
         for pod in filter(is_running, self._daemon_pods):
             if (
                 pod["spec"]["nodeName"] in self._node_names(host)
@@ -50,14 +50,14 @@ class PodShell:
             ):
                 if problem := self._node_problem(pod):
                     raise shells.UnreachableError(f"the disks cannot be reached: {problem}")
-                return self._kubectl("exec", pod["metadata"]["name"], "-cosd", "--", *words)
+                return self._kubectl("exec", pod["metadata"]["name"], "-cosd", "--", *argv)
         raise shells.UnreachableError(
             f"the disks of {host} are reached in an OSD's pod, and none runs"
         )
 
-    def as_admin(self, words: Sequence[str], *, terminal: bool = False) -> list[str]:
+    def as_admin(self, argv: Sequence[str], *, terminal: bool = False) -> list[str]:
         """Return a command that runs a Ceph program as client.admin, in the operator's pod."""
-        command = ["sh", "-c", _WITH_CONF, self.namespace, *words]
+        command = ["sh", "-c", _RUN_WITH_CONF, self.namespace, *argv]
         if not self.kubeconfig:  # this is the operator's pod
             return command
         pod = (f"--namespace={self.operator_namespace}", f"deployment/{OPERATOR}")
@@ -137,8 +137,12 @@ class PodShell:
             node_names, lambda node: self._kubectl("get", "--request-timeout=5s", path.format(node))
         )
         # Sum up the containers, because the total of a newly started pod is still 0.
-        pairs = '[]."pods"[].[podRef.uid, sum(containers[].memory.workingSetBytes || `[]`)]'
-        return dict(jmespath.search(pairs, list(map(json.loads, summaries.values()))))
+        uid_and_memory_query = (
+            '[]."pods"[].[podRef.uid, sum(containers[].memory.workingSetBytes || `[]`)]'
+        )
+        return dict(
+            jmespath.search(uid_and_memory_query, list(map(json.loads, summaries.values())))
+        )
 
     @cached_property
     def _api(self) -> Api:
@@ -151,10 +155,10 @@ class PodShell:
 
     def _node_names(self, host: HostName) -> set[str]:
         """Return the possible names of the host's Node. Its name and hostname label may differ."""
-        named = (
+        labeled_nodes = (
             node for node in self._nodes if _labels(node).get("kubernetes.io/hostname") == host
         )
-        return {host, *(node["metadata"]["name"] for node in named)}
+        return {host, *(node["metadata"]["name"] for node in labeled_nodes)}
 
     def _node_problem(self, pod: Raw) -> str:
         """Return why the pod's kubelet cannot be asked, or "". Logs and commands go through it."""
@@ -182,10 +186,10 @@ class PodShell:
             == f"{deployment_name}-{_labels(pod)['pod-template-hash']}-"
         ]
 
-    def _kubectl(self, *words: str) -> list[str]:
+    def _kubectl(self, *argv: str) -> list[str]:
         if not (self.kubeconfig and shutil.which("kubectl")):
             raise shells.UnreachableError("this needs --kubeconfig, and the program kubectl")
-        return ["kubectl", f"--kubeconfig={self.kubeconfig}", f"-n{self.namespace}", *words]
+        return ["kubectl", f"--kubeconfig={self.kubeconfig}", f"-n{self.namespace}", *argv]
 
 
 def _labels(body: Raw) -> Raw:
@@ -195,14 +199,17 @@ def _labels(body: Raw) -> Raw:
 def _ports(pod: Raw) -> tuple[int, ...]:
     """Return the pod's ports. As in Rook, a gateway may have them only in its arguments."""
     listed = jmespath.search("spec.containers[].ports[].containerPort", pod)
-    for word in pod["spec"]["containers"][0].get("args", ()):
-        if word.startswith("--rgw-frontends="):
-            listed += (endpoint.port for endpoint in frontends.endpoints(word.partition("=")[2]))
+    for argument in pod["spec"]["containers"][0].get("args", ()):
+        if argument.startswith("--rgw-frontends="):
+            listed += (
+                endpoint.port for endpoint in frontends.endpoints(argument.partition("=")[2])
+            )
     return tuple(sorted(set(listed)))
 
 
 def _main_status(pod: Raw) -> Raw:
-    name, listed = pod["spec"]["containers"][0]["name"], pod["status"].get("containerStatuses", ())
+    name = pod["spec"]["containers"][0]["name"]
+    listed = pod["status"].get("containerStatuses", ())
     return next((status for status in listed if status["name"] == name), {})
 
 

@@ -25,7 +25,7 @@ _WITH_CEPH_PROGRAMS = ("sh", "-c", _RUN_FROM_CEPH_PATH, "sh")
 
 @dataclass
 class SshShell:
-    """Returns command lines, and leaves it to the caller to run them. `words` is a remote command.
+    """Returns command lines, and leaves it to the caller to run them. `argv` is a remote command.
 
     `failures` has the error for each host to which `connect` could not connect.
     """
@@ -50,14 +50,14 @@ class SshShell:
             mon_playbooks.require_ok(self.workstation, outcome)  # raises FailedError
         self.failures |= {failure.host: failure.message for failure in outcome.failures}
 
-    def on_host(self, host: HostName, words: Sequence[str], *, as_root: bool = True) -> list[str]:
+    def on_host(self, host: HostName, argv: Sequence[str], *, as_root: bool = True) -> list[str]:
         if host in self.failures:
             raise shells.UnreachableError(f"{host}: {self.failures[host]}")
-        return self.connections.command(connections.name_of(host), words, as_root=as_root)
+        return self.connections.command(connections.name_of(host), argv, as_root=as_root)
 
-    def as_admin(self, words: Sequence[str], *, terminal: bool = False) -> list[str]:
+    def as_admin(self, argv: Sequence[str], *, terminal: bool = False) -> list[str]:
         return self.connections.command(
-            self._admin_connection, (*_WITH_CEPH_PROGRAMS, *words), terminal=terminal
+            self._admin_connection, (*_WITH_CEPH_PROGRAMS, *argv), terminal=terminal
         )
 
     @cached_property
@@ -87,8 +87,10 @@ class SshShell:
         """
         if daemon.host is None:
             raise shells.UnreachableError(f"{daemon.name} is {daemon.detail}")
-        names = daemon.unit, daemon.type.about.entity(daemon.id) if isinstance(daemon, Row) else ""
-        return self.on_host(daemon.host, shells.program("log", *names, since, tail, int(follow)))
+        entity = daemon.type.about.entity(daemon.id) if isinstance(daemon, Row) else ""
+        return self.on_host(
+            daemon.host, shells.program("log", daemon.unit, entity, since, tail, int(follow))
+        )
 
     def add_details(self, rows: Sequence[Row]) -> list[Row]:
         """Return the daemon rows unchanged. Only the Shell for pods has details to add."""

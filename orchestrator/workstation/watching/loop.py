@@ -221,7 +221,9 @@ class Watch:
         is_stable = fingerprints == self._last_fingerprints
         self._last_fingerprints = fingerprints
         if is_stable and fingerprints != self._accepted_fingerprints:
-            self._cancel_outdated_run(inventory=fingerprints[1] != self._accepted_fingerprints[1])
+            _, inventory_hash = fingerprints
+            _, accepted_inventory_hash = self._accepted_fingerprints
+            self._cancel_outdated_run(inventory=inventory_hash != accepted_inventory_hash)
             self._accepted_fingerprints = fingerprints
             self._changed = True
         if self._current_run and self.signals.stop_signal:

@@ -24,5 +24,6 @@ class Pace:
         """
         seconds = self.interval
         if failures:
-            seconds = min(seconds, FIRST_RETRY_SECONDS * 2.0 ** min(failures - 1, 30))
+            doublings = min(failures - 1, 30)  # the limit prevents an overflow
+            seconds = min(seconds, FIRST_RETRY_SECONDS * 2.0**doublings)
         return seconds * (1 + JITTER * (2 * random_fraction - 1))

@@ -34,6 +34,7 @@ class Notifier:
         """Send a message. Errors are ignored: the work on the cluster must go on."""
         if not self.address:
             return
+        # A leading @ stands for the NUL byte of an abstract socket.
         name = f"\0{self.address[1:]}" if self.address.startswith("@") else self.address
         try:
             with socket.socket(

@@ -12,11 +12,13 @@ from contextlib import suppress
 from pathlib import Path
 
 BLOCK = Path("/sys/class/block")
-_SECONDS = 20
+_TIMEOUT_SECONDS = 20
 
 
 def _run(*command: str) -> subprocess.CompletedProcess[str]:
-    return subprocess.run(command, capture_output=True, text=True, timeout=_SECONDS, check=False)
+    return subprocess.run(
+        command, capture_output=True, text=True, timeout=_TIMEOUT_SECONDS, check=False
+    )
 
 
 def smart(device: str) -> object:
@@ -36,14 +38,17 @@ def light(state: str, device: str) -> str:
             slot.write_text("1" if state == "on" else "0")
             return ""
     why = "the kernel knows no slot of it. Install libstoragemgmt or ledmon, if the host has lights"
+    led_pattern = "locate" if state == "on" else "locate_off"
     for command in (
         ("lsmcli", f"local-disk-ident-led-{state}", f"--path=/dev/{disk.name}"),
         # Without --listed-only, ledctl turns off the lights of all other disks.
-        ("ledctl", "--listed-only", f"locate{'' if state == 'on' else '_off'}=/dev/{disk.name}"),
+        ("ledctl", "--listed-only", f"{led_pattern}=/dev/{disk.name}"),
     ):
         if shutil.which(command[0]):
-            done = _run(*command)
-            why = done.stderr.strip() or (f"{command[0]} has failed" if done.returncode else "")
+            process = _run(*command)
+            why = process.stderr.strip() or (
+                f"{command[0]} has failed" if process.returncode else ""
+            )
             if not why:
                 break
     return why

@@ -45,8 +45,11 @@ def _file_lines(file: Path, start: float, tail: int) -> Iterator[bytes]:
         yield from last
         return
     paths = (*file.parent.glob(f"{file.name}[.-]*"), file)
+    # The oldest file comes first, and the current one last.
     dated = sorted((path == file, path.stat().st_mtime, path) for path in paths if path.is_file())
-    for path in (path for _, changed, path in dated if changed >= start):
+    for _is_current, changed_at, path in dated:
+        if changed_at < start:
+            continue
         with gzip.open(path) if path.suffix == ".gz" else path.open("rb") as stream:
             yield from stream
 
@@ -56,9 +59,11 @@ def _stamped(lines: Iterable[bytes]) -> Iterator[tuple[bytes, bytes]]:
 
     The journal and the log file both use the local time.
     """
-    stamp = b"1970-02"
+    stamp = b"1970-02"  # after the Unix epoch in every time zone
     for line in lines:
-        stamp = line[:_TIMESTAMP_LENGTH] if line[:4].isdigit() and line[10:11] == b"T" else stamp
+        has_timestamp = line[:4].isdigit() and line[10:11] == b"T"
+        if has_timestamp:
+            stamp = line[:_TIMESTAMP_LENGTH]
         yield stamp, line
 
 
