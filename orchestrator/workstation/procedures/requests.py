@@ -39,7 +39,7 @@ def run_until_done(
 
 
 def is_stuck(plan: Plan) -> bool:
-    return any(reason.code in STUCK_CODES for reason in plan.blocked)
+    return any(reason.code in STUCK_CODES and not reason.transient for reason in plan.blocked)
 
 
 def _has_ended(proposal: RequestChange, result: Result) -> bool:
