@@ -11,6 +11,7 @@ from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.model import shutdown_note
 from orchestrator.model.daemons import roster, supervisor
 from orchestrator.model.facts import DaemonType, Facts
+from orchestrator.model.formats.numbers import is_whole
 from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.formats.times import timestamp
 from orchestrator.model.names import Fsid, HostName
@@ -119,7 +120,7 @@ class Power:
         self._announce("starting", osds)
         self.daemons.start(osds)
         self.say("waiting for the OSDs, and then unsetting the flags")
-        ids = [int(osd.id) for _, osd in self.facts.daemons(DaemonType.OSD)]
+        ids = [int(osd.id) for _, osd in self.facts.daemons(DaemonType.OSD) if is_whole(osd.id)]
         self._run_ceph_stage("ended", shutdown_osds=ids)
         for types in (mds, gateways):
             self._announce("starting", types)
