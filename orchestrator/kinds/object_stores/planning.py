@@ -219,7 +219,7 @@ def _roles(stores: list[ComparedStore]) -> Mapping[str, Mapping[str, Any]]:
     if secret_settings := [
         setting for store in stores for setting in store.secret_settings.values()
     ]:
-        roles[ROLE] = {**roles[ROLE], "object_stores_secret_settings": secret_settings}
+        roles[ROLE] = {**roles.get(ROLE, {}), "object_stores_secret_settings": secret_settings}
     if any(store.gateways.plan.changes for store in stores):
         settings = [
             {"section": section, "name": name, "value": value}
