@@ -200,7 +200,7 @@ def snapshot(objects: Objects, facts: Facts, timestamp: str) -> dict[str, Any]:
     return {**hosts, "cluster": cluster_entry}
 
 
-def _daemon_entries(host: Host, rows: Iterable[roster.Row]) -> Iterator[dict[str, Any]]:
+def _daemon_entries(host: Host, rows: Iterable[roster.Process]) -> Iterator[dict[str, Any]]:
     """Yield the entries of a host for `ceph orch ps`."""
     for row in rows:
         if row.name in host.containers.unmanaged_names:

@@ -44,8 +44,8 @@ def notices(context: Context, facts: Facts) -> Iterator[Reason]:
             daemon for daemon in candidates if daemon.running and not daemon.config_hash
         ]
         is_conf_ours = host.conf.ours == "all"
-        is_kubernetes = host.platform.owns_all_daemons
-        if newly_adopted and not is_kubernetes and not is_conf_ours:
+        is_always_ours = host.platform.owns_all_daemons
+        if newly_adopted and not is_always_ours and not is_conf_ours:
             written = "; ".join((*_files_to_write(context, host, newly_adopted), NOTES_TEXT))
             text = (
                 f"a run takes over {_format_daemons(newly_adopted)} without a restart. "

@@ -235,8 +235,8 @@ def _images(
 
 def _packages(objects: Objects, facts: Facts, memory: Memory) -> PackagePlan:
     failed = _failures(memory, PackageStep)
-    is_kubernetes = facts.platform.has_one_image
-    if objects.cluster.deleting or memory.mode or is_kubernetes or failed:
+    is_image_in_pods = facts.platform.has_one_image
+    if objects.cluster.deleting or memory.mode or is_image_in_pods or failed:
         return PackagePlan()
     if _failures(memory, ImageStep):
         return PackagePlan(stops_upgrade=True)

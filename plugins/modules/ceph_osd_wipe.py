@@ -211,10 +211,8 @@ def _wipe(params: WipeArguments, *, check: bool) -> tuple[list[str], dict[str, s
     zapped = [*partitions, *volume_paths]
     if check:
         return zapped or devices_to_wipe(all_devices, params), refusals
-    for (
-        path,
-        crypt_devices,
-    ) in partitions.items():  # first, because only the volumes' tags name them
+    # The partitions come first, because only the volumes' tags name them.
+    for path, crypt_devices in partitions.items():
         _zap_partition(path, crypt_devices)
     for path in volume_paths:
         _zap_volume(path)

@@ -62,8 +62,7 @@ def plan(
 
     `is_changing` is true if this run changes the bucket, the user or the endpoint.
     """
-    in_kubernetes = facts.platform.has_secrets
-    if in_kubernetes:
+    if facts.platform.has_secrets:
         return _plan_objects(claim, binding, facts, is_changing=is_changing, new_keys=new_keys)
     return _plan_files(claim, binding, facts, is_changing=is_changing)
 

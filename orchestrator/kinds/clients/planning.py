@@ -222,8 +222,7 @@ def _with_key_copies(
     - `user_plan`: the plan so far for this Ceph user
     - `existing_user`: the user in Ceph, or None if this run creates or rotates the key
     """
-    in_kubernetes = facts.platform.has_secrets
-    if in_kubernetes:
+    if facts.platform.has_secrets:
         # A Secret is not removed while the user has changes that Ceph may refuse.
         secret_plan = secrets.plan_secret(client, existing_user, facts).postpone_removals_during(
             user_plan.changes

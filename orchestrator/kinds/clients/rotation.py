@@ -59,8 +59,7 @@ def _blocker(client: Child[ClientSpec], facts: Facts) -> str:
     """Return why the key cannot be rotated now, or "" if it can."""
     if facts.cluster is None or not facts.cluster.requests.are_known:
         return "Ceph did not tell which generation the key has"
-    in_kubernetes = facts.platform.has_secrets
-    if not in_kubernetes:
+    if not facts.platform.has_secrets:
         entity = access.ceph_user_name(client)
         if keyrings.plan_files(client, entity, existing_user=None, facts=facts).blocked:
             return "one of its keyrings cannot be written now"

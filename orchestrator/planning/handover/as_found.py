@@ -36,8 +36,8 @@ def is_untouched(host: Host) -> bool:
     is_changed_by_us = host.adoption.recorded or any(daemon.config_hash for daemon in host.daemons)
     has_foreign_conf = host.conf.present and host.conf.ours == "nothing"
     # In Kubernetes, we manage even daemons that we did not set up.
-    is_kubernetes = host.platform.owns_all_daemons
-    return host.reachable and has_foreign_conf and not is_changed_by_us and not is_kubernetes
+    is_always_ours = host.platform.owns_all_daemons
+    return host.reachable and has_foreign_conf and not is_changed_by_us and not is_always_ours
 
 
 def is_adopted(facts: Facts) -> bool:

@@ -221,9 +221,9 @@ def _identify_new_cluster(
         return Unknown(reasons=tuple(_unreachable_host_reason(host) for host in unreachable))
     existing_osd = next(_osds_of(facts, sources[0].fsid), "") if sources else ""
     # In Kubernetes, the advice to restore the Secret applies even if OSDs exist.
-    is_kubernetes = facts.platform.has_secrets
-    if stored and stored.established and (is_kubernetes or not existing_osd):
-        build_reason = _secret_lost_reason if is_kubernetes else _mons_lost_reason
+    is_stored_in_secret = facts.platform.has_secrets
+    if stored and stored.established and (is_stored_in_secret or not existing_osd):
+        build_reason = _secret_lost_reason if is_stored_in_secret else _mons_lost_reason
         return Unknown(reasons=(build_reason(stored.fsid),))
     if existing_osd:
         return Unknown(reasons=(_osds_without_mons_reason(sources[0].fsid, existing_osd),))

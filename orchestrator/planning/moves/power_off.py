@@ -24,8 +24,7 @@ def dependents(view: View, cluster: Cluster, host: HostName) -> Iterator[str]:
         yield "the quorum needs it"
     if pools := join_limited(outcome.damage.may_stop):
         yield f"without it, these pools can stop: {pools}"
-    is_kubernetes = view.platform.places_daemons
-    if not is_kubernetes:  # Kubernetes starts such daemons on another node
+    if not view.platform.places_daemons:  # Kubernetes starts such daemons on another node
         yield from _services_without_spare(view, cluster, host)
 
 

@@ -26,8 +26,8 @@ def with_starts_first(
     Kubernetes starts a stopped pod by itself, so this is only for hosts.
     """
     view = context.view
-    is_kubernetes = view.platform.places_daemons
-    if view.cluster is None or is_kubernetes:
+    has_scheduler = view.platform.places_daemons
+    if view.cluster is None or has_scheduler:
         return tuple(steps)
     if {mon.name for mon in present_mons} == {mon.name for mon in context.mons}:
         return tuple(steps)

@@ -38,8 +38,8 @@ def unneeded_osds(context: Context) -> Mapping[OsdId, Osd]:
 
 def _is_removal_enabled(context: Context) -> bool:
     is_wanted = context.spec.remove_osds_if_out_and_safe_to_remove
-    is_kubernetes = context.view.platform.deletes_like_rook
-    return is_wanted and is_kubernetes
+    follows_rooks_rules = context.view.platform.deletes_like_rook
+    return is_wanted and follows_rooks_rules
 
 
 def _is_down_and_out(osd: Osd) -> bool:

@@ -137,8 +137,8 @@ def blank_quorum_reasons(facts: Facts) -> Iterator[Reason]:
     list no OSD, and know no user of an OSD or a mgr.
     """
     cluster = facts.cluster
-    is_kubernetes = facts.platform.has_secrets
-    if not is_kubernetes or cluster is None:
+    has_keys_in_secrets = facts.platform.has_secrets
+    if not has_keys_in_secrets or cluster is None:
         return
     if cluster.osds or not cluster.auth:
         return

@@ -12,8 +12,10 @@ def desired_version(spec: CephClusterSpec, facts: Facts) -> Version | None:
 
     Return None if the manifest sets no version, or if we cannot find out the version.
     """
-    is_kubernetes = facts.platform.has_one_image
-    return image_version(facts) if is_kubernetes else host_target.upgrade_version(spec, facts)
+    has_version_from_image = facts.platform.has_one_image
+    return (
+        image_version(facts) if has_version_from_image else host_target.upgrade_version(spec, facts)
+    )
 
 
 def image_version(facts: Facts) -> Version | None:

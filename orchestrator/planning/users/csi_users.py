@@ -230,8 +230,8 @@ def warnings_to_mute(spec: CephClusterSpec, facts: Facts) -> tuple[str, ...]:
     """
     hosts = facts.hosts.values()
     cluster = facts.cluster
-    is_kubernetes = facts.platform.has_volume_claims
-    if spec.csi.skip_user_creation or key_type(spec) != AES or not is_kubernetes:
+    has_csi_drivers = facts.platform.has_volume_claims
+    if spec.csi.skip_user_creation or key_type(spec) != AES or not has_csi_drivers:
         return ()
     if cluster is None:
         return WARNINGS if any(_supports_key_types(host.ceph_version) for host in hosts) else ()

@@ -10,9 +10,12 @@ import json
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from ..shared import daemon_types
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
 
 FOLDER = Path("/var/lib/ceph-orchestrator")
 SYS = Path("/sys/class/block")
@@ -37,7 +40,7 @@ class SetupRecord:
     was_on_before_setup: bool | None = None
 
     def settings_to_store(
-        self, config_hash: str, settings_by_hash: dict[str, dict[str, str]]
+        self, config_hash: str, settings_by_hash: Mapping[str, dict[str, str]]
     ) -> dict[str, str]:
         """Return the settings to store beside `config_hash`.
 

@@ -101,8 +101,8 @@ class SimulatedMaps:
         mappings: dict[int, list[list[int]]] = {pool: [] for pool in self.pools}
         with ThreadPoolExecutor(min(os.cpu_count() or 1, self.crush.max_threads)) as threads:
             answers = threads.map(lambda job: self.crush.map_pgs(job[0], job[1], lowered), jobs)
-            for (entry, __), osds_by_pg in zip(jobs, answers):
-                mappings[entry["pool"]] += osds_by_pg
+            for (mapped_pool, __), osds_by_pg in zip(jobs, answers):
+                mappings[mapped_pool["pool"]] += osds_by_pg
         return mappings
 
     def osds_by_pg(self, pool: int, without: Collection[int] = ()) -> list[list[int]]:

@@ -44,7 +44,7 @@ class Crush:
             for root in self._roots(rule):
                 for node in self._subtree(root):
                     if node["type_id"] == type_id:
-                        site_by_osd.update(dict.fromkeys(self._osds_in(node), node["id"]))
+                        site_by_osd.update(dict.fromkeys(self._osds_in(node), int(node["id"])))
             self._sites[rule, type_id] = site_by_osd
         return self._sites[rule, type_id]
 
