@@ -87,7 +87,9 @@ def _vanished_daemons(
             continue
         row = roster.Row(type=DaemonType(type_name), id=daemon_id)
         # `entity("")` is the prefix of all Ceph users of this daemon type, such as `client.rgw.`.
-        ceph_lists_users_of_type = any(user.startswith(row.type.about.entity("")) for user in users)
+        ceph_lists_users_of_type = any(
+            user.startswith(row.type.traits.entity("")) for user in users
+        )
         service_has_no_daemons = row.service not in services and _manifest_has(row.service, objects)
         may_be_on_unreachable_host = (
             has_unreachable_host and not ceph_lists_users_of_type and row.service in services

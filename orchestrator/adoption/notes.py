@@ -46,9 +46,9 @@ def _unmanaged(facts: Facts, documents: Sequence[Document]) -> Iterator[str]:
     services = {f"{types.get(document.kind)}.{document.name}" for document in documents}
     described |= {row.name for row in roster.rows(facts) if row.service in services}
     for host in facts.hosts.values():
-        # `type.about` has the fixed properties of a daemon type. Its `kept` is true for mons, mgrs
-        # and OSDs, which the CephCluster itself describes.
-        others = (daemon.name for daemon in host.daemons if not daemon.type.about.kept)
+        others = (
+            daemon.name for daemon in host.daemons if not daemon.type.traits.belongs_to_cluster
+        )
         if names := [
             *(name for name in others if name not in described),
             *host.adoption.other_units,

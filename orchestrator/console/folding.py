@@ -98,5 +98,5 @@ def _kind(change: Change) -> tuple[str, str]:
 def _noun(subject: Subject) -> str:
     if isinstance(subject.noun, DaemonType):
         # `singular` is a phrase with an article, such as "an OSD". Drop the article.
-        return subject.noun.about.singular.partition(" ")[2]
+        return subject.noun.traits.singular.partition(" ")[2]
     return subject.noun.name.lower().replace("_", " ")

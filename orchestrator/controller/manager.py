@@ -253,9 +253,8 @@ class Manager:
             snapshots.layout = pass_result.result.plan.layout
             snapshots.wake()
         upgrade = pass_result.result.plan.upgrade if pass_result.result else None
-        # `current` is the daemon type whose turn it is. `about.kept` is true for the types that the
-        # CephCluster's own plan upgrades: mons, mgrs and OSDs.
-        if upgrade and not upgrade.obstacles and not upgrade.current.about.kept:
+        # `current` is the daemon type whose turn it is.
+        if upgrade and not upgrade.obstacles and not upgrade.current.traits.belongs_to_cluster:
             self._wake_child_reconcilers(managed.key.namespace)
         return pass_result
 

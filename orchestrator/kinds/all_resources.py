@@ -28,7 +28,7 @@ from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Children, Objects
 from orchestrator.model.phases import Phase
-from orchestrator.model.plan import Change, Layout, ObjectPlan, ObjectStep, Reason, about
+from orchestrator.model.plan import Change, Layout, ObjectPlan, ObjectStep, Reason, assign_to
 from orchestrator.model.view import View
 from orchestrator.planning import new_daemons, stretch, waiting_edits
 from orchestrator.planning.inputs import Inputs
@@ -139,7 +139,7 @@ def propose_resources_only(inputs: Inputs, deleted: Children = ()) -> Proposal:
 
 
 def _with_owner(removal: ObjectPlan, key: ObjectKey) -> ObjectPlan:
-    return replace(removal, changes=about(key, removal.changes))
+    return replace(removal, changes=assign_to(key, removal.changes))
 
 
 def _proposal(

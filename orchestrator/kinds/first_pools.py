@@ -16,7 +16,7 @@ from orchestrator.model.disks.decisions import Decision
 from orchestrator.model.facts import NO_FSID, Cluster, Facts, Host, Osd
 from orchestrator.model.names import ObjectKey, OsdId
 from orchestrator.model.objects import Objects
-from orchestrator.model.plan import ObjectPlan, Reason, about
+from orchestrator.model.plan import ObjectPlan, Reason, assign_to
 from orchestrator.planning.crush import topology
 
 
@@ -85,14 +85,11 @@ def _location(host: Host) -> dict[str, str]:
 
 
 def check(described_pools: Iterable[tuple[ObjectKey, WantedPool]], cluster: Cluster) -> ObjectPlan:
-    """Return the blockers and notices that these pools will get once the OSDs exist.
-
-    `about(key, ...)` assigns each of them to the resource that describes the pool.
-    """
+    """Return the blockers and notices that these pools will get once the OSDs exist."""
     blocked: list[Reason] = []
     notices: list[Reason] = []
     for key, pool in described_pools:
         impossible, undersized = feasible.check_pool(pool.name, pool.spec, cluster)
-        blocked += about(key, impossible)
-        notices += about(key, undersized)
+        blocked += assign_to(key, impossible)
+        notices += assign_to(key, undersized)
     return ObjectPlan(blocked=tuple(blocked), notices=tuple(notices))

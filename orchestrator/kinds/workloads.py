@@ -40,7 +40,7 @@ def plan_each(
     if not facts.platform.places_daemons:  # not in Kubernetes
         return ObjectPlan(notices=tuple(_no_equivalent(child, alternative) for child in active))
     # `about` marks the plan's changes and reasons as belonging to this resource.
-    plans = [plan_one(child).about(child.key) for child in active]
+    plans = [plan_one(child).assigned_to(child.key) for child in active]
     entries: list[Entry] = []
     for child_plan in plans:
         for variables in child_plan.roles.values():

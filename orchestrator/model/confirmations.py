@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 
 from orchestrator.model.names import Fsid
 
-DESPITE = "ceph-orchestrator/new-cluster-despite"
+NEW_CLUSTER_DESPITE = "ceph-orchestrator/new-cluster-despite"
 """The CephCluster annotation that allows a new cluster on hosts that other clusters have used.
 
 Its value lists the fsids of these other clusters.
@@ -43,14 +43,16 @@ def tolerated_fsids(annotations: Mapping[str, str]) -> frozenset[Fsid]:
     """
     return frozenset(
         Fsid(str(uuid.UUID(value)))
-        for value in _listed_values(annotations, DESPITE)
+        for value in _listed_values(annotations, NEW_CLUSTER_DESPITE)
         if _is_fsid(value)
     )
 
 
 def invalid_fsids(annotations: Mapping[str, str]) -> Iterator[str]:
     """Yield the values in the annotation `new-cluster-despite` that are not valid fsids."""
-    return (value for value in _listed_values(annotations, DESPITE) if not _is_fsid(value))
+    return (
+        value for value in _listed_values(annotations, NEW_CLUSTER_DESPITE) if not _is_fsid(value)
+    )
 
 
 def _listed_values(annotations: Mapping[str, str], name: str) -> list[str]:

@@ -64,6 +64,6 @@ def letter_index(name: str) -> int:
 
     Raises ValueError if the name does not consist of the letters a to z.
     """
-    if (index := letters.place(name)) == letters.NO_PLACE:
+    if (index := letters.index_of(name)) == letters.NO_INDEX:
         raise ValueError(f"not a letter name: {name!r}")
     return index

@@ -96,7 +96,7 @@ class OperatorSettings:
         return {**raw, "spec": {**cleaned_spec, "network": network}}
 
     @property
-    def told(self) -> dict[str, Any]:
+    def non_default_fields(self) -> dict[str, Any]:
         """The non-default settings that are passed to the code that builds Kubernetes objects."""
         settings = {
             "hostnameLabel": self.hostname_label if self.hostname_label != HOSTNAME_LABEL else None,

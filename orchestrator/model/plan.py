@@ -162,7 +162,7 @@ class Approval:
 Line = TypeVar("Line", Change, Reason)
 
 
-def about(key: ObjectKey | None, *groups: Iterable[Line]) -> tuple[Line, ...]:
+def assign_to(key: ObjectKey | None, *groups: Iterable[Line]) -> tuple[Line, ...]:
     """Return the changes or reasons without duplicates, each assigned to the given resource."""
     return tuple(replace(line, object=key) for line in dict.fromkeys(chain(*groups)))
 
@@ -753,14 +753,14 @@ class ObjectPlan:
     If the check of one of them fails, that failure is why the changes were skipped.
     """
 
-    def about(self, key: ObjectKey | None) -> "ObjectPlan":
+    def assigned_to(self, key: ObjectKey | None) -> "ObjectPlan":
         """Return this plan with all its changes and reasons assigned to the given resource."""
         return replace(
             self,
-            changes=about(key, self.changes),
-            postponed=about(key, self.postponed),
-            blocked=about(key, self.blocked),
-            notices=about(key, self.notices),
+            changes=assign_to(key, self.changes),
+            postponed=assign_to(key, self.postponed),
+            blocked=assign_to(key, self.blocked),
+            notices=assign_to(key, self.notices),
         )
 
 

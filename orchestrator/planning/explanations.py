@@ -96,7 +96,7 @@ def _finding(
 
 
 def _missing_program(kind: DaemonType, host: Host) -> str:
-    program = kind.about.program
+    program = kind.traits.program
     return "" if supervisor.can_run(host, program) else f"{program} is not installed"
 
 

@@ -101,7 +101,7 @@ def creation_blockers(context: Context) -> Iterator[Reason]:
         needed = set(_needed_ports(context, host))
         essential_ports = [f"{mon.ports.v2}/tcp" for mon in context.mons if mon.host == host.name]
         essential_ports += [
-            port.partition("-")[0] for port in DaemonType.OSD.about.ports if port in needed
+            port.partition("-")[0] for port in DaemonType.OSD.traits.ports if port in needed
         ]
         if blocked_ports(host, essential_ports):
             why = closed_ports_notice(host, blocked_ports(host, needed), "Ceph's daemons listen")
@@ -152,14 +152,14 @@ def _needed_ports(context: Context, host: Host) -> Iterator[str]:
     yield from _mon_ports(context, host)
     for daemon in host.daemons:
         if daemon.type in _TYPES_WITH_PORT_RANGE:
-            yield from daemon.type.about.ports
+            yield from daemon.type.traits.ports
     for mgr, mgr_host in context.mgrs.items():
         if mgr_host == host.name:
-            yield from DaemonType.MGR.about.ports
+            yield from DaemonType.MGR.traits.ports
             yield from _web_ports(context, mgr)
     # The host gets OSDs if the manifest asks for one of its disks.
     if any(decision.wanted for decision in context.disk_inventory.decisions.get(host.name, ())):
-        yield from DaemonType.OSD.about.ports
+        yield from DaemonType.OSD.traits.ports
 
 
 def _mon_ports(context: Context, host: Host) -> Iterator[str]:
@@ -179,4 +179,4 @@ def _opened_ports(context: Context, host: Host, outlook: Outlook) -> Iterator[st
         if setup.type is DaemonType.MON:
             yield from _mon_ports(context, host)
         else:
-            yield from (*setup.type.about.ports, *setup.web_ports)
+            yield from (*setup.type.traits.ports, *setup.web_ports)

@@ -37,7 +37,9 @@ def notices(context: Context, facts: Facts) -> Iterator[Reason]:
     for host in facts.hosts.values():
         adopts_all_types = is_cluster_adopted and as_found.is_untouched(host)
         candidates = [  # `kept` types are those of the CephCluster itself: mons, mgrs and OSDs
-            daemon for daemon in host.daemons if adopts_all_types or daemon.type.about.kept
+            daemon
+            for daemon in host.daemons
+            if adopts_all_types or daemon.type.traits.belongs_to_cluster
         ]
         # A daemon has a `config_hash` once we have set it up.
         newly_adopted = [

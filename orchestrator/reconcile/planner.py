@@ -170,7 +170,7 @@ def plan_spec(
     spec: CephClusterSpec, facts: Facts, *, deleting: bool = False, despite: Collection[Fsid] = ()
 ) -> Plan:
     """Return the plan for a CephCluster that has only this spec, and no other resources."""
-    annotations = {confirmations.DESPITE: ",".join(despite)} if despite else {}
+    annotations = {confirmations.NEW_CLUSTER_DESPITE: ",".join(despite)} if despite else {}
     key = ClusterKey(namespace=facts.namespace, name=facts.namespace)
     wanted = CephCluster(key=key, spec=spec, deleting=deleting, annotations=annotations)
     return plan(Objects(cluster=wanted), facts, Memory())

@@ -24,7 +24,7 @@ from orchestrator.model.spec.network import AddressRanges
 from orchestrator.planning.hosts import cluster_hosts
 from orchestrator.planning.upgrades import host_target, releases
 
-_PROGRAMS = ("ceph", "ceph-volume", *(kind.about.program for kind in DaemonType))
+_PROGRAMS = ("ceph", "ceph-volume", *(kind.traits.program for kind in DaemonType))
 _ASSUMED_HOST_COUNT = 32
 """The number of hosts to assume if there is no inventory."""
 _ADDRESS_BASES = (ip_address("198.18.0.0"), ip_address("2001:2::"))

@@ -1,7 +1,7 @@
 """Runs a node's Ceph daemons as Deployments with Rook's names, or removes them.
 
-`kubernetes_cluster.OF_OBJECTS` lists the daemon types that belong to a resource other than the
-CephCluster, such as MDS and RGW. `daemon["object"]` describes that resource. A budget is a
+`kubernetes_cluster.TYPES_OF_RESOURCES` lists the daemon types that belong to a resource other than
+the CephCluster, such as MDS and RGW. `daemon["object"]` describes that resource. A budget is a
 PodDisruptionBudget.
 """
 
@@ -309,11 +309,11 @@ class DaemonReconciler:
     def _may_update_now(self, daemon: Mapping[str, Any]) -> bool:
         """Return whether the daemon may be updated now.
 
-        Of the daemons in `OF_OBJECTS`, such as MDS and RGW, only one may stop at a time, because
-        the others must take over its work. So for these, this method first waits for earlier
-        rollouts to finish. It returns False if the wait times out.
+        Of the daemons in `TYPES_OF_RESOURCES`, such as MDS and RGW, only one may stop at a time,
+        because the others must take over its work. So for these, this method first waits for
+        earlier rollouts to finish. It returns False if the wait times out.
         """
-        if not self.run.rolling or daemon["type"] not in kubernetes_cluster.OF_OBJECTS:
+        if not self.run.rolling or daemon["type"] not in kubernetes_cluster.TYPES_OF_RESOURCES:
             return True
         return kubernetes_api.wait_until(self._can_stop_waiting, self._wait)
 
@@ -323,10 +323,9 @@ class DaemonReconciler:
         Delete a budget that is no longer wanted.
         """
         # Each NFS server has its own objects. The other daemons of a resource share theirs.
-        # `beside` builds the objects that a daemon needs besides its Deployment.
         servers = [daemon for daemon in daemons if daemon["type"] == "nfs"]
         for server in servers:
-            for body in self._builder.beside(server):
+            for body in self._builder.supporting_objects(server):
                 self._ensure_but_keep_ports(body, server)
         sharing = (daemon for daemon in daemons if "object" in daemon and daemon not in servers)
         daemon_by_resource = {
@@ -334,7 +333,7 @@ class DaemonReconciler:
         }
         for (kind, name), daemon in daemon_by_resource.items():
             budget_api_version = self._api.newest(kubernetes_cluster.BUDGET)
-            wanted = self._builder.beside(daemon, budget_api_version)
+            wanted = self._builder.supporting_objects(daemon, budget_api_version)
             for body in wanted:
                 # Never update an existing ConfigMap, because users may edit it.
                 if body["kind"] != "ConfigMap" or not self._object_exists(body):
@@ -549,7 +548,7 @@ class DaemonReconciler:
         self.run.actions += kubernetes_absence.remove_daemons(
             self._api, self._cluster, daemons, self._wait, check=self._check
         )
-        if all(daemon["type"] in kubernetes_cluster.OF_OBJECTS for daemon in daemons):
+        if all(daemon["type"] in kubernetes_cluster.TYPES_OF_RESOURCES for daemon in daemons):
             return  # the crash collector and the exporter belong to the CephCluster
         self.run.actions += kubernetes_absence.remove_node_services(
             self._api, self._cluster, self._node, check=self._check

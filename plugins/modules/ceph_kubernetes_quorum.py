@@ -61,7 +61,7 @@ def with_raised_max_mon_id(
     mon_map: kubernetes_identity.MonMap, mons: list[str]
 ) -> kubernetes_identity.MonMap:
     """Return the mon map with maxMonId (`highest`) raised to the highest index of these mons."""
-    indexes = [letters.place(name) for name in mons]  # "a" is 0, "b" is 1
+    indexes = [letters.index_of(name) for name in mons]  # "a" is 0, "b" is 1
     return replace(mon_map, highest=max([mon_map.highest, *indexes]))
 
 

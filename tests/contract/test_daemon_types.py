@@ -1,7 +1,7 @@
 """The workstation, the hosts and the roles use the same names for the types of daemons.
 
 `DaemonType` is the workstation's table, and `daemon_types.TYPES` is that of the modules on hosts.
-`kind.about` describes a type, including the caps and the name of its Ceph user.
+`kind.traits` describes a type, including the caps and the name of its Ceph user.
 """
 
 from typing import Any
@@ -33,9 +33,9 @@ def test_the_role_cleanup_takes_daemons_of_all_types() -> None:
     assert options["cleanup_daemons"]["options"]["type"]["choices"] == list(DaemonType)
 
 
-@pytest.mark.parametrize("kind", [kind for kind in DaemonType if kind.about.caps])
+@pytest.mark.parametrize("kind", [kind for kind in DaemonType if kind.traits.caps])
 def test_the_role_of_a_type_makes_users_with_its_caps(kind: DaemonType) -> None:
     mirrors = read_role_file("mirror_daemons", "vars/main.yml")["_mirror_daemons_users"]
     users = mirrors.get(kind) or read_role_file(str(kind), "vars/main.yml")[f"_{kind}_user"]
-    assert users["caps"] == kind.about.caps
-    assert users["entity"] == kind.about.entity("{id}")
+    assert users["caps"] == kind.traits.caps
+    assert users["entity"] == kind.traits.entity("{id}")

@@ -18,7 +18,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from orchestrator.model.confirmations import DESPITE
+from orchestrator.model.confirmations import NEW_CLUSTER_DESPITE
 from tests.e2e import runtime
 from tests.e2e.contents import HELD, OTHER_FSID, have_same_bytes
 from tests.e2e.site import Site, assert_succeeded, temporary_lab
@@ -84,7 +84,7 @@ def manifest(site: Site, name: str, letters: str) -> Path:
 def beside_another(path: Path) -> Path:
     """Annotate the manifest to allow a disk with another cluster's OSD on the host."""
     document = yaml.safe_load(path.read_text())
-    document["metadata"]["annotations"] = {DESPITE: OTHER_FSID}
+    document["metadata"]["annotations"] = {NEW_CLUSTER_DESPITE: OTHER_FSID}
     path.write_text(yaml.safe_dump(document))
     return path
 

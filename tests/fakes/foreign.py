@@ -13,7 +13,9 @@ from orchestrator.model.facts import AuthEntity, DaemonType, Facts
 from orchestrator.planning.handover import as_found
 from tests.fakes import facts
 
-MGR_USERS = tuple(AuthEntity(entity=f"mgr.{name}", caps=DaemonType.MGR.about.caps) for name in "ab")
+MGR_USERS = tuple(
+    AuthEntity(entity=f"mgr.{name}", caps=DaemonType.MGR.traits.caps) for name in "ab"
+)
 ADMIN_USER = AuthEntity(entity="client.admin", caps={"mon": "allow *", "mds": "allow"})
 VERSIONS = {"overall": {"ceph version 20.2.4 (0123abcd) tentacle (stable)": 8}}
 

@@ -14,7 +14,7 @@ from tests.laws.cases import make_manifest, merge_patched
 
 HOST_NAMES = ("store-a", "store-b", "store-c")
 THREE_REPLICAS = {"replicated": {"size": 3}}
-PROGRAMS = ("ceph", "ceph-volume", *(kind.about.program for kind in DaemonType))
+PROGRAMS = ("ceph", "ceph-volume", *(kind.traits.program for kind in DaemonType))
 
 
 def with_annotations(manifest, **annotations):

@@ -41,7 +41,7 @@ def plan_for(
 
     `despite` has the fsids for the annotation `new-cluster-despite`.
     """
-    tolerated = {confirmations.DESPITE: ",".join(despite)} if despite else {}
+    tolerated = {confirmations.NEW_CLUSTER_DESPITE: ",".join(despite)} if despite else {}
     annotations = {**tolerated, **(annotations or {})}
     wanted = replace(_CLUSTER, spec=spec, deleting=deleting, annotations=annotations)
     objects = Objects(cluster=wanted, children=children)

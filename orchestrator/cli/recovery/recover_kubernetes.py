@@ -115,7 +115,7 @@ def _build_runner(target: options.Target, backup: Backup | None) -> NodeRecovery
         api=VisitorApi(connection, key_of(cluster).namespace, visit),
         kubeconfig=target.kubeconfig,
         # `told` has the operator's non-default settings, for the code that builds the pods.
-        cluster={**cluster, "operator": settings.told},
+        cluster={**cluster, "operator": settings.non_default_fields},
         settings=settings,
         backup_objects=json.loads(backup.files["kubernetes.json"])["items"] if backup else (),
         backup=backup.as_text if backup else "",

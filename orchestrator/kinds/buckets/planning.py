@@ -3,9 +3,8 @@
 A claim's `Binding` names its store, bucket and S3 user. `granted` in it means that the claim only
 got access to an existing bucket. The binding is saved in the mons' config-key store;
 `cluster.creation_markers` has our entries there, or is None if they could not be read. A `Delivery`
-is the plan for giving applications the bucket's address and keys. `about(key, ...)` attributes
-changes or reasons to the resource with that key. A `dangling` reason is about a reference to
-something that does not exist.
+is the plan for giving applications the bucket's address and keys. A `dangling` reason is about a
+reference to something that does not exist.
 
 `platform.has_api_server` is true in Kubernetes, whose API server stores the claims. It has nothing
 to do with S3 objects.
@@ -35,7 +34,7 @@ from orchestrator.model.applications import losses
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, assign_to
 from orchestrator.model.view import View
 
 ROLE = "buckets"
@@ -69,7 +68,9 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     changes = tuple(
         change
         for claim_plan in claim_plans
-        for change in about(claim_plan.claim.key, claim_plan.changes, claim_plan.delivery.changes)
+        for change in assign_to(
+            claim_plan.claim.key, claim_plan.changes, claim_plan.delivery.changes
+        )
     )
     return ObjectPlan(
         changes=changes,
@@ -80,12 +81,12 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
         blocked=tuple(
             reason
             for claim_plan in claim_plans
-            for reason in about(
+            for reason in assign_to(
                 claim_plan.claim.key, claim_plan.blocked, claim_plan.delivery.blocked
             )
         ),
         notices=tuple(
-            notice for claim in claims for notice in about(claim.key, _notices(claim, view))
+            notice for claim in claims for notice in assign_to(claim.key, _notices(claim, view))
         ),
     )
 

@@ -21,7 +21,7 @@ from orchestrator.model.derived import derived
 from orchestrator.model.facts import AuthEntity, Cluster, Facts
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, assign_to
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.shared.stored import TAKEN_PREFIX
 
@@ -85,10 +85,9 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     changes: list[Change] = []
     notices: list[Reason] = []
     for key, user_plan in user_plans.items():
-        # `about(key, ...)` assigns changes and reasons to the CephClient with this key.
-        changes += about(key, user_plan.changes)
-        blocked += about(key, user_plan.blocked, user_plan.files.blocked)
-        notices += about(key, user_plan.notices)
+        changes += assign_to(key, user_plan.changes)
+        blocked += assign_to(key, user_plan.blocked, user_plan.files.blocked)
+        notices += assign_to(key, user_plan.notices)
     return ObjectPlan(
         changes=tuple(changes),
         roles=roles,

@@ -37,10 +37,10 @@ from orchestrator.shared.wording import pluralize
 def ids_with_keys(kind: DaemonType, prefix: str, facts: Facts) -> list[str]:
     """Return the daemon ids with the given prefix for which Ceph has a cephx user.
 
-    `kind.about.entity(id)` is the name of a daemon's cephx user, such as `mds.a`.
+    `kind.traits.entity(id)` is the name of a daemon's cephx user, such as `mds.a`.
     """
-    users = known.users(kind.about.entity(prefix), facts.cluster)
-    return [user.removeprefix(kind.about.entity("")) for user in users]
+    users = known.users(kind.traits.entity(prefix), facts.cluster)
+    return [user.removeprefix(kind.traits.entity("")) for user in users]
 
 
 def unreachable_ids(
@@ -248,7 +248,7 @@ class HostSet:
         return [host for host in eligible if host.reachable and host.name not in excluded]
 
     def _why_unsuitable(self, host: Host) -> Reason | None:
-        type_info = self.wanted.type.about
+        type_info = self.wanted.type.traits
         subject = f"{type_info.singular} of {self.wanted.owner}"
         if not supervisor.can_run(host, type_info.program):
             packages = self.packages or f"the package {type_info.program}"

@@ -85,7 +85,7 @@ def port_in_use_reason(host: Host, subject: str, rival: HeldPort, field: str) ->
     program = f" ({rival.program})" if rival.program and not rival.daemon else ""
     text = f"{subject}: {rival.daemon or 'another program'} uses port {rival.port}{program}; "
     text += f"choose another port in {field}, or free this one"
-    if program and rival.program == DaemonType.NFS.about.program:  # an NFS server that is not ours
+    if program and rival.program == DaemonType.NFS.traits.program:  # an NFS server that is not ours
         text += f". {supervisor.STOP_PACKAGED_NFS}"
     return Reason(code="PortInUse", host=host.name, message=text)
 

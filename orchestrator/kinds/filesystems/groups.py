@@ -3,8 +3,8 @@
 An entry in the mons' config-key store (`cluster.creation_markers`) marks each group that we manage.
 The current settings of a group are read from an MDS (`cluster.files.trees`).
 
-A `child` is one resource of this kind. `about(key, reasons)` assigns reasons to a resource. A
-reason is `dangling` if the manifest refers to something that does not exist.
+A `child` is one resource of this kind. A reason is `dangling` if the manifest refers to something
+that does not exist.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -20,7 +20,7 @@ from orchestrator.model.applications.file_facts import SubvolumeGroup, Tree
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, assign_to
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.view import View
 from orchestrator.planning.mgrs import failed_modules
@@ -53,14 +53,14 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
             blocked.append(replace(_wait_reason(child, wanted, view), object=child.key))
         elif change := _change(child, view):
             blockers = (*mgr_module_blockers(child, view), *_pool_blockers(child, wanted, view))
-            blocked += about(child.key, blockers)
+            blocked += assign_to(child.key, blockers)
             if not blockers:
                 changes.append(replace(change, object=child.key))
                 entries.append(_entry_with_takeover(child, view))
     notices: list[Reason] = []
     if not view.platform.has_api_server:  # outside Kubernetes
         for child in children:
-            notices += about(child.key, _ignored_field_notices(child))
+            notices += assign_to(child.key, _ignored_field_notices(child))
     return ObjectPlan(
         changes=tuple(changes),
         roles={"subvolume_groups": {"subvolume_groups_wanted": entries}} if entries else {},

@@ -181,7 +181,7 @@ class Daemons:
         """Yield (section, name, value) for each Ceph option that the filesystem's MDS need."""
         cache = self._cache_limit_bytes()
         for daemon_id in self.wanted_ids:
-            section = DaemonType.MDS.about.entity(daemon_id)
+            section = DaemonType.MDS.traits.entity(daemon_id)
             if daemon_id not in self.adopted:
                 yield section, "mds_join_fs", self.name
             if cache:

@@ -1,8 +1,7 @@
 """Plans the work for CephFilesystems.
 
 One run creates the pools, then the MDS daemons, and then the filesystem itself. A filesystem
-`is_ours` if we created it or took it over. `about(key, ...)` attributes changes or reasons to the
-resource with that key.
+`is_ours` if we created it or took it over.
 
 `view.platform.places_daemons` is true in Kubernetes, where the MDS daemons run in pods.
 """
@@ -24,7 +23,7 @@ from orchestrator.kinds.pools.planning import WantedPool
 from orchestrator.model import adoption
 from orchestrator.model.facts import Cluster, DaemonType, Filesystem
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, assign_to
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.view import View
 from orchestrator.planning.upgrades import health_checks
@@ -59,7 +58,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     ]
     combined = _combine(filesystems, plannable)
     mirroring_plans = [
-        mirroring.plan(child, wanted, view).about(child.key)
+        mirroring.plan(child, wanted, view).assigned_to(child.key)
         for child, filesystem in zip(children, filesystems, strict=True)
         if not filesystem.is_blocked
     ]
@@ -74,19 +73,19 @@ def _combine(
     other_changes: list[Change] = []
     postponed: list[Change] = []
     for filesystem in plannable:
-        pool_changes += about(filesystem.key, filesystem.pool_plan.changes)
-        other_changes += about(filesystem.key, filesystem.changes)
-        postponed += about(filesystem.key, filesystem.mds.plan.later_changes)
+        pool_changes += assign_to(filesystem.key, filesystem.pool_plan.changes)
+        other_changes += assign_to(filesystem.key, filesystem.changes)
+        postponed += assign_to(filesystem.key, filesystem.mds.plan.later_changes)
     blocked: list[Reason] = []
     notices: list[Reason] = []
     for filesystem in filesystems:
-        blocked += about(
+        blocked += assign_to(
             filesystem.key,
             filesystem.pool_plan.blocked,
             filesystem.blocked,
             filesystem.mds.plan.blocked,
         )
-        notices += about(filesystem.key, filesystem.notices)
+        notices += assign_to(filesystem.key, filesystem.notices)
     return ObjectPlan(
         changes=(*pool_changes, *other_changes),
         roles=_roles(plannable),

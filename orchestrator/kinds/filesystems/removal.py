@@ -188,7 +188,7 @@ def _pools(filesystem: Filesystem | None) -> tuple[str, ...]:
 
 def _mds_leftovers(name: str, facts: Facts, cluster: Cluster) -> dict[str, list[Any]]:
     """Return the MDS ids, Ceph users and Ceph options that still exist for a filesystem."""
-    prefix = DaemonType.MDS.about.entity("")  # "mds."
+    prefix = DaemonType.MDS.traits.entity("")  # "mds."
     ids = [
         {"id": daemon.id}
         for _, daemon in facts.daemons(DaemonType.MDS)

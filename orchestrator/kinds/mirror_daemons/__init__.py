@@ -39,7 +39,7 @@ def _kind(daemon_type: DaemonType) -> Kind:
         plan=partial(planning.plan, daemon_type),
         remove=partial(planning.plan_removal, daemon_type),
         created_objects=partial(planning.created_mirrors, daemon_type),
-        name_in_ceph=lambda _child: daemon_type.about.program,
+        name_in_ceph=lambda _child: daemon_type.traits.program,
         status_fields=lambda _child, facts: key_generations.daemon_status(facts, daemon_type),
     )
 

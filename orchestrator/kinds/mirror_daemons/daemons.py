@@ -5,7 +5,7 @@ works because two mirror daemons may use the same key at the same time.
 
 A daemon's `config_hash` is empty for a foreign daemon, which somebody else has set up.
 
-`kind.about` has the fixed properties of a daemon type, such as the names of its program and of its
+`kind.traits` has the fixed properties of a daemon type, such as the names of its program and of its
 entry in Ceph's service map.
 """
 
@@ -66,7 +66,7 @@ def plan_hosts(
     if not plan.unplaced_count:
         return plan
     text = (
-        f"{len(ids)} {kind.about.program} wanted, and "
+        f"{len(ids)} {kind.traits.program} wanted, and "
         f"{pluralize(plan.unplaced_count, 'of them has', 'of them have')} no host. A host "
         "gets at most one. Add hosts, or ask for fewer daemons"
     )
@@ -100,7 +100,7 @@ def plan_pods(kind: DaemonType, child: Child[MirrorSpec], view: View) -> SetPlan
         creation_reason=f"{child.spec.daemons} wanted",
         why_not_working=partial(_why_not_working, view),
     )
-    text = f"no pod of {kind.about.program} runs yet: "
+    text = f"no pod of {kind.traits.program} runs yet: "
     text += supervisor.pods_command(view.namespace, f"app=rook-ceph-{kind}")
     return in_pods.plan(wanted, view, Reason(code="MirrorStarts", message=text, transient=True))
 
@@ -113,7 +113,7 @@ def _why_not_working(facts: Facts, daemon: Daemon) -> str:
     service_map = facts.cluster.status.get("servicemap") if facts.cluster else None
     if not service_map:
         return ""
-    service = service_map.get("services", {}).get(daemon.type.about.service, {})
+    service = service_map.get("services", {}).get(daemon.type.traits.service, {})
     entries = (entry for entry in service.get("daemons", {}).values() if isinstance(entry, Mapping))
     listed = {entry.get("metadata", {}).get("id") for entry in entries}
     return "" if daemon.id in listed else "Ceph does not list it in `ceph service dump`"

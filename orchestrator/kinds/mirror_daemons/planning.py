@@ -14,7 +14,7 @@ from orchestrator.kinds.mirroring.peers import daemon_reasons
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, assign_to
 from orchestrator.model.view import View
 
 ROLE = "mirror_daemons"
@@ -44,9 +44,9 @@ def plan(kind: DaemonType, wanted: Objects, view: View) -> ObjectPlan:
         set_plan = daemons.plan_hosts(kind, child, wanted.cluster.spec, view)
     wanted_ids = daemons.daemon_ids(kind, child.spec.daemons)
     # `about` marks changes and reasons as belonging to this resource.
-    object_plan = _object_plan(kind, set_plan, wanted_ids).about(child.key)
+    object_plan = _object_plan(kind, set_plan, wanted_ids).assigned_to(child.key)
     peer_errors = daemon_reasons(child, wanted, view) if kind is DaemonType.RBD_MIRROR else ()
-    blocked = (*refused, *object_plan.blocked, *about(child.key, peer_errors))
+    blocked = (*refused, *object_plan.blocked, *assign_to(child.key, peer_errors))
     return replace(object_plan, blocked=blocked)
 
 
@@ -68,10 +68,9 @@ def _object_plan(kind: DaemonType, set_plan: SetPlan, wanted_ids: Sequence[str] 
             for daemon_change in daemon_changes
         )
 
-    # `kind.about` describes the daemon type. Its `entity` gives the name of a daemon's Ceph user.
     removed_users = sorted(
         {
-            kind.about.entity(daemon_change.id)
+            kind.traits.entity(daemon_change.id)
             for daemon_change in set_plan.to_remove
             if daemon_change.id not in wanted_ids
         }
@@ -116,4 +115,4 @@ def created_mirrors(kind: DaemonType, facts: Facts) -> Iterator[Child[MirrorSpec
     """
     if count := len(daemons.managed_daemons(kind, facts)):
         spec = RbdMirrorSpec(count=count) if kind is DaemonType.RBD_MIRROR else MirrorSpec()
-        yield Child(key=ObjectKey(KINDS[kind], facts.namespace, kind.about.program), spec=spec)
+        yield Child(key=ObjectKey(KINDS[kind], facts.namespace, kind.traits.program), spec=spec)

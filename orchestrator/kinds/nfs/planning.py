@@ -1,7 +1,7 @@
 """Plans the work for CephNFS resources.
 
 The order is: the pool `.nfs`, the RADOS objects in that pool, the exports, the servers. A `child`
-is one CephNFS resource. `about(key, ...)` assigns changes or reasons to that resource.
+is one CephNFS resource.
 """
 
 import re
@@ -19,7 +19,7 @@ from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.kinds.object_stores import planning as stores
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, assign_to
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.view import View
 from orchestrator.planning import new_daemons
@@ -66,7 +66,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     )
     with_servers = [nfs for nfs in compared if nfs.has_servers]
     module_changes = tuple(_module_changes(wanted, view)) if with_servers else ()
-    nfs_changes = (change for nfs in with_servers for change in about(nfs.key, nfs.changes))
+    nfs_changes = (change for nfs in with_servers for change in assign_to(nfs.key, nfs.changes))
     changes = (*(pool_plan.changes if with_servers else ()), *module_changes, *nfs_changes)
     variables = {
         "nfs_create_pool": bool(pool_plan.changes),
@@ -86,17 +86,19 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
         ),
         blocked=(
             *(replace(_invalid_name_reason(child), object=child.key) for child in badly_named),
-            *(reason for nfs in compared for reason in about(nfs.key, nfs.blocked())),
+            *(reason for nfs in compared for reason in assign_to(nfs.key, nfs.blocked())),
         ),
-        notices=tuple(notice for nfs in compared for notice in about(nfs.key, nfs.notices())),
+        notices=tuple(notice for nfs in compared for notice in assign_to(nfs.key, nfs.notices())),
         postponed=tuple(
-            change for nfs in with_servers for change in about(nfs.key, nfs.servers.later_changes)
+            change
+            for nfs in with_servers
+            for change in assign_to(nfs.key, nfs.servers.later_changes)
         ),
     )
 
 
 def user_removal(server_id: str) -> Change:
-    subject = Subject(Noun.PART, NFS.about.entity(server_id))
+    subject = Subject(Noun.PART, NFS.traits.entity(server_id))
     return Change(action=Action.REMOVE, subject=subject, reason="its server is gone")
 
 

@@ -26,7 +26,7 @@ from orchestrator.model.applications.store_contents import Bucket
 from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Action, ObjectPlan, Reason, about
+from orchestrator.model.plan import Action, ObjectPlan, Reason, assign_to
 from orchestrator.planning.options.config_hashes import config_hash
 
 
@@ -48,7 +48,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         changes_and_reasons += work.assign_to_resource(
             notification.child, notification.removals(), notification.additions()
         )
-        notices += about(notification.child.key, notification.notices())
+        notices += assign_to(notification.child.key, notification.notices())
     merged = work.to_plan(changes_and_reasons, notices)
     return merged if facts.platform.missing_objects_may_appear else _without_waiting(merged)
 

@@ -81,7 +81,7 @@ def served_site(child: Child[ObjectStoreSpec], cluster: Cluster) -> sites.Site |
 def _gateway_ids_with_keys(store: str, cluster: Cluster) -> Iterator[str]:
     """Yield the ids of gateways that have a key in Ceph."""
     # The prefix of the Ceph users of all gateways: `client.rgw.`
-    prefix = RGW.about.entity("")
+    prefix = RGW.traits.entity("")
     for entity in known.users(f"{prefix}{store}.", cluster):
         name = entity.removeprefix(prefix)
         if gateways.belongs_to_store(store, name):

@@ -22,7 +22,7 @@ from orchestrator.kinds.pools import planning as pools
 from orchestrator.model import unreadable_secrets
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import ObjectPlan, Reason, about
+from orchestrator.model.plan import ObjectPlan, Reason, assign_to
 from orchestrator.model.view import View
 from orchestrator.planning.daemons import postponed_edits
 from orchestrator.shared.stored import RGW_ROOT_POOL
@@ -37,7 +37,9 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     changed = [store for store in compared if store.changes and not store.blocked]
     unblocked = [store for store in compared if not store.blocked]
     store_plan = ObjectPlan(
-        changes=tuple(change for store in changed for change in about(store.key, store.changes)),
+        changes=tuple(
+            change for store in changed for change in assign_to(store.key, store.changes)
+        ),
         roles=_roles(changed),
         hosts=host_variables(
             rgw_daemons=(rgw for store in changed for rgw in store.gateways.plan.to_set_up),
@@ -46,11 +48,13 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
         postponed=tuple(
             change
             for store in unblocked
-            for change in about(store.key, store.gateways.plan.later_changes)
+            for change in assign_to(store.key, store.gateways.plan.later_changes)
         ),
         placement_groups=sum(store.pools_plan.placement_groups for store in changed),
         blocked=tuple(reason for store in compared for reason in _all_blockers(store)),
-        notices=tuple(reason for store in compared for reason in about(store.key, store.notices)),
+        notices=tuple(
+            reason for store in compared for reason in assign_to(store.key, store.notices)
+        ),
     )
     local_keys = {store.key for store in compared}
     external_stores = (
@@ -58,7 +62,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     )
     # Store the digest of each certificate that pods use, so that a renewal restarts them.
     certificate_plans = (
-        store.secrets.plan_certificate_note(is_served=store.is_rolled_out).about(store.key)
+        store.secrets.plan_certificate_note(is_served=store.is_rolled_out).assigned_to(store.key)
         for store in unblocked
         if not any(store.secrets.certificate_errors())
     )
@@ -66,14 +70,14 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
         [
             store_plan,
             *certificate_plans,
-            *(external.plan(store, view).about(store.key) for store in external_stores),
+            *(external.plan(store, view).assigned_to(store.key) for store in external_stores),
         ]
     )
 
 
 def _all_blockers(store: ComparedStore) -> tuple[Reason, ...]:
     gateways = (gateway for _, gateway in store.gateways.existing)
-    return about(
+    return assign_to(
         store.key,
         store.refused_pools,
         store.blocked,

@@ -115,7 +115,7 @@ def _removal(
     store = child.key.name
     reason = f"{child.key} was deleted"
     change = Change(action=Action.REMOVE, subject=Subject(Noun.OBJECT_STORE, store), reason=reason)
-    user = RGW.about.entity(pod_gateway_id(store))  # the Ceph user of the gateways' pods
+    user = RGW.traits.entity(pod_gateway_id(store))  # the Ceph user of the gateways' pods
     entry = {
         "name": store,
         **extra_options,
@@ -168,5 +168,5 @@ def _has_gateway_user(store: str, cluster: Cluster) -> bool:
 
     The user is deleted last. So if the user exists, the store's removal is unfinished.
     """
-    user = RGW.about.entity(pod_gateway_id(store))
+    user = RGW.traits.entity(pod_gateway_id(store))
     return any(ceph_user.entity == user for ceph_user in cluster.auth)

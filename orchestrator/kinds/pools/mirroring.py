@@ -11,7 +11,7 @@ These modules are shared with the mirroring of filesystems:
 - `peers` reads the Secrets with the tokens of other clusters.
 - `reported` turns what Ceph reports about the mirroring into notices and status fields.
 
-`about(key)` attributes changes and messages to a resource. `@derived` caches a function's result.
+`@derived` caches a function's result.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -29,7 +29,7 @@ from orchestrator.model.daemons import key_generations
 from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import ObjectPlan, Reason, about
+from orchestrator.model.plan import ObjectPlan, Reason, assign_to
 
 Pool = Child[BlockPoolSpec]
 Namespace = Child[NamespaceSpec]
@@ -60,7 +60,7 @@ def plan_pools(children: Sequence[Pool], wanted: Objects, facts: Facts) -> Itera
     `children` are the pools that will exist after this run.
     """
     mirrored = [child for child in children if is_mirrored(child)]
-    pool_plans = [_turn_on(child, wanted, facts).about(child.key) for child in mirrored]
+    pool_plans = [_turn_on(child, wanted, facts).assigned_to(child.key) for child in mirrored]
     # `peer_key` rotates the key of the Ceph user for mirror peers. The tokens contain that key.
     key_rotation = peer_key.plan(
         wanted, facts, needed=any(pool_plan.changes for pool_plan in pool_plans)
@@ -68,19 +68,21 @@ def plan_pools(children: Sequence[Pool], wanted: Objects, facts: Facts) -> Itera
     yield from (key_rotation, *pool_plans)
     for child, pool_plan in zip(mirrored, pool_plans, strict=True):
         renewed = bool(pool_plan.changes or key_rotation.changes)
-        yield tokens.plan_secret(child, pool_target(child), facts, renewed=renewed).about(child.key)
-        yield ObjectPlan(notices=about(child.key, reported.notices(pool_target(child), facts)))
+        yield tokens.plan_secret(child, pool_target(child), facts, renewed=renewed).assigned_to(
+            child.key
+        )
+        yield ObjectPlan(notices=assign_to(child.key, reported.notices(pool_target(child), facts)))
     if mirrored:
         # As in Rook, the CephCluster also gets a Secret with the token.
         owner = tokens.cluster_as_owner(wanted)
         first_pool = mirrored[0]
         renewed = any(part.changes for part in (key_rotation, *pool_plans))
         secret_plan = tokens.plan_secret(owner, pool_target(first_pool), facts, renewed=renewed)
-        yield secret_plan.about(first_pool.key)
+        yield secret_plan.assigned_to(first_pool.key)
     still_mirrored = _mirrored_pools(wanted)
     for child in children:
         if pool_target(child) not in still_mirrored:
-            yield _turn_off(child, wanted, facts).about(child.key)
+            yield _turn_off(child, wanted, facts).assigned_to(child.key)
 
 
 def _turn_on(child: Pool, wanted: Objects, facts: Facts) -> ObjectPlan:
@@ -159,7 +161,7 @@ def plan_namespaces(
         target = namespace_target(child)
         if not child.spec.mirroring:
             if target.namespace and target not in first_by_target:
-                yield changes.turn_off(target, facts, asked=False).about(child.key)
+                yield changes.turn_off(target, facts, asked=False).assigned_to(child.key)
         elif why := _namespace_blocker(
             child, first_by_target[target], wanted.named(_POOL_KIND, child.spec.block_pool_name)[0]
         ):
@@ -167,8 +169,8 @@ def plan_namespaces(
             blocker = Reason(code="MirroringImpossible", message=text, object=child.key)
             yield ObjectPlan(blocked=(blocker,))
         elif target.namespace and first_by_target[target].key == child.key:
-            yield changes.turn_on(target, _namespace_entry(child), facts).about(child.key)
-            yield ObjectPlan(notices=about(child.key, reported.notices(target, facts)))
+            yield changes.turn_on(target, _namespace_entry(child), facts).assigned_to(child.key)
+            yield ObjectPlan(notices=assign_to(child.key, reported.notices(target, facts)))
 
 
 def _namespace_blocker(child: Namespace, first: Namespace, pool: Pool) -> str:

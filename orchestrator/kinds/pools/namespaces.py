@@ -23,7 +23,7 @@ from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, assign_to
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.shared.stored import NEW_MARK, TAKEN_PREFIX
 
@@ -45,7 +45,8 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         return ObjectPlan(blocked=(UNKNOWN,))
     # `about` marks each reason as belonging to this resource.
     blocked = {
-        child.key: about(child.key, _blocking_reasons(child, wanted, facts)) for child in children
+        child.key: assign_to(child.key, _blocking_reasons(child, wanted, facts))
+        for child in children
     }
     existing = _finished_namespaces(facts.cluster)
     missing = {

@@ -30,7 +30,7 @@ from orchestrator.kinds.pools.spec import BlockPoolSpec, PoolSpec
 from orchestrator.model.facts import Cluster, Facts, Pool
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Change, ObjectPlan, Reason, about
+from orchestrator.model.plan import Change, ObjectPlan, Reason, assign_to
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.moves import consequences
 from orchestrator.planning.options import earlier_values
@@ -135,19 +135,18 @@ def plan_pools(wanted: list[WantedPool], cluster: Cluster | None, root: str) -> 
     compared = [_ComparedPool(pool, pools.get(pool.name), cluster) for pool in wanted]
     added = _reserve_placement_groups(compared, pools, Budget(cluster)) if cluster else 0
     changed = [pool for pool in compared if pool.changes and not pool.blocked]
-    # `about` assigns changes and reasons to a resource, so that they appear in its status.
     return ObjectPlan(
         changes=tuple(
-            change for pool in changed for change in about(pool.wanted.key, pool.changes)
+            change for pool in changed for change in assign_to(pool.wanted.key, pool.changes)
         ),
         roles={ROLE: {VARIABLE: [module_input(pool.wanted, pool.rule) for pool in changed]}}
         if changed
         else {},
         blocked=tuple(
-            reason for pool in compared for reason in about(pool.wanted.key, pool.blocked)
+            reason for pool in compared for reason in assign_to(pool.wanted.key, pool.blocked)
         ),
         notices=tuple(
-            reason for pool in compared for reason in about(pool.wanted.key, pool.notices)
+            reason for pool in compared for reason in assign_to(pool.wanted.key, pool.notices)
         ),
         placement_groups=added,
     )

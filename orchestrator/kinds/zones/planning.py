@@ -33,7 +33,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     urls = stores.endpoints_by_zone(wanted, view)
     return realms.join(
         [
-            part.about(zone.key)  # assigns the part's changes and reasons to this zone
+            part.assigned_to(zone.key)
             for zone in zones
             for part in _plan_zone(zone, urls.get(zone.key.name, []), wanted, view)
         ]

@@ -3,8 +3,6 @@
 A `record` is a text that stands for a resource's settings: a hash for a realm, and `made/<realm>`
 for a zone group. The role `zones` stores it in the mons' config-key store, and `sites.records`
 reads it back. A stored record is complete once the role has completed the change.
-
-`plan.about(key)` assigns a plan's changes and reasons to the resource with that key.
 """
 
 from collections.abc import Iterator, Sequence
@@ -34,7 +32,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     realms = [realm for realm in wanted.of(REALM) if not realm.deleting]
     root_pool_plan = root_pool.plan(wanted, facts)
     realm_plans = [
-        _plan_realm(realm, wanted, facts).about(realm.key)
+        _plan_realm(realm, wanted, facts).assigned_to(realm.key)
         for realm in realms
         if not root_pool_plan.blocked
     ]
@@ -89,7 +87,7 @@ def _plan_secret(realm: Child[RealmSpec], facts: Facts) -> SecretChanges:
 def plan_groups(wanted: Objects, facts: Facts) -> ObjectPlan:
     """Return the plan for all CephObjectZoneGroups."""
     groups = (group for group in wanted.of(GROUP) if not group.deleting)
-    return join([_plan_group(group, wanted, facts).about(group.key) for group in groups])
+    return join([_plan_group(group, wanted, facts).assigned_to(group.key) for group in groups])
 
 
 def _plan_group(group: Child[ZoneGroupSpec], wanted: Objects, facts: Facts) -> ObjectPlan:

@@ -29,7 +29,7 @@ class DaemonType(StrEnum):
     NFS = "nfs"
 
     @property
-    def about(self) -> "Description":
+    def traits(self) -> "Description":
         return DESCRIPTIONS[self]
 
 
@@ -46,8 +46,8 @@ class Description:
     - `min_memory_mib`: a lower memory limit is refused
     - `suggested_memory_mib`: the limit that we suggest when we refuse a limit
     - `warning_memory_mib`: a lower memory limit causes a warning
-    - `kept`: True if the CephCluster's plan sets up and upgrades these daemons. If False, that
-      plan only detects and lists the daemons, and removes them when the cluster is removed.
+    - `belongs_to_cluster`: whether the CephCluster's plan sets up and upgrades these daemons. If
+      not, that plan only lists the daemons, and removes them when the cluster is removed.
     """
 
     singular: str
@@ -60,7 +60,7 @@ class Description:
     min_memory_mib: int = 0
     suggested_memory_mib: int = 0
     warning_memory_mib: int = 0
-    kept: bool = False
+    belongs_to_cluster: bool = False
 
     @property
     def program(self) -> str:
@@ -94,7 +94,7 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
         min_memory_mib=64,
         suggested_memory_mib=1024,
         warning_memory_mib=1024,
-        kept=True,
+        belongs_to_cluster=True,
     ),
     DaemonType.MGR: replace(
         default_description("mgr"),
@@ -102,7 +102,7 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
         min_memory_mib=128,
         suggested_memory_mib=512,
         warning_memory_mib=512,
-        kept=True,
+        belongs_to_cluster=True,
     ),
     DaemonType.OSD: replace(
         default_description("osd"),
@@ -113,7 +113,7 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
         min_memory_mib=1120,
         suggested_memory_mib=1120,
         warning_memory_mib=2048,
-        kept=True,
+        belongs_to_cluster=True,
     ),
     # Placement and resources of MDS daemons come from the CephFilesystem.
     DaemonType.MDS: replace(
@@ -177,4 +177,4 @@ def find_by_resources_key(key: str) -> Description | None:
     For example, the keys `osd` and `osd-ssd` both give the description of OSDs.
     """
     name = "" if key == _SIDECAR else key.partition("-")[0]
-    return next((kind.about for kind in DaemonType if name in kind.about.resources), None)
+    return next((kind.traits for kind in DaemonType if name in kind.traits.resources), None)

@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterable
 
 from orchestrator.model.facts import DaemonType, Host
 
-GROUPS = {kind: kind.about.group for kind in DaemonType}
+GROUPS = {kind: kind.traits.group for kind in DaemonType}
 
 *_ALL_BUT_LAST, _LAST = GROUPS.values()
 LISTED = f"{', '.join(_ALL_BUT_LAST)} or {_LAST}"

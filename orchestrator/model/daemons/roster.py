@@ -272,7 +272,7 @@ def _known_to_ceph(facts: Facts) -> Iterator[Row]:
         detail += f" (unreachable: {join_limited(unreachable)})"
         for kind in (DaemonType.MGR, DaemonType.MDS, DaemonType.RGW, DaemonType.NFS):
             # The start of the cephx user names of this daemon type, such as `mgr.`.
-            prefix = kind.about.entity("")
+            prefix = kind.traits.entity("")
             for user in facts.cluster.auth:
                 if user.entity.startswith(prefix):
                     yield Row(type=kind, id=user.entity.removeprefix(prefix), detail=detail)

@@ -4,7 +4,7 @@ Unit names and log commands are built only here. `host.pods` is true for a Kuber
 `host.binaries` lists Ceph's programs, whether they come from packages or from an image.
 
 `daemon.unit` is set only for a daemon that runs in a container on a host. Otherwise the default
-names of the daemon's type apply, which `DaemonType.about` provides.
+names of the daemon's type apply, which `DaemonType.traits` provides.
 """
 
 from dataclasses import replace
@@ -18,7 +18,7 @@ STOP_PACKAGED_NFS = (
 
 
 def unit_name(daemon: Daemon) -> str:
-    return (daemon.unit or daemon.type.about.names.unit(daemon.id)).removesuffix(".service")
+    return (daemon.unit or daemon.type.traits.names.unit(daemon.id)).removesuffix(".service")
 
 
 def new_daemon(host: Host, kind: DaemonType, daemon_id: str) -> Daemon:
@@ -39,7 +39,7 @@ def new_daemon(host: Host, kind: DaemonType, daemon_id: str) -> Daemon:
 def folder(daemon: Daemon) -> str:
     """Return the data directory. The unit `ceph-FSID@mon.a` has `/var/lib/ceph/FSID/mon.a`."""
     if not daemon.unit:
-        return daemon.type.about.folder(daemon.id)
+        return daemon.type.traits.folder(daemon.id)
     return f"/var/lib/ceph/{unit_name(daemon).removeprefix('ceph-').replace('@', '/')}"
 
 
@@ -58,9 +58,9 @@ def restart_command(unit: str) -> str:
 
 def log_command(host: Host, kind: DaemonType, daemon_id: str, namespace: str) -> str:
     if host.pods:
-        return f"kubectl -n {namespace} logs deployment/{kind.about.names.deployment(daemon_id)}"
+        return f"kubectl -n {namespace} logs deployment/{kind.traits.names.deployment(daemon_id)}"
     unit = next((daemon.unit for daemon in host.daemons_of(kind) if daemon.id == daemon_id), "")
-    return f"journalctl -u {(unit or kind.about.names.unit(daemon_id)).removesuffix('.service')}"
+    return f"journalctl -u {(unit or kind.traits.names.unit(daemon_id)).removesuffix('.service')}"
 
 
 def pods_command(namespace: str, selector: str) -> str:

@@ -52,11 +52,11 @@ class Object:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reading:
-    """The parse result: the valid resources (`children`), the errors, and the warnings (`told`)."""
+    """The parse result: the valid resources (`children`), the errors, and the warnings."""
 
     children: Children = ()
     errors: tuple[Problem, ...] = ()
-    told: tuple[Problem, ...] = ()
+    warnings: tuple[Problem, ...] = ()
 
 
 def kind_of(document: Document, kinds: Iterable[Kind]) -> Kind | None:
@@ -131,7 +131,7 @@ def read(objects: Iterable[Object], cluster: CephCluster) -> Reading:
         all_errors.extend(resource.place.problems(errors))
         all_warnings.extend(_all_warnings(resource, child, warnings))
     return Reading(
-        children=tuple(children.values()), errors=tuple(all_errors), told=tuple(all_warnings)
+        children=tuple(children.values()), errors=tuple(all_errors), warnings=tuple(all_warnings)
     )
 
 

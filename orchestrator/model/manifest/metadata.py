@@ -64,7 +64,7 @@ def check_annotations(metadata: Metadata) -> tuple[Finding, ...]:
             path = ("metadata", "annotations", name)
             findings.append(Finding(path, message, remedy, annotations[name]))
     # This annotation lists the fsids of other clusters on the hosts, to allow a new one there.
-    path = ("metadata", "annotations", confirmations.DESPITE)
+    path = ("metadata", "annotations", confirmations.NEW_CLUSTER_DESPITE)
     remedy = "write its fsid; the message that refuses the new cluster shows it"
     message = "must be the fsid of another Ceph cluster"
     findings += [

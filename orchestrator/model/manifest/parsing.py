@@ -134,7 +134,7 @@ def parse_files(  # noqa: PLR0913 - all but two are optional
             *replacement_warnings,
             *unused_warnings,
             *override_warnings,
-            *resources.told,
+            *resources.warnings,
             *manifest.warnings,
         )
     )

@@ -32,11 +32,9 @@ _DEVICE_SELECTORS = (
     "wholeDisks",
     *(filter_key(use, name) for use in FILTER_USES for name in FILTERS),
 )
-# The pod types that may be used as keys in sections such as `spec.placement`. `about` has the fixed
-# properties of a daemon type, such as its keys in `spec.placement` and `spec.resources`. Its `kept`
-# is true for the daemons that the CephCluster itself sets up: mons, mgrs and OSDs.
-_CORE_DAEMONS = tuple(kind.about for kind in DaemonType if kind.about.kept)
-_PODS = ("all", *(str(kind) for kind in DaemonType if kind.about.kept))
+# The pod types that may be used as keys in sections such as `spec.placement`.
+_CORE_DAEMONS = tuple(kind.traits for kind in DaemonType if kind.traits.belongs_to_cluster)
+_PODS = ("all", *(str(kind) for kind in DaemonType if kind.traits.belongs_to_cluster))
 _AUXILIARY_PODS = ("crashcollector", "exporter")
 _JOBS = ("prepareosd", "cleanup")
 
@@ -99,8 +97,8 @@ ACTED_ON = frozenset(
         "network.addressRanges.public",
         "placement.all",
         "placement.arbiter",
-        *(f"placement.{key}" for about in _CORE_DAEMONS for key in about.placement),
-        *(f"resources.{key}" for about in _CORE_DAEMONS for key in about.resources),
+        *(f"placement.{key}" for traits in _CORE_DAEMONS for key in traits.placement),
+        *(f"resources.{key}" for traits in _CORE_DAEMONS for key in traits.resources),
         "resources.crashcollector",
         "resources.logcollector",
         "network.connections.compression.enabled",

@@ -122,7 +122,7 @@ def _foreign_daemons(facts: Facts) -> Iterator[str]:
     active = (f"mds.{rank.get('name', '?')}" for rank in ranks if isinstance(rank, Mapping))
     yield from (name for name in active if name not in names)
     services = (status.get("servicemap") or {}).get("services") or {}
-    types = {daemon.type.about.service for daemon in daemons} | STANDARD_SERVICES
+    types = {daemon.type.traits.service for daemon in daemons} | STANDARD_SERVICES
     yield from (str(name) for name in services if name not in types)
 
 

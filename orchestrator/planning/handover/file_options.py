@@ -46,7 +46,7 @@ def is_local(name: str) -> bool:
 def sections_of(daemon: Daemon) -> tuple[str, ...]:
     """Return the sections that a daemon reads, highest priority first."""
     # The daemon's name in Ceph, such as `osd.3`.
-    entity = daemon.type.about.entity(daemon.id)
+    entity = daemon.type.traits.entity(daemon.id)
     return entity, entity.partition(".")[0], "global"
 
 

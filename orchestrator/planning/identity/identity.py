@@ -10,7 +10,7 @@ be reachable.
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 
-from orchestrator.model.confirmations import DESPITE
+from orchestrator.model.confirmations import NEW_CLUSTER_DESPITE
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.inventory_groups import GROUPS
 from orchestrator.model.facts import DaemonType, Facts, Host
@@ -275,7 +275,7 @@ def _secret_lost_reason(fsid: Fsid) -> Reason:
 def _annotation_hint(fsid: Fsid) -> str:
     return (
         "If it is gone and a new cluster is meant, say so in the manifest: metadata.annotations "
-        f"{DESPITE}: {fsid}"
+        f"{NEW_CLUSTER_DESPITE}: {fsid}"
     )
 
 

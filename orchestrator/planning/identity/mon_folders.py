@@ -8,7 +8,7 @@ cluster's fsid in an annotation of the manifest.
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 
-from orchestrator.model.confirmations import DESPITE
+from orchestrator.model.confirmations import NEW_CLUSTER_DESPITE
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import Fsid
 from orchestrator.model.plan import PlacedMon, Reason
@@ -56,6 +56,8 @@ def _reason(fsid: Fsid, folders: Sequence[Folder]) -> Reason:
         "new cluster is meant beside it, make the CephCluster anew with another "
         "spec.dataDirHostPath"
     )
-    annotation_hint = f", or say so in the manifest: metadata.annotations {DESPITE}: {fsid}"
+    annotation_hint = (
+        f", or say so in the manifest: metadata.annotations {NEW_CLUSTER_DESPITE}: {fsid}"
+    )
     can_coexist = bool(fsid) and not any(folder.needed for folder in folders)
     return Reason(code="OtherCluster", message=f"{text}{annotation_hint if can_coexist else ''}")

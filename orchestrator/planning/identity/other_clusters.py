@@ -10,7 +10,7 @@ The other cluster's disks and folders are never touched.
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 
-from orchestrator.model.confirmations import DESPITE
+from orchestrator.model.confirmations import NEW_CLUSTER_DESPITE
 from orchestrator.model.facts import DaemonType, Facts, Host, Listener, OtherCluster
 from orchestrator.model.mons import endpoints
 from orchestrator.model.names import NO_FSID, Fsid, HostName
@@ -207,7 +207,7 @@ def _remedy(fsid: Fsid, tool: str, *, running: bool) -> str:
         advice += ", or take it over with `orchestrator adopt`"
     if not fsid:
         return f"{advice}, or remove its remains if nobody needs them"
-    annotation = f"metadata.annotations {DESPITE}: {fsid}"
+    annotation = f"metadata.annotations {NEW_CLUSTER_DESPITE}: {fsid}"
     intention = (
         "a new cluster is meant beside it" if is_active else "it is gone and a new cluster is meant"
     )

@@ -15,8 +15,7 @@ from orchestrator.planning.daemons import deleted_pvcs
 from orchestrator.planning.upgrades import parts
 from orchestrator.shared import daemon_types
 
-# `about.kept` is true for mons, mgrs and OSDs, which the CephCluster itself describes.
-OF_RESOURCES = tuple(str(kind) for kind in DaemonType if not kind.about.kept)
+OF_RESOURCES = tuple(str(kind) for kind in DaemonType if not kind.traits.belongs_to_cluster)
 """The types of daemons that belong to a CephFilesystem or another child resource."""
 
 GROUPS = ("admin", "mon", "mgr", "crash", "exporter", *OF_RESOURCES, "osd")
@@ -139,7 +138,7 @@ def _daemon_member(
         blocker = f"it does not serve: {daemon.not_serving}"
     return Member(
         group=str(daemon.type),
-        name=daemon.type.about.entity(daemon.id),
+        name=daemon.type.traits.entity(daemon.id),
         hosts=(host.name,),
         has_key=daemon.type is not DaemonType.MON,
         takes_key_while_running=takes_key_while_running,

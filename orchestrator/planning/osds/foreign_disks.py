@@ -69,8 +69,8 @@ def _sign_of_life(fsid: Fsid, cluster: CephCluster, facts: Facts) -> str:
     is_tolerated = fsid in confirmations.tolerated_fsids(cluster.annotations)
     if is_tolerated and facts.platform.examines_disks_late:
         return (
-            f"the annotation {confirmations.DESPITE} names that cluster; once the data of its mons "
-            "is gone from the nodes, take it out of the annotation"
+            f"the annotation {confirmations.NEW_CLUSTER_DESPITE} names that cluster; once the "
+            "data of its mons is gone from the nodes, take it out of the annotation"
         )
     return other_clusters.sign_of_life(fsid, facts)
 

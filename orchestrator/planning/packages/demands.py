@@ -18,7 +18,7 @@ from orchestrator.planning.packages import needs
 from orchestrator.planning.upgrades import host_target, releases
 from orchestrator.planning.upgrades.host_target import Tag, matching, versions
 
-MON_PROGRAM = DaemonType.MON.about.program
+MON_PROGRAM = DaemonType.MON.traits.program
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -13,7 +13,7 @@ from orchestrator.planning.upgrades import known_versions
 
 DASHBOARD = "ceph-mgr-dashboard"
 CEPH_VOLUME = "ceph-volume"
-GANESHA = DaemonType.NFS.about.program  # `about.program` is the executable of a daemon type
+GANESHA = DaemonType.NFS.traits.program  # `about.program` is the executable of a daemon type
 RESOURCE_KIND_BY_DAEMON_TYPE = {
     DaemonType.MDS: "CephFilesystem",
     DaemonType.RGW: "CephObjectStore",
@@ -67,7 +67,7 @@ def programs(wanted: Objects, facts: Facts) -> dict[HostName, tuple[str, ...]]:
 def _programs_of(daemon_types: Collection[DaemonType], *, dashboard: bool) -> Iterator[str]:
     if daemon_types:
         yield "ceph"
-    yield from (kind.about.program for kind in DaemonType if kind in daemon_types)
+    yield from (kind.traits.program for kind in DaemonType if kind in daemon_types)
     if DaemonType.OSD in daemon_types:
         yield CEPH_VOLUME
     if DaemonType.MGR in daemon_types and dashboard:
@@ -92,7 +92,7 @@ def packages(host: Host, needed: Collection[str], release: int) -> tuple[str, ..
     }
     package_names = [names.get(program, program) for program in needed if program != GANESHA]
     if (
-        DaemonType.MGR.about.program in needed
+        DaemonType.MGR.traits.program in needed
         and release >= known_versions.SEPARATE_MGR_MODULES_SINCE
     ):
         package_names.append(_MGR_MODULES)

@@ -33,7 +33,7 @@ def for_daemon_type(spec: CephClusterSpec, kind: DaemonType) -> Placement:
     have no key in the CephCluster's placement, so `all` does not apply to them.
     """
     specific = spec.placement.get(str(kind), NONE)
-    has_key_in_cluster_placement = bool(kind.about.placement)
+    has_key_in_cluster_placement = bool(kind.traits.placement)
     if not has_key_in_cluster_placement:
         return specific
     return (

@@ -74,7 +74,7 @@ def upgrade_progress(
     # Ceph's count is unreliable for the types in its service map (`about.service`), such as RGW:
     # they appear late, and stay for a while after they have stopped. NFS servers never appear.
     # So for these types, trust the versions that the hosts report.
-    if kind.about.service or kind is DaemonType.NFS:
+    if kind.traits.service or kind is DaemonType.NFS:
         unseen = min(unseen, len(without_version(kind, facts)))
         upgraded = len(not_outdated) - unseen
         absent = 0

@@ -55,8 +55,8 @@ def count_daemons_by_version(cluster: Cluster | None, section: str) -> Counter[V
     `section` is a daemon type, or a key in the output of `ceph versions` such as `overall`.
     """
     name = section
-    if isinstance(section, DaemonType) and section.about.service:
-        name = section.about.service  # `ceph versions` has its own name for this daemon type
+    if isinstance(section, DaemonType) and section.traits.service:
+        name = section.traits.service  # `ceph versions` has its own name for this daemon type
     listed = mapping_at(cluster.versions, name) if cluster else {}
     counts: Counter[Version] = Counter()
     for text, count in listed.items():

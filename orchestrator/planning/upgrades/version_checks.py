@@ -179,7 +179,7 @@ def _services_of_others(facts: Facts) -> Iterator[str]:
     """
     daemons = ((host, daemon) for host in facts.hosts.values() for daemon in host.daemons)
     managed_counts = Counter(
-        daemon.type.about.service for host, daemon in daemons if parts.is_managed(host, daemon)
+        daemon.type.traits.service for host, daemon in daemons if parts.is_managed(host, daemon)
     )
     for name in facts.cluster.versions if facts.cluster else ():
         listed = releases.count_daemons_by_version(facts.cluster, name).total()

@@ -4,7 +4,7 @@ Wrong caps can stop us from setting up a daemon, because `ceph auth get-or-creat
 if the user exists with other caps. A repair changes only the caps. The key stays, and no
 daemon restarts.
 
-The `config_hash` of a daemon or service is empty unless we have set it up. `DaemonType.about` has
+The `config_hash` of a daemon or service is empty unless we have set it up. `DaemonType.traits` has
 the constants of a daemon type, such as its `caps`, and `about.entity(id)` is the name of a daemon's
 Ceph user.
 """
@@ -62,7 +62,7 @@ CAPS: Mapping[str, Mapping[str, str]] = {
         "mon": "allow r",
         "osd": "allow rwx tag cephfs metadata=*, allow rw tag cephfs data=*",
     },
-    **{str(kind): kind.about.caps for kind in DaemonType if kind.about.caps},
+    **{str(kind): kind.traits.caps for kind in DaemonType if kind.traits.caps},
 }
 """The wanted caps, by user name or by daemon type. Rook sets the same caps."""
 
@@ -103,7 +103,7 @@ def with_lost_user(daemon: Daemon, cluster: Cluster | None) -> Daemon:
 
     Such a daemon works only until its cephx tickets expire. The mark is a message in `drifted`.
     """
-    user = daemon.type.about.entity(daemon.id)
+    user = daemon.type.traits.entity(daemon.id)
     if not daemon.config_hash or not is_lost(user, cluster):
         return daemon
     lost = f"Ceph no longer has its user {user}, so it restarts with a new key"
@@ -144,7 +144,7 @@ def _lost_osd_users(view: View, cluster: Cluster) -> Iterator[tuple[Change, User
             continue
         reason = "it is gone from Ceph, so the OSD could not log in again; it gets a new key"
         change = Change(action=Action.CREATE, subject=Subject(Noun.USER, name), reason=reason)
-        yield change, User(entity=name, caps=dict(DaemonType.OSD.about.caps))
+        yield change, User(entity=name, caps=dict(DaemonType.OSD.traits.caps))
 
 
 def _has_acceptable_caps(user: AuthEntity, wanted: Mapping[str, str]) -> bool:
@@ -169,15 +169,15 @@ def _wanted_caps_by_user(facts: Facts) -> dict[str, Mapping[str, str]]:
     """
     caps_of_daemons: dict[str, Mapping[str, str]] = {}
     for kind in DaemonType:
-        if not kind.about.caps:
+        if not kind.traits.caps:
             continue
         for _, daemon in facts.daemons(kind):
             is_set_up_by_us = bool(daemon.config_hash)
             # `kept` is true for the daemon types that the CephCluster's own plan sets up. Existing
             # daemons of these types are taken over.
-            will_be_taken_over = kind.about.kept and (daemon.data or daemon.running)
+            will_be_taken_over = kind.traits.belongs_to_cluster and (daemon.data or daemon.running)
             if is_set_up_by_us or will_be_taken_over:
-                caps_of_daemons[kind.about.entity(daemon.id)] = kind.about.caps
+                caps_of_daemons[kind.traits.entity(daemon.id)] = kind.traits.caps
     existing_users = {user.entity for user in facts.cluster.auth} if facts.cluster else set()
     caps_of_services = {}
     for host in facts.hosts.values():

@@ -20,7 +20,7 @@ def notices(facts: Facts) -> Iterator[Reason]:
     daemon_types = (DaemonType.MGR, DaemonType.RGW)
     # `about.entity` gives the name of a daemon's cephx user.
     in_use = {
-        daemon_type.about.entity(daemon.id)
+        daemon_type.traits.entity(daemon.id)
         for daemon_type in daemon_types
         for _, daemon in facts.daemons(daemon_type)
     }

@@ -178,7 +178,7 @@ class PodShell:
 
     def _pods_of(self, daemon: Row) -> list[Raw]:
         # A ReplicaSet names its pods `<Deployment>-<template hash>-<random suffix>`.
-        deployment_name = daemon.type.about.names.deployment(daemon.id)
+        deployment_name = daemon.type.traits.names.deployment(daemon.id)
         return [
             pod
             for pod in self._daemon_pods

@@ -87,7 +87,7 @@ class SshShell:
         """
         if daemon.host is None:
             raise shells.UnreachableError(f"{daemon.name} is {daemon.detail}")
-        entity = daemon.type.about.entity(daemon.id) if isinstance(daemon, Row) else ""
+        entity = daemon.type.traits.entity(daemon.id) if isinstance(daemon, Row) else ""
         return self.on_host(
             daemon.host, shells.program("log", daemon.unit, entity, since, tail, int(follow))
         )

@@ -75,7 +75,7 @@ class Api:
         self._client = _client()
         self._newest: dict[str, str] = {}
 
-    def elsewhere(self, namespace: str) -> Api:
+    def in_namespace(self, namespace: str) -> Api:
         """Return a client for another namespace. It shares this client's connection."""
         other = copy.copy(self)
         other._namespace = namespace  # noqa: SLF001 - an instance of this same class

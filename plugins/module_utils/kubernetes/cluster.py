@@ -33,7 +33,7 @@ HOST = f"{GROUP}/host"
 """This annotation names a daemon's node. It is read if the pod is not pinned to a node."""
 RESTART_ON = f"{GROUP}/restart-on"
 """This pod annotation changes with the settings that an OSD reads only at its start."""
-BESIDE = f"{GROUP}/beside"
+SUPPORTING_OBJECTS = f"{GROUP}/beside"
 """This annotation of a Deployment lists other objects that its daemon needs.
 
 An example is `PodDisruptionBudget/NAME`, which all MDS of a CephFilesystem share.
@@ -61,7 +61,7 @@ OBJECTS = {
 For example, the MDS daemons of the CephFilesystem `myfs` have `rook_file_system=myfs`.
 """
 
-OF_OBJECTS = ("mds", "rgw", "rbd-mirror", "fs-mirror", "nfs")
+TYPES_OF_RESOURCES = ("mds", "rgw", "rbd-mirror", "fs-mirror", "nfs")
 """The daemon types that belong to a resource such as a CephFilesystem, not to the CephCluster."""
 
 _PROBES = ("livenessProbe", "readinessProbe", "startupProbe")

@@ -55,7 +55,7 @@ class Snapshot:
 
     - `identity`: the cluster's fsid and keys
     - `mons`: the content of the mon endpoints ConfigMap. Its `highest` is Rook's maxMonId, as a
-      number: `letters.place` converts mon a to 0, mon b to 1, and so on.
+      number: `letters.index_of` converts mon a to 0, mon b to 1, and so on.
     - `members`: the mons in Ceph's monmap; empty if Ceph did not answer
     - `budgets`, `slices`: the PodDisruptionBudgets and the EndpointSlices, by name
     - `csi`, `csi_objects`: the ConfigMap and the custom resources that configure Ceph CSI
@@ -239,7 +239,7 @@ def _node(snapshot: Snapshot, deployment: Mapping[str, Any], kind: str) -> str:
     """
     pinned = kubernetes_cluster.pinned_node(_pod_spec(deployment))
     # Only a hand pins the daemon of a resource, and perhaps to a node that does not exist.
-    if pinned and kind not in kubernetes_cluster.OF_OBJECTS:
+    if pinned and kind not in kubernetes_cluster.TYPES_OF_RESOURCES:
         return pinned
     scheduled_pods = [pod for pod in snapshot.pods_of(deployment) if _pod_node_name(pod)]
     pods_terminating_last = sorted(scheduled_pods, key=_is_terminating)
@@ -250,7 +250,7 @@ def _node(snapshot: Snapshot, deployment: Mapping[str, Any], kind: str) -> str:
     if kind == "mon":
         mon = snapshot.mons.mons.get(id_of(deployment))
         return mon.node if mon else ""
-    if kind in kubernetes_cluster.OF_OBJECTS:  # an MDS, RGW, NFS server or mirror daemon
+    if kind in kubernetes_cluster.TYPES_OF_RESOURCES:  # an MDS, RGW, NFS server or mirror daemon
         # If the pod's node is gone, report the daemon under the first node. Otherwise the daemon
         # would seem to be missing.
         node = _pod_node_name(pods_terminating_last[0]) if pods_terminating_last else ""
@@ -319,7 +319,7 @@ def _was_ever_in_quorum(snapshot: Snapshot, mon: str) -> bool:
     The mon list in the endpoints ConfigMap is not used, because a mon is added to that
     list before the mon is created.
     """
-    if _is_member(snapshot, mon) or letters.place(mon) <= snapshot.mons.highest:
+    if _is_member(snapshot, mon) or letters.index_of(mon) <= snapshot.mons.highest:
         return True
     return snapshot.formed and not snapshot.members and not snapshot.mons.formed
 
@@ -334,7 +334,7 @@ def _max_mon_id_drift(snapshot: Snapshot, mon: str) -> list[str]:
     maxMonId is a counter in the mon endpoints ConfigMap. An interrupted run can leave the
     counter too low. A new mon could then get an id that was already used.
     """
-    is_within_max_mon_id = letters.place(mon) <= snapshot.mons.highest
+    is_within_max_mon_id = letters.index_of(mon) <= snapshot.mons.highest
     if is_within_max_mon_id or not _is_member(snapshot, mon):
         return []
     return [f"ConfigMap {MON_ENDPOINTS}: mon.{mon} is above maxMonId"]
@@ -346,7 +346,7 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
     The Deployment's annotations say how we set it up:
 
     - `SETTINGS` is a hash of the pod settings that came from the CephCluster.
-    - `BESIDE` lists the other objects that the daemon needs, such as its Service.
+    - `SUPPORTING_OBJECTS` lists the other objects that the daemon needs, such as its Service.
     - `described` reads the applied settings in readable form: the daemon's `own`, or its `pod`'s.
 
     In the report, `data` says that the daemon has a data directory, `left_alone` that it is marked
@@ -366,7 +366,7 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
     in_maintenance = snapshot.is_in_maintenance(kind, name)
     lost = _lost_keyrings(snapshot, kind, name)
     refusal = pending_pods.why_not_created(deployment)
-    supporting_objects = str(annotations.get(kubernetes_cluster.BESIDE) or "")
+    supporting_objects = str(annotations.get(kubernetes_cluster.SUPPORTING_OBJECTS) or "")
     report = {
         **_empty_report(kind, name),
         "data": True,
@@ -405,7 +405,7 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
         elif _has_conf_map_changed(snapshot, deployment):
             report["stale"] = "its ceph.conf comes from another ConfigMap now"
         return _osd_report(report, snapshot, deployment, stale="stale" in report)
-    if kind in kubernetes_cluster.OF_OBJECTS:  # an MDS, RGW, NFS server or mirror daemon
+    if kind in kubernetes_cluster.TYPES_OF_RESOURCES:  # an MDS, RGW, NFS server or mirror daemon
         pods = snapshot.pods_of(deployment)
         report["not_serving"] = kubernetes_rollout.why_not_serving(deployment, pods)
         if kind == "rgw":
@@ -672,7 +672,7 @@ def required_config_maps(deployments: Sequence[Mapping[str, Any]]) -> list[str]:
         deployment["metadata"].get("annotations") or {} for deployment in deployments
     )
     listed = (
-        str(annotations.get(kubernetes_cluster.BESIDE) or "").split(",")
+        str(annotations.get(kubernetes_cluster.SUPPORTING_OBJECTS) or "").split(",")
         for annotations in all_annotations
     )
     pairs = (reference.partition("/") for names in listed for reference in names)
@@ -723,7 +723,7 @@ def _stale_endpoints(snapshot: Snapshot) -> list[str]:
     wrong |= {
         name
         for name in config_map.mons.keys() - members.keys() - deployed - set(config_map.external)
-        if letters.place(name) <= config_map.highest
+        if letters.index_of(name) <= config_map.highest
     }
     names = ", ".join(f"mon.{name}" for name in sorted(wrong))
     return [f"ConfigMap {MON_ENDPOINTS} is wrong about {names}"] if wrong else []

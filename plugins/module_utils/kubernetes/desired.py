@@ -54,14 +54,16 @@ class Daemons:
 
     def deployment(self, daemon: Mapping[str, Any]) -> Object:
         """Build a daemon's Deployment from the description that an Ansible role provides."""
-        # OF_OBJECTS are the daemon types that belong to a resource other than the CephCluster.
-        if daemon["type"] in kubernetes_cluster.OF_OBJECTS:
+        # TYPES_OF_RESOURCES are the daemon types that belong to a resource other than the
+        # CephCluster.
+        if daemon["type"] in kubernetes_cluster.TYPES_OF_RESOURCES:
             built = self._deployment_of_resource(self.cluster.for_daemon(daemon), daemon)
             supporting_objects = [
-                f"{body['kind']}/{body['metadata']['name']}" for body in self.beside(daemon)
+                f"{body['kind']}/{body['metadata']['name']}"
+                for body in self.supporting_objects(daemon)
             ]
             # This annotation lists the other objects that the daemon needs.
-            built["metadata"]["annotations"][kubernetes_cluster.BESIDE] = ",".join(
+            built["metadata"]["annotations"][kubernetes_cluster.SUPPORTING_OBJECTS] = ",".join(
                 supporting_objects
             )
             return built
@@ -109,7 +111,7 @@ class Daemons:
             return kubernetes_mirrors.deployment(cluster, daemon, self.fsid)
         raise _unknown_type_error(daemon)
 
-    def beside(self, daemon: Mapping[str, Any], api_version: str = "") -> list[Object]:
+    def supporting_objects(self, daemon: Mapping[str, Any], api_version: str = "") -> list[Object]:
         """Return the objects that an MDS, RGW or NFS daemon needs besides its Deployment.
 
         MDS and RGW may need a PodDisruptionBudget. RGW and NFS need a Service and a ConfigMap.

@@ -69,19 +69,19 @@ class MonMap:
     """The content of the ConfigMap that lists the mons.
 
     `highest` is Rook's maxMonId. It is the highest id of any mon that was ever in quorum. The
-    id is stored as a number: 0 for mon a, 1 for mon b, and so on (`letters.place` converts it).
+    id is stored as a number: 0 for mon a, 1 for mon b, and so on (`letters.index_of` converts it).
     `out` names the mons that are out of quorum. `external` is Rook's externalMons.
     """
 
     mons: Mapping[str, Mon] = field(default_factory=dict)
-    highest: int = letters.NO_PLACE
+    highest: int = letters.NO_INDEX
     out: tuple[str, ...] = ()
     external: tuple[str, ...] = ()
 
     @property
     def formed(self) -> bool:
         """Return whether the cluster ever had a quorum."""
-        return self.highest > letters.NO_PLACE
+        return self.highest > letters.NO_INDEX
 
     def without(self, names: Sequence[str]) -> MonMap:
         remaining = {name: mon for name, mon in self.mons.items() if name not in names}
@@ -125,7 +125,7 @@ def recover_mon_map(deployments: Sequence[Mapping[str, Any]]) -> MonMap:
     """
     parsed = (_mon_from_deployment(deployment) for deployment in deployments)
     mons = {mon.name: mon for mon in parsed if mon.name and mon.address}
-    return MonMap(mons=mons, highest=max(map(letters.place, mons), default=letters.NO_PLACE))
+    return MonMap(mons=mons, highest=max(map(letters.index_of, mons), default=letters.NO_INDEX))
 
 
 def _mon_from_deployment(deployment: Mapping[str, Any]) -> Mon:
@@ -155,9 +155,9 @@ def _nodes(text: str) -> Mapping[str, Mapping[str, Any]]:
 
 def _parse_max_mon_id(text: str | None) -> int:
     try:
-        return int(text or letters.NO_PLACE)
+        return int(text or letters.NO_INDEX)
     except ValueError:
-        return letters.NO_PLACE
+        return letters.NO_INDEX
 
 
 def _split_commas(text: str | None) -> tuple[str, ...]:

@@ -21,8 +21,8 @@ if TYPE_CHECKING:
 
     Json = Mapping[str, Any]
 
-ONE = 0x10000
-"""Ceph stores weights as multiples of 1/ONE."""
+WEIGHT_ONE = 0x10000
+"""Ceph stores weights as multiples of 1/WEIGHT_ONE."""
 
 _TIMEOUT_SECONDS = 100.0
 _DEVICE = re.compile(r"^device \d+ .*\n", re.MULTILINE)
@@ -74,7 +74,7 @@ class CrushMap:
 
     @cached_property
     def weights(self) -> dict[int, int]:
-        """The CRUSH weight of each OSD and bucket that has a parent, in units of 1/ONE."""
+        """The CRUSH weight of each OSD and bucket that has a parent, in units of 1/WEIGHT_ONE."""
         non_shadow = {bucket["id"]: bucket for bucket in self.parents.values()}
         return {
             item["id"]: item["weight"] for bucket in non_shadow.values() for item in bucket["items"]
@@ -186,7 +186,7 @@ def weight_text(weight: int) -> str:
 
     crushtool rounds down, so a quarter of the smallest unit is added.
     """
-    return f"{(weight + 0.25) / ONE:.9f}"
+    return f"{(weight + 0.25) / WEIGHT_ONE:.9f}"
 
 
 def _location_arguments(location: Mapping[str, str]) -> list[str]:

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ..common.managed_file import HostError
 from . import crush_edits, crush_hash, crush_map
-from .crush_map import ONE, CrushMap
+from .crush_map import WEIGHT_ONE, CrushMap
 from .crush_mapper import UNNAMED_STEPS, Mapper, UnknownStepError
 
 if TYPE_CHECKING:
@@ -74,7 +74,8 @@ class DumpedCrush(CrushMap):
 
     def with_osd(self, osd: int, weight: float, location: Mapping[str, str]) -> CrushMap:
         return DumpedCrush(
-            crush_edits.place_item(self.dump, osd, int(weight * ONE), location), self._reweights
+            crush_edits.place_item(self.dump, osd, int(weight * WEIGHT_ONE), location),
+            self._reweights,
         )
 
     def with_bucket_at(self, name: str, location: Mapping[str, str]) -> CrushMap:
@@ -221,7 +222,7 @@ def _step_text(step: Json) -> str:
 
 
 def _weight_row_text(row: Sequence[float]) -> str:
-    texts = (crush_map.weight_text(round(weight * ONE)) for weight in row)
+    texts = (crush_map.weight_text(round(weight * WEIGHT_ONE)) for weight in row)
     return f"[ {' '.join(texts)} ]"
 
 

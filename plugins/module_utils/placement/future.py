@@ -12,7 +12,7 @@ from itertools import count
 from typing import TYPE_CHECKING, Any
 
 from . import upmaps
-from .crush_map import ONE
+from .crush_map import WEIGHT_ONE
 from .maps import parent_seed
 
 if TYPE_CHECKING:
@@ -59,15 +59,15 @@ class SimulatedMaps:
         if "size" in edit or "location" in edit:
             self.down.discard(osd)
         if "location" in edit:
-            weight = edit.get("weight", self.maps.crush.weights.get(osd, 0) / ONE)
+            weight = edit.get("weight", self.maps.crush.weights.get(osd, 0) / WEIGHT_ONE)
             self.crush = self.crush.with_osd(osd, weight, edit["location"])
         elif "weight" in edit:
             self.crush = self.crush.with_weight(osd, edit["weight"])
         if "reweight" in edit:
             self.reweights[osd] = edit["reweight"]
-        # Estimate an unknown size from the CRUSH weight: ONE, the fixed-point 1.0, is 1 TiB.
+        # Estimate an unknown size from the CRUSH weight: WEIGHT_ONE, the fixed-point 1.0, is 1 TiB.
         if osd not in self.sizes:
-            self.sizes[osd] = (self.crush.weights.get(osd, 0) << 40) // ONE
+            self.sizes[osd] = (self.crush.weights.get(osd, 0) << 40) // WEIGHT_ONE
 
     def _edit_pool(self, edit: Json) -> None:
         pool_entry = {pool["pool_name"]: pool for pool in self.pools.values()}[edit["pool"]]

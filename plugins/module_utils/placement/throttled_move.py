@@ -20,7 +20,7 @@ from ..ceph.ceph_client import CephError
 from ..cluster import commands, stored_requests
 from ..shared.stored import MOVE_REQUEST, MOVE_STATE_KEY
 from . import maps, move_state, upmaps
-from .crush_map import ONE
+from .crush_map import WEIGHT_ONE
 from .future import SimulatedMaps
 from .move_state import MoveState, from_bitmap, to_bitmap
 from .pacing import Pacing, pinning_upmaps
@@ -33,10 +33,10 @@ if TYPE_CHECKING:
 
     Json = Mapping[str, Any]
 
-# Ceph stores weights as multiples of 1/ONE.
-# The mons round this down to 1/ONE, the smallest reweight above 0. It keeps a replaced OSD empty.
-# A reweight of 0 would not: the new OSD would then come in with a reweight of 1.
-_MIN_REWEIGHT = 1.5 / ONE
+# Ceph stores weights as multiples of 1/WEIGHT_ONE. The mons round this down to 1/WEIGHT_ONE, the
+# smallest reweight above 0. It keeps a replaced OSD empty. A reweight of 0 would not: the new OSD
+# would then come in with a reweight of 1.
+_MIN_REWEIGHT = 1.5 / WEIGHT_ONE
 _INITIAL_WEIGHT = "osd/osd_crush_initial_weight"
 _BALANCER = "mgr/mgr/balancer/active"
 _NOREBALANCE = "norebalance"
@@ -116,9 +116,11 @@ class Move:
             state.weights[str(osd)] = round(self.maps.sizes[osd] / 2**40, 4)
         state.known = to_bitmap(known)
         # Forget what is no longer pending. A target weight is kept only while the OSD is in the
-        # CRUSH map with next to no weight; `weights` counts in units of 1/ONE.
+        # CRUSH map with next to no weight; `weights` counts in units of 1/WEIGHT_ONE.
         state.weights = {
-            osd: weight for osd, weight in state.weights.items() if weights.get(int(osd), ONE) <= 1
+            osd: weight
+            for osd, weight in state.weights.items()
+            if weights.get(int(osd), WEIGHT_ONE) <= 1
         }
         state.replaced = [
             osd for osd in state.replaced if osd in osds and self._is_kept_empty(osds[osd])

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-NO_PLACE = -1
-"""The result of `place()` for a name with characters other than a to z."""
+NO_INDEX = -1
+"""The result of `index_of()` for a name with characters other than a to z."""
 
 _LETTERS = "abcdefghijklmnopqrstuvwxyz"
 
@@ -18,14 +18,14 @@ def letter(index: int) -> str:
     return name
 
 
-def place(name: str) -> int:
+def index_of(name: str) -> int:
     """Convert a daemon name to its index: "a" is 0, and "aa" is 26.
 
-    Return `NO_PLACE` if the name is invalid.
+    Return `NO_INDEX` if the name is invalid.
     """
     number = 0
     for character in name:
         if character not in _LETTERS:
-            return NO_PLACE
+            return NO_INDEX
         number = number * len(_LETTERS) + _LETTERS.index(character) + 1
     return number - 1

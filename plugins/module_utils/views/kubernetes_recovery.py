@@ -167,7 +167,7 @@ def _restore(api: Api, cluster: Cluster, arguments: Object) -> Object:
         api.create_if_missing(body)
     mons = identity.MonMap(
         mons={mon["name"]: identity.Mon(**mon) for mon in arguments["mons"]},
-        highest=max(map(letters.place, arguments["used"])),
+        highest=max(map(letters.index_of, arguments["used"])),
     )
     api.ensure(identity.mon_host_secret(cluster, mons))
     api.ensure(identity.endpoints_config_map(cluster, mons))

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 from ..common import erasure_codes
 from ..common.managed_file import HostError
 from ..placement import maps
-from ..placement.crush_map import ONE
+from ..placement.crush_map import WEIGHT_ONE
 from ..placement.future import SimulatedMaps
 from ..placement.maps import HOLE, Maps, Pg, Pool
 
@@ -26,8 +26,9 @@ if TYPE_CHECKING:
     Json = Mapping[str, Any]
 
 _MOST_PGS = 1_000_000
-# A CRUSH weight of 1.0 normally stands for 1 TiB. Ceph stores that weight as the integer `ONE`.
-_USUAL_BYTES_PER_WEIGHT = (1 << 40) / ONE
+# A CRUSH weight of 1.0 normally stands for 1 TiB. Ceph stores that weight as the integer
+# `WEIGHT_ONE`.
+_USUAL_BYTES_PER_WEIGHT = (1 << 40) / WEIGHT_ONE
 _SIZE_TOLERANCE = 0.05
 _MAX_AMPLIFICATION = 2
 """The pools are assumed to use at most this many times the size of their data with its replicas.

@@ -17,7 +17,7 @@ from ..cluster.osds.osd_usage import NEARLY_EMPTY
 from ..common.managed_file import HostError
 from ..mon import monmap
 from ..placement import forecast, losses, placement_view
-from ..placement.crush_map import ONE
+from ..placement.crush_map import WEIGHT_ONE
 from ..placement.dumped_crush import DumpedCrush
 from . import audit_details, cluster_view, report_hosts, report_maps
 
@@ -134,8 +134,8 @@ class Report:
     def _nodes(self) -> Iterator[Json]:
         crush = self._crush
         for osd, device_class in crush.classes.items():
-            # CRUSH stores weights as fixed-point numbers, in which ONE stands for 1.0.
-            weight = crush.weights.get(osd, 0) / ONE
+            # CRUSH stores weights as fixed-point numbers, in which WEIGHT_ONE stands for 1.0.
+            weight = crush.weights.get(osd, 0) / WEIGHT_ONE
             yield {"id": osd, "type": "osd", "device_class": device_class, "crush_weight": weight}
         for bucket in crush.buckets.values():
             if "~" in bucket["name"]:  # the shadow bucket of a device class

@@ -3,9 +3,9 @@
 A command that is not here fails the test.
 
 `cluster` is a `Living`, and its `data` a `Placement`: the OSD map and the copies of each PG. An
-"act" is a change that `Living.act` checks for harm. ONE is a CRUSH weight of 1.0, HOLE a shard
-without an OSD, and DESTROYED the uuid of a destroyed OSD. A pool's `needed` is the number of copies
-or shards that hold all data of a PG.
+"act" is a change that `Living.act` checks for harm. WEIGHT_ONE is a CRUSH weight of 1.0, HOLE a
+shard without an OSD, and DESTROYED the uuid of a destroyed OSD. A pool's `needed` is the number of
+copies or shards that hold all data of a PG.
 """
 
 import errno
@@ -20,7 +20,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement import crush_map
 
 from tests.fakes.machines.crush import HOLE, PGS
-from tests.fakes.machines.placement import DESTROYED, ONE, pg_name, pg_number, pool_of
+from tests.fakes.machines.placement import DESTROYED, WEIGHT_ONE, pg_name, pg_number, pool_of
 from tests.fakes.machines.pools import POOLS
 
 PG_BYTES = 1 << 20
@@ -56,7 +56,7 @@ class Crush(crush_map.CrushMap):
 
     def with_osd(self, osd, weight, location):
         host = location["host"]
-        hosts = {**self.hosts, host: {**self.hosts.get(host, {}), osd: int(weight * ONE)}}
+        hosts = {**self.hosts, host: {**self.hosts.get(host, {}), osd: int(weight * WEIGHT_ONE)}}
         return Crush(
             json.dumps([(name, list(hosts[name].items())) for name in sorted(hosts)]).encode()
         )
@@ -208,7 +208,7 @@ class Client:
             for host, osds in tree.items()
         )
         osds = (
-            {"id": osd_id, "name": f"osd.{osd_id}", "crush_weight": osd.weight / ONE}
+            {"id": osd_id, "name": f"osd.{osd_id}", "crush_weight": osd.weight / WEIGHT_ONE}
             | _type_fields("osd")
             for osd_id, osd in self._data.osds.items()
         )
@@ -339,7 +339,7 @@ class Client:
             self.do_osd_reweight(osd, 1.0)
 
     def do_osd_crush_reweight(self, name, weight):
-        self._data.osds[int(name.removeprefix("osd."))].weight = int(weight * ONE)
+        self._data.osds[int(name.removeprefix("osd."))].weight = int(weight * WEIGHT_ONE)
 
     def do_osd_setcrushmap(self, content, prior_version):
         for _host, osds in json.loads(content):

@@ -25,7 +25,7 @@ from tests.fakes.machines import playbooks
 from tests.fakes.machines.commands import Client
 from tests.fakes.machines.hosts import Disk, Machine
 from tests.fakes.machines.living import Living
-from tests.fakes.machines.placement import ONE, Osd, Placement
+from tests.fakes.machines.placement import WEIGHT_ONE, Osd, Placement
 from tests.fakes.machines.pools import REPLICATED
 
 VISIT_SECONDS = 0.08
@@ -190,7 +190,9 @@ class Large(Living):
     def new_osd(self, machine, disk, ids):
         number = len(self.data.osds)
         uuid = f"00000000-0000-4000-8000-{number:012}"
-        self.data.osds[number] = Osd(uuid, machine.name, disk.size, int(disk.size / 2**40 * ONE))
+        self.data.osds[number] = Osd(
+            uuid, machine.name, disk.size, int(disk.size / 2**40 * WEIGHT_ONE)
+        )
         self.data.hosts.add(machine.name)
         self.osds.append({"uuid": uuid})
         self.users |= {"client.admin", f"osd.{number}"}

@@ -42,7 +42,7 @@ from orchestrator.model.facts import USUAL_QUERY, Lock
 from orchestrator.model.outcome import Failure, Outcome
 from tests.fakes.machines import containers, playbooks, rescue
 from tests.fakes.machines.commands import Client
-from tests.fakes.machines.placement import DESTROYED, ONE, Osd, Placement, pg_name
+from tests.fakes.machines.placement import DESTROYED, WEIGHT_ONE, Osd, Placement, pg_name
 from tests.fakes.machines.room import Machines
 
 _VIEW_COMMANDS = ("osd dump", "osd tree", "osd crush rule dump", "df")
@@ -217,10 +217,12 @@ class Living(Machines):
             osds[number].uuid, osds[number].size = uuid, disk.size
             is_held = number in self.requests().get("move/current", {}).get("replaced", ())
             # If a throttled move holds it back, it begins with the smallest reweight above 0.
-            osds[number].reweight = 1 / ONE if is_held else 1.0
+            osds[number].reweight = 1 / WEIGHT_ONE if is_held else 1.0
         else:
             weight = self.config.get(("osd", "osd_crush_initial_weight"), disk.size / 2**40)
-            osds[number] = Osd(uuid, machine.name, disk.size, int(round(float(weight), 4) * ONE))
+            osds[number] = Osd(
+                uuid, machine.name, disk.size, int(round(float(weight), 4) * WEIGHT_ONE)
+            )
         osds[number].down_at, osds[number].out_from = self.clock, 0.0
         self.data.hosts.add(machine.name)
         self.data.changed()

@@ -15,7 +15,7 @@ from tests.fakes.machines.pools import NO_SHARD, POOLS, REPLICATED, Copy, Pool
 
 SIZE = REPLICATED.size
 # A CRUSH weight of 1.0, in Ceph's fixed-point format.
-ONE = 0x10000
+WEIGHT_ONE = 0x10000
 # The uuid of a destroyed OSD.
 DESTROYED = "00000000-0000-0000-0000-000000000000"
 _MARK_OUT_SECONDS = 600  # until an OSD that is down is marked out

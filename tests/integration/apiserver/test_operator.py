@@ -21,7 +21,7 @@ import pytest
 from lab.kubernetes.plane import ControlPlane
 from orchestrator.controller import operator
 from orchestrator.model import ownership
-from orchestrator.model.confirmations import DESPITE
+from orchestrator.model.confirmations import NEW_CLUSTER_DESPITE
 from orchestrator.model.names import ClusterKey
 from orchestrator.stores.kubernetes.connection import (
     CEPH_CLUSTER,
@@ -442,7 +442,7 @@ def test_with_all_objects_lost_a_second_cluster_needs_consent_in_the_manifest(si
         assert (runs[: len(CREATION)], set(runs[len(CREATION) :])) == (CREATION, {"facts.yml"})
 
         # This annotation allows a new cluster in the place of the lost one.
-        consent = {"metadata": {"annotations": {DESPITE: fsid}}}
+        consent = {"metadata": {"annotations": {NEW_CLUSTER_DESPITE: fsid}}}
         site.connection.patch(CEPH_CLUSTER, site.namespace, "c1", consent)
         eventually(lambda: site.status()["ceph"]["fsid"] != fsid)
         eventually(site.is_ready)

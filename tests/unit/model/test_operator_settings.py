@@ -14,7 +14,7 @@ def test_without_settings_all_defaults_apply():
     settings = operator_settings.read({})
     assert settings == OperatorSettings()
     assert settings.command_seconds == 15
-    assert settings.told == {}
+    assert settings.non_default_fields == {}
     assert list(operator_settings.invalid_value_warnings({})) == []
 
 
@@ -29,7 +29,7 @@ def test_settings_reach_the_code_that_builds_objects():
         }
     )
     assert (settings.allow_loop_devices, settings.command_seconds) == (True, 40)
-    assert settings.told == {
+    assert settings.non_default_fields == {
         "hostnameLabel": "example.com/machine",
         "revisionHistoryLimit": 3,
         "hostNetwork": True,

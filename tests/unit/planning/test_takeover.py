@@ -63,8 +63,8 @@ def test_our_own_hosts_and_interrupted_creations_are_not_taken_over():
 
 
 def test_a_type_that_nothing_here_keeps_is_not_taken_over(monkeypatch):
-    """With `kept=False`, the orchestrator does not manage daemons of that type."""
-    unmanaged_mgr = replace(DaemonType.MGR.about, kept=False)
+    """With `belongs_to_cluster=False`, the orchestrator does not manage daemons of that type."""
+    unmanaged_mgr = replace(DaemonType.MGR.traits, belongs_to_cluster=False)
     monkeypatch.setitem(daemon_types.DESCRIPTIONS, DaemonType.MGR, unmanaged_mgr)
 
     ((_, _, text),) = takeover_notices(facts_with_foreign_setup())

@@ -270,7 +270,7 @@ class GatewaySecrets:
         """
         return {
             f"{section}/{name}": {"section": section, "name": name, "secret": source.as_input}
-            for section in map(DaemonType.RGW.about.entity, sorted(ids))
+            for section in map(DaemonType.RGW.traits.entity, sorted(ids))
             for name, source in self._options.items()
         }
 

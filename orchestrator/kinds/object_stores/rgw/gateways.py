@@ -64,12 +64,12 @@ class Gateways:
     def _sync_override(self) -> dict[str, str]:
         """The option that overrides `rgw_run_sync_thread=false`, if Rook left that in the mons."""
         config = self.view.cluster.config if self.site and self.view.cluster else ()
-        # `RGW.about.entity(id)` is a gateway's Ceph user and config section: `client.rgw.<id>`.
+        # `RGW.traits.entity(id)` is a gateway's Ceph user and config section: `client.rgw.<id>`.
         return {
             setting.name: "true"
             for setting in config
             if (setting.name, setting.value) == ("rgw_run_sync_thread", "false")
-            and belongs_to_store(self.store, setting.section.removeprefix(RGW.about.entity("")))
+            and belongs_to_store(self.store, setting.section.removeprefix(RGW.traits.entity("")))
         }
 
     @property
@@ -157,7 +157,7 @@ class Gateways:
 
     def _changed_options(self, host: Host, daemon: Daemon) -> list[str]:
         """Return the options in the gateway's section of ceph.conf that must change."""
-        old = host.conf.sections.get(RGW.about.entity(daemon.id), {})
+        old = host.conf.sections.get(RGW.traits.entity(daemon.id), {})
         new = self._conf_options
         names = sorted({*old, *new}) if old else []
         return [

@@ -121,7 +121,7 @@ class PodGateways:
     @cached_property
     def settings(self) -> tuple[tuple[str, str, str], ...]:
         """The options to set in the mon config database, each as (section, name, value)."""
-        section = RGW.about.entity(self._id)  # the gateways' Ceph user, `client.rgw.ID`
+        section = RGW.traits.entity(self._id)  # the gateways' Ceph user, `client.rgw.ID`
         config = self.view.cluster.config if self.view.cluster else ()
         stored = {
             option.name: option.value
@@ -137,7 +137,7 @@ class PodGateways:
     @property
     def own_options(self) -> list[str]:
         """The options that the manifest puts into the mons, each as `SECTION/NAME`."""
-        section = RGW.about.entity(self._id)
+        section = RGW.traits.entity(self._id)
         return [f"{section}/{name}" for name in options.mon_config_options(self.spec)]
 
     def _dropped_options(self) -> list[str]:

@@ -105,7 +105,7 @@ def listener(host: Host, gateway: Daemon, spec: ObjectStoreSpec) -> Listener:
 
 def _tls_ports(host: Host, gateway: Daemon) -> set[int]:
     """Return the gateway's HTTPS ports, in ceph.conf and at its last successful start."""
-    section = host.conf.sections.get(DaemonType.RGW.about.entity(gateway.id), {})
+    section = host.conf.sections.get(DaemonType.RGW.traits.entity(gateway.id), {})
     endpoints = frontends.endpoints(section.get(options.FRONTENDS, ""))
     # `hashed_settings` has the settings of the gateway's last successful start.
     last_started = ports.stored_port(gateway.hashed_settings, "securePort")

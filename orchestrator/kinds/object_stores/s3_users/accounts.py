@@ -27,7 +27,7 @@ from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, assign_to
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.view import View
 from orchestrator.planning.options.config_hashes import config_hash
@@ -85,7 +85,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     children = [account for account in wanted.of(KIND) if not account.deleting]
     # `about` marks changes and reasons as belonging to this resource.
     blocked = {
-        account.key: about(account.key, blocking_reasons(account, usable, view))
+        account.key: assign_to(account.key, blocking_reasons(account, usable, view))
         for account in children
     }
     changes: list[Change] = []
@@ -94,7 +94,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
         if blocked[account.key]:
             continue
         account_changes, account_variables = _plan_account(account, wanted, view)
-        changes += about(account.key, account_changes)
+        changes += assign_to(account.key, account_changes)
         for name, entries in account_variables.items():
             if entries:
                 variables.setdefault(name, []).extend(entries)

@@ -2,7 +2,7 @@
 
 An entry in the mons' config-key store (`cluster.creation_markers`) marks each user that we manage,
 and has the hash of its settings (its `record`). A tenant is a Kubernetes namespace other than the
-CephCluster's. `about(key, ...)` attributes changes or reasons to the resource with that key.
+CephCluster's.
 
 A user's `entry` is its input for the Ansible module. `contents.store_contents` returns the users
 that an object store really has now. A `dangling` reason is about a reference to something that the
@@ -38,7 +38,7 @@ from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.manifest.checks.rule import Rule
 from orchestrator.model.manifest.mistakes.problems import Finding
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, assign_to
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.view import View
 from orchestrator.planning.options.config_hashes import config_hash
@@ -84,7 +84,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     usability_by_store = planning.usability_by_store(wanted, view)
     stores = {store.key.name: store for store in wanted.of(planning.KIND) if not store.deleting}
     blocked = {
-        user.key: about(
+        user.key: assign_to(
             user.key,
             _blocking_reasons(user, stores.get(user.spec.store), usability_by_store, wanted, view),
             _account_blockers(user, wanted, usability_by_store, view),
@@ -114,13 +114,13 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
             *(
                 change
                 for user, secret in secret_plans
-                for change in about(user.key, secret.changes)
+                for change in assign_to(user.key, secret.changes)
             ),
         ),
         roles={"object_users": variables} if variables else {},
         blocked=tuple(reason for reasons in blocked.values() for reason in reasons),
         notices=tuple(
-            notice for user in unblocked for notice in about(user.key, _notices(user, view))
+            notice for user in unblocked for notice in assign_to(user.key, _notices(user, view))
         ),
     )
 

@@ -31,7 +31,7 @@ def check_cluster_resources(spec: CephClusterSpec) -> Iterator[Finding]:
     cluster_wide_osd = spec.resources.get("osd", Resources())
     for index, node in enumerate(spec.storage.nodes):
         node_path: Path = ("storage", "nodes", index, "resources")
-        yield from _check_minimum_memory(node_path, DaemonType.OSD.about, node.resources.limits)
+        yield from _check_minimum_memory(node_path, DaemonType.OSD.traits, node.resources.limits)
         yield from _check_limits_vs_requests(node_path, node.resources, cluster_wide_osd)
 
 
@@ -39,7 +39,7 @@ def check_daemon_resources(
     path: Path, daemon: DaemonType, resources: Resources
 ) -> Iterator[Finding]:
     """Check the CPU and memory limits and requests of a daemon such as a filesystem's MDS."""
-    yield from _check_minimum_memory(path, daemon.about, resources.limits)
+    yield from _check_minimum_memory(path, daemon.traits, resources.limits)
     yield from _check_limits_vs_requests(path, resources, cluster_wide=Resources())
 
 
@@ -53,7 +53,7 @@ def _check_minimum_memory(
 ) -> Iterator[Finding]:
     """Refuse a memory limit below the minimum of this daemon type.
 
-    `daemon` (`DaemonType.about`) has the type's constants.
+    `daemon` (`DaemonType.traits`) has the type's constants.
     """
     limit = limits.get("memory", 0)
     if daemon and 0 < quantities.whole(limit) < daemon.min_memory_mib * MIB:

@@ -34,7 +34,7 @@ def claimed(api: Api, namespace: str, only: list[str] | None = None) -> list[tup
     `only` names the claims to read.
     """
     if only is None:
-        all_namespaces = api.elsewhere("")
+        all_namespaces = api.in_namespace("")
         object_buckets = all_namespaces.custom(VERSION, "objectbuckets", PROVISIONER_LABEL) or []
     else:
         object_buckets = [api.get(OBJECT_BUCKET, object_bucket_name(claim)) or {} for claim in only]
@@ -75,7 +75,7 @@ class ClaimObjectsWriter:
 
     def __init__(self, api: Api, entry: Mapping[str, Any]) -> None:
         self._namespace, __, self._name = entry["claim"].partition("/")
-        self._api = api.elsewhere(self._namespace)
+        self._api = api.in_namespace(self._namespace)
         self._entry = entry
         self.written: list[str] = []
 

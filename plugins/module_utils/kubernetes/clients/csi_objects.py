@@ -42,7 +42,7 @@ def read_existing(api: Api, cluster: Cluster) -> Held:
     """
     # `elsewhere` returns a client for another namespace. `custom` lists custom resources, and its
     # last argument is a label selector.
-    operator_api = api.elsewhere(cluster.operator_namespace)
+    operator_api = api.in_namespace(cluster.operator_namespace)
     connections = operator_api.custom(VERSION, PLURALS[CONNECTION], "")
     if connections is None:  # the Ceph CSI operator is not installed
         return {}
@@ -61,7 +61,7 @@ def write(
     `mons` has the mons' addresses, and `check` is Ansible's check mode. With `new=False`, only
     existing resources are updated, and none are created.
     """
-    operator_api = api.elsewhere(cluster.operator_namespace)
+    operator_api = api.in_namespace(cluster.operator_namespace)
     actions = []
     for resource in resources_to_write(cluster, mons, read_existing(api, cluster)):
         is_new = "uid" not in resource["metadata"]

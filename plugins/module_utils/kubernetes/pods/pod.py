@@ -349,7 +349,9 @@ def pod_settings(cluster: Cluster, kind: str) -> Object:
         "network": [network(cluster), cluster.msgr2_only, network_section.get("dualStack")],
         **_log_settings(cluster),
     }
-    if kind in kubernetes_cluster.OF_OBJECTS:  # MDS and RGW pod settings are in the `record` hash
+    if (
+        kind in kubernetes_cluster.TYPES_OF_RESOURCES
+    ):  # MDS and RGW pod settings are in the `record` hash
         budgets = cluster.section("disruptionManagement").get("managePodBudgets")
         return {**shared, "budgets": bool(budgets)}
     return {

@@ -172,7 +172,7 @@ class NextPods:
         An account that may not list all namespaces gets only the pods of its own namespace.
         """
         try:
-            pods = _trimmed_pods(self._api.elsewhere(""), fields)
+            pods = _trimmed_pods(self._api.in_namespace(""), fields)
         except KubernetesError as error:
             if not _is_forbidden(error):
                 raise

@@ -60,7 +60,7 @@ def _require_other_mon(api: Api, mon: str) -> None:
     """Raise an error if a former quorum member would start empty with no mon to sync from."""
     stored = api.get("ConfigMap", MON_ENDPOINTS) or {}
     max_mon_id = kubernetes_identity.parse_mon_map(stored.get("data")).highest
-    if letters.place(mon) > max_mon_id:  # mon a is 0, b is 1. This mon was never in quorum.
+    if letters.index_of(mon) > max_mon_id:  # mon a is 0, b is 1. This mon was never in quorum.
         return
     name = kubernetes_cluster.deployment_name("mon", mon)
     mons = api.list("Deployment", f"app={kubernetes_cluster.app('mon')}")

@@ -1,7 +1,8 @@
 """Test how nodes become hosts, and the Jobs that give access to their disks.
 
 `node.member` is a node as an inventory host. A look is a scan of a node's disks, or a search for
-mon data. `settings.told` is the operator's settings in the form that is added to the CephCluster.
+mon data. `settings.non_default_fields` is the operator's settings in the form that is added to the
+CephCluster.
 """
 
 from orchestrator.ansible.arguments.variables import Variables
@@ -142,7 +143,8 @@ def test_nodes_may_be_known_by_another_label():
         [node_object("a", **{"example.com/machine": "m-1"}), node_object("b")], settings
     )
     assert (named.member.name, plain.member.name) == ("m-1", "node-of-b")
-    pod = jobs.job({**CLUSTER, "operator": settings.told}, "m-1")["spec"]["template"]["spec"]
+    job = jobs.job({**CLUSTER, "operator": settings.non_default_fields}, "m-1")
+    pod = job["spec"]["template"]["spec"]
     assert pod["nodeSelector"] == {"example.com/machine": "m-1"}
     usual = jobs.job(CLUSTER, "node-1")["spec"]["template"]["spec"]
     assert usual["nodeSelector"] == {"kubernetes.io/hostname": "node-1"}
@@ -150,7 +152,7 @@ def test_nodes_may_be_known_by_another_label():
 
 def test_the_hosts_network_that_is_enforced_is_that_of_all_jobs():
     settings = OperatorSettings(on_host_network=True)
-    cluster = {**settings.applied(CLUSTER), "operator": settings.told}
+    cluster = {**settings.applied(CLUSTER), "operator": settings.non_default_fields}
     for job in (jobs.job(cluster, "node-1"), versions.detection_job(cluster)):
         assert job["spec"]["template"]["spec"]["hostNetwork"] is True
 

@@ -77,7 +77,7 @@ def plan_resource(kind, cluster_facts, **fields):
 
 def facts_with_daemons(kind, *states, pods=False):
     """Return facts with the daemons a and b as a first run makes them, changed by `states`."""
-    cluster_facts = facts_without_nfs(pods=pods, programs=(DaemonType(kind).about.program,))
+    cluster_facts = facts_without_nfs(pods=pods, programs=(DaemonType(kind).traits.program,))
     for host, entry, state in zip(
         cluster_facts.hosts.values(),
         daemon_variables(plan_resource(kind, cluster_facts)),
@@ -171,7 +171,7 @@ def test_plan_status_and_key_rotation_know_a_daemon_that_does_not_serve(kind, po
     assert blocker_codes(plan) == ["NotServing"]
     assert "does not serve: no answer" in (condition.remaining_problem or condition.message)
 
-    user = DaemonType(kind).about.entity(cluster_facts.hosts["store-a"].daemons[-1].id)
+    user = DaemonType(kind).traits.entity(cluster_facts.hosts["store-a"].daemons[-1].id)
     cluster = replace(cluster_facts.cluster, auth=(AuthEntity(entity=user, caps={}),))
     obstacles = {
         member.name: member.blocker for member in members.in_rotation_order(cluster_facts, cluster)
@@ -192,7 +192,7 @@ def test_the_last_daemon_is_named_if_its_host_is_away(kind, off, other, warnings
     """Its host is unreachable (`off`) or in maintenance. Warn if no other daemon runs."""
     cluster_facts = facts_with_daemons(kind, {"left_alone": True}, other)
     if off:
-        user = AuthEntity(entity=DaemonType(kind).about.entity("s.a"), caps={})
+        user = AuthEntity(entity=DaemonType(kind).traits.entity("s.a"), caps={})
         cluster_facts = with_ceph_state(
             with_host_fields(cluster_facts, "store-a", reachable=False, daemons=()), auth=(user,)
         )

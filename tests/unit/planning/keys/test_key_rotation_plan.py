@@ -243,8 +243,8 @@ def test_the_last_mgr_waits_although_the_mons_still_list_its_dead_standby():
 @pytest.mark.parametrize("kind", [DaemonType.RGW, DaemonType.NFS, DaemonType.RBD_MIRROR])
 def test_the_last_server_waits_while_the_host_of_its_peer_is_off(kind):
     ids = ("a", "b") if kind is DaemonType.RBD_MIRROR else ("own.a", "own.b")
-    running_user = kind.about.entity(ids[0])
-    unreachable_user = kind.about.entity(ids[1])
+    running_user = kind.traits.entity(ids[0])
+    unreachable_user = kind.traits.entity(ids[1])
     cluster_facts = facts_with_users(users=(*USERS, running_user, unreachable_user))
     cluster_facts = facts.with_extra_daemons(
         cluster_facts, facts.daemon(kind, ids[0], running_seconds=9.0, record="r")

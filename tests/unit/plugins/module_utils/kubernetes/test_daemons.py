@@ -651,7 +651,7 @@ def test_the_daemons_of_an_object_are_reported_once_with_what_they_share():
     desired = kubernetes_desired.Daemons(cluster=cluster, fsid=FSID, node="node-1")
     mds = kubernetes_drift.with_last_applied(desired.deployment(daemon))
     pod = {"metadata": {"labels": mds["metadata"]["labels"]}, "spec": {"nodeName": "lost"}}
-    (budget,) = desired.beside(daemon)
+    (budget,) = desired.supporting_objects(daemon)
     snapshot_fields = {
         "cluster": cluster,
         "deployments": [mds],

@@ -41,7 +41,7 @@ def mount_paths(container):
 
 def test_names_and_selector_are_rooks():
     deployment = DAEMONS.deployment(server())
-    other_objects = DAEMONS.beside(server())
+    other_objects = DAEMONS.supporting_objects(server())
 
     assert {resource["metadata"]["name"] for resource in (deployment, *other_objects)} == {
         "rook-ceph-nfs-my-nfs-a"
@@ -63,7 +63,7 @@ def test_names_and_selector_are_rooks():
 
 def test_another_port_on_the_hosts_network_is_used_everywhere():
     """The probe has the port as an RPC universal address: ".8.2" is 8 * 256 + 2 = 2050."""
-    service, config = DAEMONS.beside(server(port=2050, host_network=True))
+    service, config = DAEMONS.supporting_objects(server(port=2050, host_network=True))
     ganesha = server_pod_spec(port=2050)["containers"][0]
 
     assert (service["spec"]["clusterIP"], service["spec"]["ports"][0]["port"]) == ("None", 2050)

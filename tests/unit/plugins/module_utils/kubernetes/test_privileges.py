@@ -19,7 +19,9 @@ from orchestrator.model import operator_settings
 from tests.fakes.deployments import mon_deployment, parsed_cluster, pod_spec
 from tests.unit.ansible.kubernetes.test_nodes import CLUSTER
 
-PRIVILEGED_SETTINGS = operator_settings.read({"ROOK_HOSTPATH_REQUIRES_PRIVILEGED": "true"}).told
+PRIVILEGED_SETTINGS = operator_settings.read(
+    {"ROOK_HOSTPATH_REQUIRES_PRIVILEGED": "true"}
+).non_default_fields
 SELINUX = replace(parsed_cluster(), operator=PRIVILEGED_SETTINGS)
 
 

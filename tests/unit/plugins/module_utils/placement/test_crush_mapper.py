@@ -3,7 +3,7 @@
 `crushtool_checksums.json` has checksums of crushtool's results. With UPDATE_GOLDEN=1, the installed
 crushtool is run, and the file is written again.
 
-`map_pgs` returns the OSDs of each PG. `ONE` is the weight 1.0 in CRUSH's fixed-point format.
+`map_pgs` returns the OSDs of each PG. `WEIGHT_ONE` is the weight 1.0 in CRUSH's fixed-point format.
 """
 
 import json
@@ -23,7 +23,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement i
     dumped_crush,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement.crush_map import (
-    ONE,
+    WEIGHT_ONE,
     CrushMap,
 )
 
@@ -58,7 +58,11 @@ def random_tree(rng, algorithms):
     def add_host():
         algorithm = rng.choice(algorithms)
         is_mixed = rng.random() < 0.5
-        weights = [0, ONE, ONE, 238_419, 5] if is_mixed and algorithm != "uniform" else [3 * ONE]
+        weights = (
+            [0, WEIGHT_ONE, WEIGHT_ONE, 238_419, 5]
+            if is_mixed and algorithm != "uniform"
+            else [3 * WEIGHT_ONE]
+        )
         count = rng.randint(1, 6)
         items = [{"id": len(osds) + n, "weight": rng.choice(weights)} for n in range(count)]
         osds.extend(items)

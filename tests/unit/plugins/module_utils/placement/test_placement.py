@@ -24,7 +24,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement i
     upmaps,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement.crush_map import (
-    ONE,
+    WEIGHT_ONE,
     CrushMap,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement.future import (
@@ -47,7 +47,7 @@ def make_cluster(used=(40, 40, 40, 0), down=(), state="active+clean"):
     crush = FirstThatAreIn(b"")
     buckets = []
     for rack_id, osd_ids in ((-1, (0, 1, 2)), (-2, (3,))):
-        items = [{"id": osd, "weight": ONE} for osd in osd_ids]
+        items = [{"id": osd, "weight": WEIGHT_ONE} for osd in osd_ids]
         name = f"r{-rack_id}"
         buckets.append(
             {"id": rack_id, "name": name, "type_name": "rack", "type_id": 3, "items": items}
@@ -192,7 +192,7 @@ def test_a_hybrid_rule_keeps_an_upmap_to_the_host_of_its_ssd():
     """osd.0 is an SSD and osd.1 an HDD of one host; osd.2 and osd.3 are HDDs of another."""
     tree = {-1: [-2], -2: [0], -3: [-4, -5], -4: [1], -5: [2, 3]}
     crush = CrushMap(b"")
-    crush.weights = dict.fromkeys(range(4), ONE)
+    crush.weights = dict.fromkeys(range(4), WEIGHT_ONE)
     crush.buckets = {
         bucket: {
             "type_name": "host" if items[0] >= 0 else "root",

@@ -1,7 +1,7 @@
 """An MDS in Kubernetes is owned by its CephFilesystem and has that object's settings.
 
-`staying` is the number of pods that must stay available. `beside` returns the objects that a daemon
-needs besides its Deployment.
+`staying` is the number of pods that must stay available. `supporting_objects` returns the objects
+that a daemon needs besides its Deployment.
 """
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
@@ -65,15 +65,18 @@ def test_the_filesystem_owns_its_mds_and_decides_about_the_pod():
 
 
 def test_a_budget_is_made_if_the_cluster_wants_budgets():
-    assert daemon_builder().beside(DAEMON) == []
+    assert daemon_builder().supporting_objects(DAEMON) == []
     with_budgets = daemon_builder(disruptionManagement={"managePodBudgets": True})
-    (budget,) = with_budgets.beside(DAEMON, "policy/v1")
+    (budget,) = with_budgets.supporting_objects(DAEMON, "policy/v1")
     assert budget["metadata"]["name"] == "rook-ceph-mds-files"
     assert budget["spec"] == {
         "minAvailable": 1,
         "selector": {"matchLabels": {"rook_file_system": "files"}},
     }
     annotations = with_budgets.deployment(DAEMON)["metadata"]["annotations"]
-    assert annotations[kubernetes_cluster.BESIDE] == "PodDisruptionBudget/rook-ceph-mds-files"
+    assert (
+        annotations[kubernetes_cluster.SUPPORTING_OBJECTS]
+        == "PodDisruptionBudget/rook-ceph-mds-files"
+    )
     last = {**DAEMON, "object": {**OBJECT, "staying": 0}}
-    assert with_budgets.beside(last) == []
+    assert with_budgets.supporting_objects(last) == []

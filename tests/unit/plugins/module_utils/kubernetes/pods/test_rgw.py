@@ -1,7 +1,7 @@
 """Test the gateways of an object store in Kubernetes, and their related objects.
 
-`BESIDE` is the annotation that lists the other objects that a Deployment's daemon needs.
-`awkward.PRINTABLE` has strings that are hard to quote.
+`SUPPORTING_OBJECTS` is the annotation that lists the other objects that a Deployment's daemon
+needs. `awkward.PRINTABLE` has strings that are hard to quote.
 """
 
 import re
@@ -75,7 +75,7 @@ def test_all_gateways_of_a_store_are_replicas_of_one_deployment():
     assert deployment["metadata"]["name"] == "rook-ceph-rgw-my-store-a"
     assert deployment["metadata"]["ownerReferences"][0]["uid"] == "u-7"
     assert deployment["spec"]["replicas"] == 2
-    names = deployment["metadata"]["annotations"][kubernetes_cluster.BESIDE].split(",")
+    names = deployment["metadata"]["annotations"][kubernetes_cluster.SUPPORTING_OBJECTS].split(",")
     assert names == [
         "Service/rook-ceph-rgw-my-store",
         "ConfigMap/rook-ceph-rgw-my-store-mime-types",
