@@ -178,3 +178,16 @@ def all_external_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason
             "name only those that are managed elsewhere"
         )
         yield Reason(code="MonPlacement", message=text)
+
+
+def unknown_external_notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
+    """Report the external mons that Ceph does not have. They may join later, or be typos."""
+    if facts.cluster is None:
+        return
+    names = {mon.name for mon in facts.cluster.mons}
+    if unknown := sorted(spec.mon.external_ids - names):
+        text = (
+            f"spec.mon.externalMonIDs names {', '.join(unknown)}, but Ceph has only the mons "
+            f"{', '.join(sorted(names))}. Correct the id, unless that mon is still to join"
+        )
+        yield Reason(code="ExternalMonUnknown", message=text)

@@ -50,3 +50,10 @@ def test_a_manifest_that_calls_each_mon_external_is_refused():
 
     assert planned.steps == ()
     assert ["names every mon (a, b, c)" in why.message for why in planned.blocked] == [True]
+
+
+@pytest.mark.parametrize(("name", "is_noted"), [("far", False), ("fra", True), ("mon.far", True)])
+def test_an_id_that_ceph_does_not_have_gets_a_note(name, is_noted):
+    planned = plan(with_external_mons(1, "far"), name)
+
+    assert ("ExternalMonUnknown" in {note.code for note in planned.notices}) == is_noted
