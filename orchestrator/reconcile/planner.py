@@ -250,7 +250,10 @@ def _explain_waiting(plan: Plan, inputs: Inputs) -> Plan:
     return replace(
         plan,
         blocked=(*plan.blocked, *upgrade_reasons.waiting_reasons(plan, view)),
-        notices=(*plan.notices, *unreadable_secrets.notices(plan.blocked, view)),
+        notices=(
+            *foreign_disks.without_outdated_notices(plan),
+            *unreadable_secrets.notices(plan.blocked, view),
+        ),
     )
 
 

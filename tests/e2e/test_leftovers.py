@@ -16,6 +16,13 @@ REINSTALL = """systemctl disable --now ceph-mon@a ceph-mgr@a ceph-osd@0 ceph-osd
 umount /var/lib/ceph/osd/*
 rm -rf /var/lib/ceph/{mon,mgr,osd,bootstrap-osd}/* /etc/ceph/* /var/lib/ceph-orchestrator
 rm -rf /etc/systemd/system/ceph*; systemctl daemon-reload"""
+START_UNSEEN_OSD = """set -e; mkdir /srv/osd
+ceph-bluestore-tool prime-osd-dir --dev {disk} --path /srv/osd --no-mon-config
+ln -sf {disk} /srv/osd/block
+systemd-run --unit=unseen ceph-osd -f --id $(cat /srv/osd/whoami) --osd-data /srv/osd \\
+  --conf /dev/null --no-mon-config --mon-host 127.0.0.1 --keyring /srv/osd/keyring
+sleep 5; systemctl is-active unseen"""
+"""Starts an OSD of which no file in the usual places tells, as in another tool's container."""
 
 
 @pytest.fixture(scope="module")
@@ -48,6 +55,15 @@ def test_only_a_selected_disk_of_a_cluster_that_is_gone_is_wiped(lab):
     shown = " ".join(wiping.orchestrator("plan").text.split())
     assert f"{LAB_DISK_PREFIX}a" in shown
     assert f"of the cluster {old_fsid}" in shown
+    assert "is not used" not in shown
+    assert "NoDevices" not in shown
+
+    lab.ssh("ceph-1", START_UNSEEN_OSD.format(disk=f"{LAB_DISK_PREFIX}a"))
+    refused = wiping.orchestrator("run")
+    assert (refused.code != 0, label(lab, "a")) == (True, old_labels[0]), refused.text
+    assert "another program uses it" in " ".join(refused.text.split())
+
+    lab.ssh("ceph-1", "systemctl stop unseen")
     assert_succeeded(wiping.orchestrator("run"))
 
     assert [osd["up"] for osd in osd_dump_by_id(lab).values()] == [1]

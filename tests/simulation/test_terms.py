@@ -225,10 +225,11 @@ def add_foreign_disk(life):
 
 def test_the_disk_of_another_cluster_is_wiped_only_if_the_manifest_says_so(on_hosts):
     disk = add_foreign_disk(on_hosts)
-    play(on_hosts, "run")
+    assert "DevicesSkipped" in {note.code for note in on_hosts.run().plan.notices}
     assert disk.osd["uuid"] == "theirs"
 
     on_hosts.spec["cleanupPolicy"] = {"wipeDevicesFromOtherClusters": True}
+    assert "DevicesSkipped" not in {note.code for note in on_hosts.workstation().plan()[0].notices}
     play(on_hosts, "run")
     assert disk.osd["uuid"] == uuids(on_hosts)[4]
 

@@ -12,7 +12,7 @@ from orchestrator.model.disks.decisions import Decision
 from orchestrator.model.facts import Device, Facts, Host, LvmOsd, OsdLabel
 from orchestrator.model.names import Fsid
 from orchestrator.model.phases import Phase
-from orchestrator.model.plan import Action, Change, Reason, WipeStep
+from orchestrator.model.plan import Action, Change, Plan, Reason, WipeStep
 from orchestrator.model.spec import CephCluster
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.context import Context
@@ -25,6 +25,7 @@ from orchestrator.shared.removal_arguments import ForeignOsd
 from orchestrator.shared.wording import join_limited
 
 OsdsByUuid = Mapping[str, OsdLabel | LvmOsd]
+_VARIABLE = "retirement_foreign"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -61,6 +62,20 @@ def propose(inputs: Inputs, context: Context) -> Proposal:
         waits = new_fields.waiting_reason(new_fields.WIPE, f"wipe {join_limited(disks)}")
         return Proposal(blocked=(waits,), notices=tuple(notices))
     return Proposal(steps=(_step(context, wipes),), notices=tuple(notices))
+
+
+def without_outdated_notices(plan: Plan) -> Iterator[Reason]:
+    """Yield the plan's notices, except those on unused disks of a host where some are wiped."""
+    wiped_hosts = {
+        host
+        for step in plan.steps
+        if isinstance(step, WipeStep)
+        for host, variables in step.hosts.items()
+        if _VARIABLE in variables
+    }
+    for notice in plan.notices:
+        if notice.code not in {"DevicesSkipped", "NoDevices"} or notice.host not in wiped_hosts:
+            yield notice
 
 
 def _sign_of_life(fsid: Fsid, cluster: CephCluster, facts: Facts) -> str:
@@ -115,7 +130,8 @@ def _step(context: Context, wipes: list[_Wipe]) -> WipeStep:
             action=Action.DESTROY,
             subject=Subject(Noun.DEVICE, wipe.disk.stable_path).part("data", "on"),
             host=wipe.host.name,
-            reason=f"it holds {wipe.content}, and spec.{new_fields.WIPE} is set",
+            reason=f"it holds {wipe.content}, and spec.{new_fields.WIPE} is set. "
+            "A new OSD then gets the disk",
         )
         for wipe in wipes
     )
@@ -132,5 +148,5 @@ def _step(context: Context, wipes: list[_Wipe]) -> WipeStep:
         mons=context.mons,
         admin_host=context.admin_host,
         roles={"retirement": {}},
-        hosts={name: {"retirement_foreign": osds} for name, osds in variables.items()},
+        hosts={name: {_VARIABLE: osds} for name, osds in variables.items()},
     )
