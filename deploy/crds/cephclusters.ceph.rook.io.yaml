@@ -4561,6 +4561,16 @@ spec:
                   type: string
                   nullable: true
                   description: The state in one word. It is `Ready` when the spec has been applied.
+                refusedImage:
+                  type: object
+                  properties:
+                    image:
+                      type: string
+                      nullable: true
+                    message:
+                      type: string
+                      nullable: true
+                  nullable: true
                 replication:
                   type: array
                   items:

@@ -15,6 +15,7 @@ objects, so that Kubernetes does not delete them. `Orphans.adopt` sets these ref
 """
 
 from dataclasses import dataclass, replace
+from typing import Any
 
 import structlog
 
@@ -29,6 +30,7 @@ from orchestrator.controller.tokens import Token
 from orchestrator.model import shutdown_note
 from orchestrator.model.crd.cluster import CEPH_CLUSTER as CLUSTER_KIND
 from orchestrator.model.facts import Cluster
+from orchestrator.model.formats.raw import value_at
 from orchestrator.model.manifest import SpecError, choice, parse_object
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.model.spec import CephCluster
@@ -47,6 +49,7 @@ from orchestrator.stores.kubernetes.client_profiles import (
 )
 from orchestrator.stores.kubernetes.clusters import (
     FINALIZER,
+    REFUSED_IMAGE,
     is_being_deleted,
     key_of,
     new_image,
@@ -322,6 +325,7 @@ class Passes:
     ) -> PassResult:
         managed.world.cache.facts.pop(managed.key, None)  # so that `converge` gathers new facts
         self._check_new_image(managed, raw, token)
+        self._write_image_refusal(managed, raw)
         result = converge(
             managed.key, managed.world, WaitLimit(seconds=self.patience_seconds, sleep=token.sleep)
         )
@@ -348,6 +352,18 @@ class Passes:
             announce(self.write_event, raw, [memory.image_error])
         else:
             source.unchecked_image, memory.image_error = "", None
+
+    def _write_image_refusal(self, managed: ManagedCluster, raw: Object) -> None:
+        """Keep the refusal in the status, where `orchestrator plan` finds it."""
+        error = managed.world.memory.image_error
+        refusal = {"image": new_image(raw), "message": error.message} if error else None
+
+        def updated(before: dict[str, Any]) -> dict[str, Any]:
+            others = {name: value for name, value in before.items() if name != REFUSED_IMAGE}
+            return {**others, REFUSED_IMAGE: refusal} if refusal else others
+
+        if refusal != value_at(raw, "status", REFUSED_IMAGE):
+            managed.statuses.change(managed.key, updated)
 
     def _write_result_events(
         self, managed: ManagedCluster, raw: Object, pass_result: PassResult

@@ -45,7 +45,7 @@ from orchestrator.reconcile.converge import PAUSE_SECONDS
 from orchestrator.reconcile.one_round import Result
 from orchestrator.stores import BusyError, StoreError, files
 from orchestrator.stores.kubernetes import children
-from orchestrator.stores.kubernetes.clusters import annotate, key_of
+from orchestrator.stores.kubernetes.clusters import annotate, image_refusal, key_of, new_image
 from orchestrator.stores.kubernetes.connection import (
     CEPH_CLUSTER,
     CONFIG_MAP,
@@ -238,6 +238,11 @@ def build_kubernetes_workstation(
     )
     csi_profiles = client_profiles(settings, connection)
     managed = clusters.create(raw)
+    if refusal := image_refusal(raw):  # plan as the operator does, with the image that runs
+        managed.source.unchecked_image = new_image(raw)
+        managed.world.memory.image_error = Reason(code="ImageUnusable", message=refusal)
+        as_planned = managed.source.as_planned(raw)
+        cluster = parse_object(as_planned, source=f"CephCluster {key_of(raw)}").cluster
     token = Token(interruption.event)
     managed.cancellation.token = token
     managed.child_runner.cancellation.token = token

@@ -163,6 +163,8 @@ def test_a_node_is_drained_of_all_its_osds_while_the_image_is_mistyped(site_with
         120,
         "it is named",
     )
+    plan = " ".join(site_with_budgets.orchestrator("plan", code=3).split())
+    assert f"the cluster keeps {image}" in plan
     site_with_budgets.kubectl("delete", "service", "rook-ceph-mgr")
 
     drain(site_with_budgets)

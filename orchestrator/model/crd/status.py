@@ -214,6 +214,13 @@ class Replication(Section):
     subject: str = ""
 
 
+class RefusedImage(Section):
+    """The image of the spec that the operator has checked and does not use, and why."""
+
+    image: str = ""
+    message: str = ""
+
+
 class Version(Section):
     image: str = ""
     version: str = ""
@@ -231,6 +238,7 @@ class Status(Section):
     orchestrator_version: str = ""
     overview: Overview = Overview()
     phase: str = ""
+    refused_image: RefusedImage = RefusedImage()
     replication: tuple[Replication, ...] = ()
     state: str = ""
     storage: Storage = Storage()

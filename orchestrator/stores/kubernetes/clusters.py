@@ -26,6 +26,7 @@ from orchestrator.stores.kubernetes.deletion_intent import (
 
 ChangeFinalizers = Callable[[list[str]], list[str]]
 
+REFUSED_IMAGE = "refusedImage"
 FINALIZER = "cephcluster.ceph.rook.io"
 """Rook's finalizer of a CephCluster."""
 
@@ -55,6 +56,12 @@ def new_image(raw: Mapping[str, Any]) -> str:
     """Return the image in the spec if it differs from the running image, or else ""."""
     image = text_at(raw, "spec", "cephVersion", "image")
     return "" if running_image(raw) in {"", image} else image
+
+
+def image_refusal(raw: Mapping[str, Any]) -> str:
+    """Return why the operator has refused the image in the spec, or "" if it has not."""
+    is_refused = text_at(raw, "status", REFUSED_IMAGE, "image") == new_image(raw)
+    return text_at(raw, "status", REFUSED_IMAGE, "message") if is_refused else ""
 
 
 def reference(raw: Mapping[str, Any]) -> dict[str, Any]:
