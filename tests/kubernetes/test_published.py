@@ -123,3 +123,21 @@ def test_the_date_changes_only_with_the_served_certificate(ceph_site: Site):
     ceph_site.kubectl("label", DEPLOYMENT, f"{LABEL}-")
     served.wait_until_ready(ceph_site, STORE)
     assert_date_is_served(ceph_site, RENEWED_CERTIFICATE)
+
+
+def test_the_old_ports_answer_while_the_pods_of_an_edit_fail(ceph_site: Site):
+    """The edit closes HTTP and moves HTTPS, and has a flag with which no RGW starts."""
+    address = ceph_site.get("service/rook-ceph-rgw-objects")["spec"]["clusterIP"]
+    fetch = f"import urllib.request as r; print(r.urlopen('http://{address}', timeout=9).status)"
+
+    patch_gateway(ceph_site, port=0, securePort=8443, rgwCommandFlags={"rgw_zone": "nowhere"})
+    until_not_ready(ceph_site, "CrashLoopBackOff")
+
+    assert published_urls(ceph_site) == ([HTTP, HTTPS], HTTPS)
+    assert ceph_site.toolbox("python3", "-c", fetch) == "200\n"
+
+    patch_gateway(ceph_site, rgwCommandFlags=None)
+    moved = f"https://{NAME}:8443"
+    wait_until(lambda: published_urls(ceph_site) == ([moved], moved), 400, "the port has moved")
+    ports = ceph_site.get("service/rook-ceph-rgw-objects")["spec"]["ports"]
+    assert [port["port"] for port in ports] == [8443]

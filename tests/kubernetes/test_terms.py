@@ -8,6 +8,7 @@ import pytest
 from lab import hosts, podman
 from lab.kubernetes import cluster, operator_image, pods
 from lab.proc import LabError
+from orchestrator.status import condition_times
 from tests.kubernetes.deletion import ALL_PODS_SELECTOR, DAEMON_PODS_SELECTOR, pod_uids
 from tests.kubernetes.site import wait_until
 from tests.kubernetes.workstation import run_on_workstation
@@ -73,6 +74,7 @@ def test_a_shutdown_outlasts_a_power_cut(ceph_site, lab):
     wait_until(lambda: operator_has_passed(site), 200, "the operator has looked at the cluster")
 
     assert "nothing starts until `orchestrator start`" in site.status()["message"]
+    assert condition_times.find_condition(site.status(), "Ready")["status"] == "False"
     assert site.names("pods", DAEMON_PODS_SELECTOR) == []
 
     run_on_workstation(site, "start --yes", kubectl=True)
