@@ -204,12 +204,13 @@ def _store_records(cluster: CephCluster, world: World, plan: Plan, facts: Facts)
     is_locked_out = any(planning.locks.foreign_lock_reasons(facts))
     if is_locked_out or not (world.keeps_records and plan.admin_host and facts.requests.are_known):
         return facts
-    objects, memory = _objects(cluster, world), world.memory
-    entries = records.missing(objects, facts, plan, memory, writer(world, plan))
+    memory = world.memory
+    own_records = records.Records(_objects(cluster, world), facts, memory)
+    entries = own_records.missing(plan, writer(world, plan))
     if entries and world.ansible.apply(variables.for_requests(plan.layout, entries)).ok:
         facts = world.cache.facts[cluster.key] = records.with_entries(facts, entries)
     if memory.seen_descriptions is not None:
-        seen = {**memory.seen_descriptions, **records.seen_now(objects, facts, memory)}
+        seen = {**memory.seen_descriptions, **own_records.matching(facts.requests.applied)}
         if seen != memory.seen_descriptions:
             memory.seen_descriptions = seen
             world.remember_seen(seen)

@@ -5,7 +5,8 @@ entries change nothing in Ceph, so they are no step of the plan.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
-from dataclasses import replace
+from dataclasses import dataclass, replace
+from functools import cached_property
 from typing import Any
 
 from orchestrator.kinds import descriptions
@@ -21,23 +22,47 @@ Entries = dict[str, Any]
 _SHOWN_WRITES = 5
 
 
-def missing(objects: Objects, facts: Facts, plan: Plan, memory: Memory, writer: Applied) -> Entries:
-    """Return the entries to write, by key. `writer` has the fsid, our name and the time."""
-    cluster, seen = objects.cluster, memory.seen_descriptions
-    if isinstance(memory.mode, ObjectDeletion) and plan.converged and seen is not None:
-        # An empty description keeps a writer with older files from creating the object again.
-        deleted = {label(child.key): dict[str, str]() for child in memory.mode.objects}
-        return dict(_applied(deleted, facts, {}, writer))
-    if memory.mode or cluster.deleting:
-        return {}
-    approved = approvals(plan.approvals, terms.approved_plans(cluster.annotations), facts, writer)
-    own = descriptions.of_files(objects, facts) if seen is not None else {}
-    return {
-        **new_fields.record(cluster, facts, is_new_cluster=memory.is_new_cluster),
-        **dict(_ended_approvals(objects, facts, seen or {})),
-        **approved,
-        **dict(_applied(own, facts, seen or {}, writer)),
-    }
+@dataclass(frozen=True)
+class Records:
+    """Compares one writer's objects with the entries that the mons have in `facts`."""
+
+    objects: Objects
+    facts: Facts
+    memory: Memory
+
+    @cached_property
+    def _descriptions(self) -> Mapping[str, Fields]:
+        """The descriptions that this run applies, by label. The operator records none."""
+        mode = self.memory.mode
+        if self.memory.seen_descriptions is None:
+            return {}
+        if isinstance(mode, ObjectDeletion):
+            # An empty description keeps a writer with older files from creating the object again.
+            return {label(child.key): {} for child in mode.objects}
+        return {} if mode else descriptions.of_files(self.objects, self.facts)
+
+    def missing(self, plan: Plan, writer: Applied) -> Entries:
+        """Return the entries to write, by key. `writer` has the fsid, our name and the time."""
+        cluster, facts, memory = self.objects.cluster, self.facts, self.memory
+        if isinstance(memory.mode, ObjectDeletion) and plan.converged:
+            return dict(_applied(self._descriptions, facts, {}, writer))
+        if memory.mode or cluster.deleting:
+            return {}
+        seen = memory.seen_descriptions or {}
+        return {
+            **new_fields.record(cluster, facts, is_new_cluster=memory.is_new_cluster),
+            **dict(_ended_approvals(self.objects, facts, seen)),
+            **approvals(plan.approvals, terms.approved_plans(cluster.annotations), facts, writer),
+            **dict(_applied(self._descriptions, facts, seen, writer)),
+        }
+
+    def matching(self, current: Mapping[str, Applied]) -> dict[str, Applied]:
+        """Return those of the mons' descriptions that this run has applied too."""
+        return {
+            name: applied
+            for name, applied in current.items()
+            if applied.fields == self._descriptions.get(name)
+        }
 
 
 def approvals(
@@ -84,15 +109,6 @@ def _applied(
         if not (is_current or undone_fields(fields, seen.get(name), current)):
             record = replace(writer, fields=fields, serial=current.serial + 1 if current else 1)
             yield StoredRequests.applied.key(name), record.document
-
-
-def seen_now(objects: Objects, facts: Facts, memory: Memory) -> dict[str, Applied]:
-    """Return the current descriptions that this workstation's files match, or that it deleted."""
-    own = {} if memory.mode else descriptions.of_files(objects, facts)
-    if isinstance(memory.mode, ObjectDeletion):
-        own = {label(child.key): {} for child in memory.mode.objects}
-    current = facts.requests.applied
-    return {name: current[name] for name in current if current[name].fields == own.get(name)}
 
 
 def with_entries(facts: Facts, entries: Entries) -> Facts:
