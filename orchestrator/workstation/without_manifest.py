@@ -2,7 +2,7 @@
 
 import tempfile
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from orchestrator.adoption import inventory
 from orchestrator.ansible.passwords import Passwords
@@ -15,6 +15,16 @@ from orchestrator.reconcile import one_round
 from orchestrator.workstation import on_hosts
 from orchestrator.workstation.init import INVENTORY
 from orchestrator.workstation.procedures import FailedError
+
+# Each round may reveal more: that there are containers, then cephadm's list of hosts, and then the
+# container engines of those hosts.
+_DISCOVERY_ROUNDS = 3
+
+
+class Discovery(NamedTuple):
+    facts: Facts
+    variable_names: set[str]  # of all variables that the user's inventories set
+    generated_inventory: str  # its text, or "" if the user's inventories are enough
 
 
 class Hosts:
@@ -49,26 +59,23 @@ class Hosts:
 
 def find_all_hosts(
     inventories: tuple[Path, ...], view: ProgressView, passwords: Passwords
-) -> tuple[Facts, set[str], str]:
-    """Return the facts, the names of the inventory's variables, and a new inventory if needed.
-
-    Facts are gathered up to three more times, each time with a more complete inventory. At first we
-    may see only that there are containers, then cephadm's list of hosts, and then the container
-    engines of those hosts.
-    """
+) -> Discovery:
+    """Gather the facts of a cluster's hosts, even of those that the user's inventories lack."""
     facts, variables = _gather_facts(inventories, view, passwords)
+    variable_names = {name for host_variables in variables.values() for name in host_variables}
     first = inventories[0].absolute()
     inventory_dir = str(first if first.is_dir() else first.parent)
+    if not inventory.is_needed(facts):
+        return Discovery(facts, variable_names, generated_inventory="")
     text = ""
-    attempts = 3 if inventory.is_needed(facts) else 0
-    for _attempt in range(attempts):
+    for _round in range(_DISCOVERY_ROUNDS):
         previous_text = text
         text = inventory.text(facts, variables, inventory_dir)
         if text != previous_text:
             with tempfile.TemporaryDirectory() as scratch:
                 Path(scratch, INVENTORY).write_text(text, encoding="utf-8")
                 facts, _ = _gather_facts((*inventories, Path(scratch, INVENTORY)), view, passwords)
-    return facts, {name for host_variables in variables.values() for name in host_variables}, text
+    return Discovery(facts, variable_names, generated_inventory=text)
 
 
 def _gather_facts(

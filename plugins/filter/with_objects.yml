@@ -5,8 +5,8 @@ DOCUMENTATION:
   short_description: Add to keyrings the Kubernetes objects that own them
   version_added: 0.1.0
   description:
-    - Adds to each entry the C(object) of the daemon at the same place, if it has one. In Kubernetes, this is the
-      object that the daemon belongs to, such as a CephFilesystem.
+    - Adds to each entry the C(object) of the daemon with the same list index, if it has one. In Kubernetes, this is
+      the object that the daemon belongs to, such as a CephFilesystem.
   positional: daemons
   options:
     _input:

@@ -199,7 +199,7 @@ class MirroringSetup:
         generation = self._parameters["peer_key_generation"]
         key_type = self._parameters["peer_key_type"]
         needed = any(
-            _is_pool(entry) and entry["state"] == "present"
+            _is_pool(entry["name"]) and entry["state"] == "present"
             for entry in self._parameters["mirrored"]
         )
         if needed and mirror_tokens.lacks_pool_user(client):
@@ -217,41 +217,51 @@ class MirroringSetup:
             key_rotation.record_client(client, user, generation)
 
     def apply(self, entry: Entry) -> None:
-        """Bring the mirroring of one entry into its `state`.
-
-        - `present`: turn mirroring on.
-        - `absent`: turn it off, if we have a record of it.
-        - `deleting`: the same for a filesystem that is deleted next. Refuse if it is not empty.
-        - `released`: only delete our record.
-        - `deleted`: delete our record if the pool or namespace no longer exists.
-        """
+        """Bring the mirroring of one entry into its `state`."""
         name, state = entry["name"], entry["state"]
-        stored = self._records.get(name, {})
-        # A record of an earlier pool or filesystem with the same name does not count.
-        current = stored if mirror_records.is_current(name, stored, self._ids) else {}
-        record = mirror_records.MirrorRecord(self._client, name, current, check=self._session.check)
-        name_in_ceph = name.partition("/")[2]
-        mirroring_class = (
-            mirror_pools.Mirroring if _is_pool(entry) else mirror_filesystems.Mirroring
-        )
-        mirroring = mirroring_class(self._session, name_in_ceph, record)
-        if state == "present" and self._exists(name):
-            mirroring.turn_on(
-                self._with_tokens_and_defaults(entry),
-                self._ids[mirror_records.without_namespace(name)],
-            )
-        elif state == "present":
-            self._session.run_change(f"turn on the mirroring of {name}", _refuse_missing)
-        elif stored and (state == "released" or not current or not self._exists(name)):
-            self._session.run_change(
-                f"forget the mirroring of {name}", partial(self._forget, name, record)
-            )
-        elif stored and state != "deleted":
-            if state == "deleting":
-                contents = filesystem_removal.describe_contents(self._client, name_in_ceph)
-                if contents:
-                    raise NotEmptyError(contents, "the filesystem")
-            mirroring.turn_off()
+        if state == "present":
+            self._turn_on(entry)
+            return
+        if not self._records.get(name):  # we do not manage its mirroring
+            return
+        if state == "released" or not self._has_valid_record(name) or not self._exists(name):
+            self._session.run_change(f"forget the mirroring of {name}", partial(self._forget, name))
+        elif state == "absent":
+            self._mirroring(name).turn_off()
+        elif state == "deleting":
+            self._refuse_unless_empty(name)
+            self._mirroring(name).turn_off()
+        # The state "deleted" changes nothing while the pool or namespace still exists.
+
+    def _turn_on(self, entry: Entry) -> None:
+        name = entry["name"]
+        if self._exists(name):
+            pool_or_filesystem_id = self._ids[mirror_records.without_namespace(name)]
+            wanted = self._with_tokens_and_defaults(entry)
+            self._mirroring(name).turn_on(wanted, pool_or_filesystem_id)
+        elif self._session.check:  # in a real run, an earlier task may have created it
+            self._session.change_log.append(f"turn on the mirroring of {name}")
+        else:
+            raise HostError("it does not exist yet")
+
+    def _refuse_unless_empty(self, name: str) -> None:
+        if contents := filesystem_removal.describe_contents(self._client, _without_kind(name)):
+            raise NotEmptyError(contents, "the filesystem")
+
+    def _mirroring(self, name: str) -> mirror_pools.Mirroring | mirror_filesystems.Mirroring:
+        record = self._open_record(name)
+        if _is_pool(name):
+            return mirror_pools.Mirroring(self._session, _without_kind(name), record)
+        return mirror_filesystems.Mirroring(self._session, _without_kind(name), record)
+
+    def _has_valid_record(self, name: str) -> bool:
+        """Return False if the record is missing, or is of an earlier pool or filesystem `name`."""
+        return mirror_records.is_current(name, self._records.get(name, {}), self._ids)
+
+    def _open_record(self, name: str) -> mirror_records.MirrorRecord:
+        """Return the record for reading and writing. It starts empty unless it is valid."""
+        settings = self._records.get(name, {}) if self._has_valid_record(name) else {}
+        return mirror_records.MirrorRecord(self._client, name, settings, check=self._session.check)
 
     def _exists(self, name: str) -> bool:
         __, pool, *namespace = name.split("/")
@@ -272,28 +282,29 @@ class MirroringSetup:
             "remote_namespace": local_namespace if remote is None else remote,
         }
 
-    def _forget(self, name: str, record: mirror_records.MirrorRecord) -> None:
-        """Delete our saved mirroring settings for one pool, namespace or filesystem.
+    def _forget(self, name: str) -> None:
+        """Delete the record of one pool, namespace or filesystem.
 
         If `name` is a deleted pool, also delete its peers from the config-key store. Ceph does not
         clean up these entries.
         """
         pool_id = self._records[name].get("id")
         existing_pool_ids = {
-            existing_id for other, existing_id in self._ids.items() if _is_pool({"name": other})
+            existing_id for other, existing_id in self._ids.items() if _is_pool(other)
         }
-        if _is_pool({"name": name}) and pool_id not in existing_pool_ids:
+        if _is_pool(name) and pool_id not in existing_pool_ids:
             for key in self._client.command("config-key dump", key=f"rbd/mirror/peer/{pool_id}/"):
                 self._client.command("config-key rm", key=key)
-        record.delete()
+        self._open_record(name).delete()
 
 
-def _refuse_missing() -> None:
-    raise HostError("it does not exist yet")
+def _is_pool(name: str) -> bool:
+    return name.startswith(f"{mirror_records.POOL}/")
 
 
-def _is_pool(entry: Entry) -> bool:
-    return bool(entry["name"].startswith(f"{mirror_records.POOL}/"))
+def _without_kind(name: str) -> str:
+    """Return the name as Ceph knows it: `images` for `pool/images`."""
+    return name.partition("/")[2]
 
 
 def _sort_key(entry: Entry) -> tuple[bool, int]:

@@ -186,7 +186,7 @@ _REMOVED_OPTIONS = {**_COMMON_OPTIONS, "shared_pool": {"type": "str", "default":
 _STORE_OPTIONS = {
     **_COMMON_OPTIONS,
     "layout": {"type": "dict", "default": {}},
-    "record": {"type": "str", "default": ""},
+    "record": {"type": "str", "default": ""},  # a hash of the desired configuration
     "default": {"type": "bool", "default": False},
     **{option: {"type": "list", "elements": "str"} for option in _OPTION_LIST_KINDS},
 }
@@ -199,6 +199,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             [line for store in stores_with_own_zone for line in _creation_commands(store)]
         )
     command_log: list[str] = []
+    # This connects to the mons. If the whole Ceph cluster is external, it returns a stand-in that
+    # keeps our config-key entries in a Kubernetes Secret.
     with external.connect(module.params) as client:
         pool_ids = {
             pool["pool_name"]: pool.get("pool") for pool in client.command("osd dump")["pools"]
@@ -210,7 +212,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             if not store["zone"]:
                 failures += _remove_store(client, store, command_log, check=module.check_mode)
         failures += _update_external_stores(module, client, command_log)
-        failures += zone_stores.record_and_check_stores(
+        # The stores with the option `zone` are only linked to that zone.
+        failures += zone_stores.save_links_and_check_removals(
             client, module.params, check=module.check_mode
         )
         for store in module.params["stores"]:
@@ -276,12 +279,12 @@ def _ensure_store(
         yield Failure(f"object store {name}", f"the pools {', '.join(missing)} are not there")
         return
     try:
-        # The realm, the zone group and the zone all have the store's name.
-        admin = Admin(name, name, name, check=check, log=command_log)
+        admin = Admin(realm=name, zonegroup=name, zone=name, check=check, log=command_log)
         if store["layout"]:  # the store names the pools and RADOS namespaces for its data
             # Our config-key entries about the store. They are valid only for this id of .rgw.root.
-            records = SiteEntries(client, existing_pools.get(RGW_ROOT_POOL, 0), check)
-            store_layouts.ensure(admin, records, store, existing_pools)
+            root_pool_id = existing_pools.get(RGW_ROOT_POOL, 0)
+            site_entries = SiteEntries(client, root=root_pool_id, check=check)
+            store_layouts.ensure(admin, site_entries, store, existing_pools)
             return
         existing = object_stores.observe(name)
         for arguments in object_stores.commands(store, existing):

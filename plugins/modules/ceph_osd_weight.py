@@ -94,21 +94,27 @@ _TOLERANCE = 1e-4  # Ceph stores weights and affinities in steps of 1/65536
 class Current:
     """The current CRUSH weights and primary affinities of the OSDs."""
 
-    weights: Mapping[int, float]
-    affinities: Mapping[int, float]
+    weights: Mapping[int, float]  # of the OSDs in the CRUSH map
+    affinities: Mapping[int, float]  # of all OSDs
+
+    def exists(self, osd_id: int) -> bool:
+        return osd_id in self.affinities
+
+    def is_in_crush_map(self, osd_id: int) -> bool:
+        return osd_id in self.weights
 
 
 @dataclass(frozen=True)
 class Changes:
-    """The CRUSH weights and primary affinities to set, by OSD id.
+    """The CRUSH weights and primary affinities to set, by OSD id."""
 
-    `weights` contains all new weights. `placed` is the part of `weights` for OSDs that are already
-    in the CRUSH map.
-    """
-
-    placed: Mapping[int, float]
-    weights: Mapping[int, float]
+    initial_weights: Mapping[int, float]  # of OSDs to add to the CRUSH map
+    changed_weights: Mapping[int, float]  # of OSDs that are in the CRUSH map
     affinities: Mapping[int, float]
+
+    @property
+    def weights(self) -> dict[int, float]:
+        return {**self.initial_weights, **self.changed_weights}
 
 
 def observe(client: CephClient) -> Current:
@@ -125,49 +131,45 @@ def observe(client: CephClient) -> Current:
 
 
 def difference(
-    current: Current, osds: Sequence[Mapping[str, Any]], *, placing: bool = True
+    current: Current, osds: Sequence[Mapping[str, Any]], *, add_to_crush_map: bool = True
 ) -> Changes:
-    """Choose the weights and affinities to set.
-
-    OSDs that Ceph does not know are skipped, because setting a weight would create them. With
-    `placing`, an OSD that is not in the CRUSH map yet gets its initial weight.
-    """
-    known = [osd for osd in osds if osd["id"] in current.affinities]
+    """Choose the weights and affinities to set."""
+    # Other OSDs are skipped, because setting a weight would create them.
+    existing = [osd for osd in osds if current.exists(osd["id"])]
     affinities = {
-        osd["id"]: float(osd["primary_affinity"]) for osd in known if osd["primary_affinity"]
+        osd["id"]: float(osd["primary_affinity"]) for osd in existing if osd["primary_affinity"]
     }
     initial_weights = {
         osd["id"]: float(osd["initial_weight"])
-        for osd in known
-        if placing and osd["initial_weight"] and osd["id"] not in current.weights
+        for osd in existing
+        if add_to_crush_map and osd["initial_weight"] and not current.is_in_crush_map(osd["id"])
     }
-    placed = {
-        osd["id"]: float(osd["weight"])
-        for osd in known
-        if osd["weight"] and _differs(float(osd["weight"]), current.weights.get(osd["id"]))
-    }
+    weights = [(osd["id"], float(osd["weight"])) for osd in existing if osd["weight"]]
     return Changes(
-        placed=placed,
-        weights={**initial_weights, **placed},
+        initial_weights=initial_weights,
+        changed_weights={
+            osd_id: wanted
+            for osd_id, wanted in weights
+            if current.is_in_crush_map(osd_id) and _differs(wanted, current.weights[osd_id])
+        },
         affinities={
             osd_id: wanted
             for osd_id, wanted in affinities.items()
-            if abs(wanted - current.affinities[osd_id]) > _TOLERANCE
+            if _differs(wanted, current.affinities[osd_id])
         },
     )
 
 
-def _differs(wanted: float, current: float | None) -> bool:
-    return current is not None and abs(wanted - current) > _TOLERANCE
+def _differs(wanted: float, current: float) -> bool:
+    return abs(wanted - current) > _TOLERANCE
 
 
 def apply(client: CephClient, changes: Changes, crush_location: str) -> None:
-    for osd_id, weight in changes.weights.items():
-        if osd_id in changes.placed:
-            client.command("osd crush reweight", name=f"osd.{osd_id}", weight=weight)
-        else:
-            location = crush_location.replace(",", " ").replace(";", " ").split()
-            client.command("osd crush create-or-move", id=osd_id, weight=weight, args=location)
+    location = crush_location.replace(",", " ").replace(";", " ").split()
+    for osd_id, weight in changes.initial_weights.items():
+        client.command("osd crush create-or-move", id=osd_id, weight=weight, args=location)
+    for osd_id, weight in changes.changed_weights.items():
+        client.command("osd crush reweight", name=f"osd.{osd_id}", weight=weight)
     for osd_id, affinity in changes.affinities.items():
         client.command("osd primary-affinity", id=osd_id, weight=affinity)
 
@@ -178,7 +180,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     with cluster.connect(module.params) as client:
         current = observe(client)
         location = module.params["crush_location"]
-        changes = difference(current, module.params["osds"], placing=bool(location))
+        changes = difference(current, module.params["osds"], add_to_crush_map=bool(location))
         if not module.check_mode:
             apply(client, changes, location)
     old_affinities = {f"osd.{osd_id}": current.affinities[osd_id] for osd_id in changes.affinities}

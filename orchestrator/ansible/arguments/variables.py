@@ -100,7 +100,8 @@ def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:
         **_mon_ok_to_stop_variables(step, facts),
         **upgrades.variables(step, facts),
     }
-    if step.redeployed:  # the daemons that are redeployed with their host's runtime and image
+    if step.redeployed:
+        # `ceph_renewed` lists the daemons to redeploy with their host's current runtime and image.
         extra["ceph_renewed"] = list(step.redeployed)
     if service_variables:
         extra["service_hosts"] = [str(name) for name in service_variables]
@@ -212,7 +213,11 @@ def playbook(step: Step) -> str:
 
 
 def _targets(step: PlainStep) -> tuple[HostName, ...]:
-    """Return the hosts that a step works on. The admin host is the one that runs Ceph commands."""
+    """Return the hosts that a step works on. The admin host is the one that runs Ceph commands.
+
+    The step types of `PLAYBOOKS` that have no case here, such as KeyStep and WipeStep, are
+    subclasses of ObjectStep. The exception is CreationStep, whose parts come here one by one.
+    """
     match step:
         case OsdStep() | CleanupStep():
             return tuple(host.host for host in step.hosts)
@@ -236,9 +241,7 @@ def _ceph_reporting_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[s
     """Choose a single host to report Ceph's state after a step, if one host is enough.
 
     One host is enough when the mons stay unchanged: after an ObjectStep, or after a step that only
-    restarts OSDs. We choose the host of the leader mon, and return
-    `{host: {"facts_speaks": True}}`. With this variable, the host queries Ceph even if its mon has
-    become a peon in the meantime.
+    restarts OSDs. We choose the host of the leader mon, and return it with its host variables.
 
     Return {} for other steps, in Kubernetes, or if the leader's host is unreachable.
     """
@@ -249,6 +252,7 @@ def _ceph_reporting_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[s
     if isinstance(step, RestartStep) and step.changes[0].subject.noun is DaemonType.MON:
         return {}
     leader_hosts = (host for host, mon in facts.daemons(DaemonType.MON) if mon.mon_state == LEADER)
+    # `facts_speaks` makes the host query Ceph even if its mon is no longer the leader by then.
     return {
         host.name: {"facts_speaks": True}
         for host in leader_hosts
@@ -284,7 +288,8 @@ def _common_variables(step: PlainStep, fsid: Fsid) -> dict[str, Any]:
 def _mon(mon: PlacedMon) -> dict[str, str]:
     host = str(mon.host or "")
     entry = {"name": mon.name, "host": host, "address": mon.address, "addrs": mon.addrs}
-    if mon.current_ports:  # the mon's current ports, if they are about to change
+    if mon.current_ports:  # set only if the mon's ports are about to change
+        # `addrs` then has the future addresses, and `heard` those on which the mon still listens.
         entry["heard"] = endpoints.address_vector(mon.address, mon.current_ports)
     return entry
 
@@ -305,9 +310,10 @@ def _step_variables(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one f
         case MgrStep():
             return settings.mgr_variables(step)
         case OsdStep():
+            # A repair needs a scan of the host's disks, to find the half-prepared OSD.
+            scan_disks_first = any(change.action is Action.REPAIR for change in step.changes)
             return {
-                # If no device is prepared, only this scan finds an interrupted preparation.
-                "osd_look_first": any(change.action is Action.REPAIR for change in step.changes),
+                "osd_look_first": scan_disks_first,
                 **_osd_ok_to_stop_variables(step),
                 **osd_query_variables(step.next_restarts.query),
             }
@@ -321,7 +327,7 @@ def _step_variables(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one f
             )
         case CleanupStep():
             return _cleanup_variables(step)
-        case ObjectStep():
+        case ObjectStep():  # and its subclasses, such as KeyStep
             role_variables = {
                 name: value
                 for variables in step.roles.values()

@@ -7,8 +7,8 @@ up to a second for each module, in every run. The launcher therefore saves the p
 in the folder CACHE. The cache is valid until Ansible or a file in the folder SOURCES changes.
 It contains only code, because Ansible adds the arguments of a task later.
 
-The "command" is the `orchestrator` command that started this process. It may start the process
-early, so that Ansible is loaded by the time it is needed. `holding.wait()` pauses until then.
+The parent process, the orchestrator, may start this process early, so that Ansible is loaded by
+the time it is needed. `holding.wait()` pauses until then. Later calls of it return at once.
 
 This file runs as a script. Of the orchestrator package, it imports only modules in this folder.
 """
@@ -142,26 +142,27 @@ def patch_ansible(program: str) -> bool:
 
 def main() -> None:
     gc.set_threshold(ALLOCATIONS_BETWEEN_COLLECTIONS)
-    cache_root, sources, *command = sys.argv[1:]
-    sys.argv = command
-    sys.path.append(str(Path(__file__).parents[3]))  # the orchestrator may run from a clone
+    cache_root, sources, *ansible_argv = sys.argv[1:]
+    sys.argv = ansible_argv
+    # In a git clone the package `orchestrator` may not be installed, so the clone's root is on the
+    # path for this first import. Later imports find the loaded package, and Ansible sees the
+    # original path.
+    sys.path.append(str(Path(__file__).parents[3]))
     from orchestrator.ansible.launching import holding  # noqa: PLC0415
 
     sys.path.pop()
     try:
         run_program(cache_root, sources)
     finally:
-        # Ansible may have failed before its first task, and so before it waited for the command.
-        # One possible cause is that the command has died.
+        # Ansible may have failed before its first task, and so before it has waited.
+        # One possible cause is that the parent process has died.
         holding.wait()
 
 
 def run_program(cache_root: str, sources: str) -> None:
     """Run the Ansible program in `sys.argv`. If this Ansible release is tested, use the cache.
 
-    `holding.wait()` pauses a process that was started early until the command needs it.
-    `listing.list_in_background()` also lists the inventory in a child process, if the command asked
-    for that.
+    Meanwhile a child process lists the inventory, if the orchestrator asked for that.
     """
     # `cli` must be imported first: it prepares the locale and reports mistakes in ansible.cfg.
     from ansible import cli, constants  # noqa: PLC0415
@@ -173,6 +174,7 @@ def run_program(cache_root: str, sources: str) -> None:
         with listing.list_in_background():
             runpy.run_path(sys.argv[0], run_name="__main__")
         return
+    # A patched ansible-playbook waits later: `task_queue` calls `holding.wait()` at the first task.
     gc.freeze()  # so that the forked workers share these objects and do not copy them
     ansible_cache = Path(constants.DEFAULT_LOCAL_TMP) / "ansiballz_cache"
     our_cache = None

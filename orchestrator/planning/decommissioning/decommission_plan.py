@@ -6,11 +6,11 @@ requests out.
 """
 
 import shlex
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.model.plan import Reason
+from orchestrator.model.plan import DecommissionStep, Reason
 from orchestrator.planning.context import Context
 from orchestrator.planning.decommissioning import (
     host_steps,
@@ -18,8 +18,9 @@ from orchestrator.planning.decommissioning import (
     leaving_osd,
     osd_steps,
     rebuilds,
-    work,
 )
+from orchestrator.planning.decommissioning.leaving_osd import LeavingOsd
+from orchestrator.planning.decommissioning.work import steps as steps_from_changes
 from orchestrator.planning.inputs import Inputs, needs_admin_host
 from orchestrator.planning.proposals import NOTHING, Proposal
 
@@ -36,41 +37,28 @@ For example, an OSD waits for a new disk. No event tells us when the disk arrive
 @needs_admin_host
 def propose(inputs: Inputs, context: Context) -> Proposal:
     """Propose the steps that drain, remove or replace OSDs, and for host drains and maintenance."""
-    # The view `cluster_hosts` has the facts of the cluster's hosts, including those that are
-    # leaving.
-    spec = context.spec
     layout = inputs.layout
-    facts = inputs.views.cluster_hosts
+    facts = inputs.views.cluster_hosts  # this view includes the hosts that are leaving
     cluster = facts.cluster
     if cluster is None or "osds" in cluster.failed_queries:  # Ceph did not report its OSDs
         return NOTHING
     requested_osds = leaving_osd.find_all(facts)
-    disks = inputs.outlook.devices
-    # The ids of destroyed OSDs that the planned new OSDs will get.
-    reused_ids = {osd for disk in disks if disk.wanted for osd in disk.wanted.osd_ids}
-    request_changes = (
-        *kubernetes_requests.work(spec, facts, cluster, requested_osds),
-        *rebuilds.cancellations(rebuilds.Rebuild(spec=spec, view=facts, cluster=cluster)),
-    )
-    steps_storing_requests = tuple(work.steps(layout, request_changes))
+    reused_ids = _ids_reused_by_new_osds(inputs)
+    steps_storing_requests = _steps_storing_requests(inputs, context, cluster, requested_osds)
     notices = (
-        *kubernetes_requests.notices(spec, facts, cluster, requested_osds),
+        *kubernetes_requests.notices(context.spec, facts, cluster, requested_osds),
         *osd_steps.notices(requested_osds, reused_ids),
         *host_steps.notices(facts, cluster),
     )
     hosts_in_maintenance = (notice.host for notice in notices if notice.code == "HostInMaintenance")
-    noout_steps = work.steps(layout, host_steps.flag_work(facts, cluster))
+    noout_steps = steps_from_changes(layout, host_steps.maintenance_changes(facts, cluster))
     # New requests are stored first. The steps for OSDs then follow in the next plan.
     steps_for_osds = steps_storing_requests or osd_steps.steps(
         layout, facts, requested_osds, reused_ids
     )
     must_poll = any(notice.code in POLLED_NOTICE_CODES for notice in notices)
     return Proposal(
-        steps=(
-            *noout_steps,
-            *steps_for_osds,
-            *host_steps.drain_steps(layout, facts, cluster),
-        ),
+        steps=(*noout_steps, *steps_for_osds, *host_steps.drain_steps(layout, facts, cluster)),
         blocked=(*_unknown_request_reasons(facts, cluster), *osd_steps.blocked(requested_osds)),
         report_first=True,  # list these blockers before those of other planners
         # A host in maintenance may be switched off, so hide the blocker that it is unreachable.
@@ -78,6 +66,25 @@ def propose(inputs: Inputs, context: Context) -> Proposal:
         notices=notices,
         replan_seconds=POLL_SECONDS if must_poll else None,
     )
+
+
+def _ids_reused_by_new_osds(inputs: Inputs) -> set[int]:
+    """Return the ids of destroyed OSDs that the planned new OSDs will get."""
+    disk_decisions = inputs.outlook.devices  # `outlook` has the results of the earlier planners
+    planned_osds = [decision.wanted for decision in disk_decisions if decision.wanted]
+    return {osd_id for planned in planned_osds for osd_id in planned.osd_ids}
+
+
+def _steps_storing_requests(
+    inputs: Inputs, context: Context, cluster: Cluster, requested_osds: Sequence[LeavingOsd]
+) -> tuple[DecommissionStep, ...]:
+    """Return the steps that store new requests and cancel obsolete ones."""
+    facts = inputs.views.cluster_hosts
+    changes = (
+        *kubernetes_requests.request_changes(context.spec, facts, cluster, requested_osds),
+        *rebuilds.cancellations(rebuilds.Rebuild(spec=context.spec, view=facts, cluster=cluster)),
+    )
+    return tuple(steps_from_changes(inputs.layout, changes))
 
 
 def _unknown_request_reasons(facts: Facts, cluster: Cluster) -> Iterator[Reason]:

@@ -73,7 +73,7 @@ def _is_dead(uuid: str, host: Host | None) -> bool:
     return failed or not retired_disks.data_devices(host, uuid)
 
 
-def flag_work(facts: Facts, cluster: Cluster) -> Iterator[DecommissionChange]:
+def maintenance_changes(facts: Facts, cluster: Cluster) -> Iterator[DecommissionChange]:
     """Yield the changes that keep `noout` set during a maintenance, and end the maintenance."""
     for request in decommissioning.host_requests(facts):
         host, key = request.host, request.key

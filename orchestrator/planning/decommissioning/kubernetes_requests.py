@@ -33,10 +33,10 @@ from orchestrator.planning.decommissioning.work import DecommissionChange, OnHos
 from orchestrator.shared.well_known import REPLACE_OSD
 
 
-def work(
+def request_changes(
     spec: CephClusterSpec, facts: Facts, cluster: Cluster, osds: Sequence[LeavingOsd]
 ) -> Iterator[DecommissionChange]:
-    """Yield the work that stores new OSD requests, and cancels obsolete ones.
+    """Yield the changes that store new OSD requests, and cancel obsolete ones.
 
     A request is obsolete if its annotation was removed, or if its Node exists again.
     """

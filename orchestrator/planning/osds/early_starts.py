@@ -21,15 +21,13 @@ def is_osd_start(change: Change) -> bool:
 def with_starts_first(
     steps: Sequence[OsdStep], context: Context, present_mons: tuple[PlacedMon, ...]
 ) -> tuple[OsdStep, ...]:
-    """Return the OSD steps, with the starts in an early step if the monmap is going to change.
-
-    Kubernetes starts a stopped pod by itself, so this is only for hosts.
-    """
-    view = context.view
-    has_scheduler = view.platform.places_daemons
-    if view.cluster is None or has_scheduler:
+    """Return the OSD steps, with the starts in an early step if the monmap is going to change."""
+    facts = context.view
+    in_kubernetes = facts.platform.places_daemons
+    if facts.cluster is None or in_kubernetes:  # Kubernetes starts a stopped pod by itself
         return tuple(steps)
-    if {mon.name for mon in present_mons} == {mon.name for mon in context.mons}:
+    planned_mons = context.mons
+    if {mon.name for mon in present_mons} == {mon.name for mon in planned_mons}:
         return tuple(steps)
     return tuple(part for step in steps for part in _split(step, present_mons))
 

@@ -104,7 +104,9 @@ def _other_networks(plan: Plan, facts: Facts) -> Iterator[Check]:
 def check_hosts_and_plan(plan: Plan, facts: Facts, shell: SshShell) -> Iterator[Check]:
     """Yield all checks for hosts that have passed `fatal_checks`."""
     yield Check("ok", "names", join_limited(list(facts.hosts)))
-    yield from _warnings("clocks", _clocks(facts, shell), "they agree, and are synchronized")
+    yield from _warnings_or_ok(
+        "clocks", _clocks(facts, shell), ok_text="they agree, and are synchronized"
+    )
     yield from (
         Check("FAILED", "plan", plans.reason_text(why)) for why in plan.blocked if not why.transient
     )
@@ -117,7 +119,7 @@ def check_hosts_and_plan(plan: Plan, facts: Facts, shell: SshShell) -> Iterator[
     if plan.mons:
         yield from _other_networks(plan, facts)
     memory_warnings = (note.message for note in plan.notices if note.code == "MemoryTight")
-    yield from _warnings("memory", memory_warnings, "4 GiB for each OSD, and 4 more")
+    yield from _warnings_or_ok("memory", memory_warnings, ok_text="4 GiB for each OSD, and 4 more")
     yield _version_check(plan, facts)
     yield from _disk_checks(plan, facts)
 
@@ -139,10 +141,11 @@ def _disk_checks(plan: Plan, facts: Facts) -> Iterator[Check]:
         decision.host for decision in plan.devices if decision.state is State.SELECTED
     )
     text = f"{pluralize(osd_counts.total(), 'empty disk')} on {pluralize(len(osd_counts), 'host')}"
-    too_few_hosts = [
-        f"{text}; safe pools need {COPIES} hosts. `orchestrator devices` shows all disks"
-    ]
-    yield from _warnings("disks", too_few_hosts if len(osd_counts) < COPIES else (), text)
+    if len(osd_counts) < COPIES:
+        advice = f"safe pools need {COPIES} hosts. `orchestrator devices` shows all disks"
+        yield Check("warning", "disks", f"{text}; {advice}")
+    else:
+        yield Check("ok", "disks", text)
     for host in facts.hosts.values():
         if osd_counts[host.name]:
             continue
@@ -155,9 +158,8 @@ def _disk_checks(plan: Plan, facts: Facts) -> Iterator[Check]:
         yield Check("warning", "disks", f"{host.name} has no empty disk{advice}")
 
 
-def _warnings(topic: str, texts: Iterable[str], otherwise: str) -> list[Check]:
-    """Return a warning for each text, or one "ok" check with `otherwise` if there is no text."""
-    return [Check("warning", topic, text) for text in texts] or [Check("ok", topic, otherwise)]
+def _warnings_or_ok(topic: str, warnings: Iterable[str], *, ok_text: str) -> list[Check]:
+    return [Check("warning", topic, text) for text in warnings] or [Check("ok", topic, ok_text)]
 
 
 def _check_mon_reachability(plan: Plan, facts: Facts, shell: SshShell) -> Iterator[Check]:
@@ -172,13 +174,14 @@ def _check_mon_reachability(plan: Plan, facts: Facts, shell: SshShell) -> Iterat
     yield from problems
     if addresses and not problems:
         yield Check("ok", "networks", f"all hosts reach {join_limited(addresses)}")
-    if plan.mons and not problems and not any(host.mon_ports for host in hosts):
-        how = (
+    mon_ports_are_in_use = any(host.mon_ports for host in hosts)
+    if plan.mons and not problems and not mon_ports_are_in_use:
+        firewall_text = (
             f"the run opens the firewall of {join_limited(firewalled_hosts)}"
             if firewalled_hosts
             else "open"
         )
-        yield Check("ok", "ports", f"those of the mons are free, and {how}")
+        yield Check("ok", "ports", f"those of the mons are free, and {firewall_text}")
 
 
 def _connection_checks(addresses: Sequence[str], facts: Facts, shell: SshShell) -> Iterator[Check]:
@@ -202,21 +205,24 @@ def _clocks(facts: Facts, shell: SshShell) -> Iterator[str]:
     )
     if unsynchronized := [host for host in facts.hosts if answers.get(host, "").strip() != "yes"]:
         yield f"nothing is known to set the clock of {join_limited(unsynchronized)}; install chrony"
-    ranges = {}
+    offset_bounds = {}
     for host in facts.hosts:
         # Such a host was reported above.
         with suppress(shells.UnreachableError, OSError, ValueError):
-            ranges[host] = clock_offset(shell.on_host(host, shells.program("clock"), as_root=False))
-    yield from clock_skew_checks(ranges)
+            command = shell.on_host(host, shells.program("clock"), as_root=False)
+            offset_bounds[host] = clock_offset(command)
+    yield from clock_skew_checks(offset_bounds)
 
 
-def clock_skew_checks(ranges: Mapping[HostName, tuple[float, float]]) -> Iterator[str]:
-    """Yield a warning if two clocks certainly differ too much. See `clock_offset` for `ranges`."""
-    if not ranges:
+def clock_skew_checks(offset_bounds: Mapping[HostName, tuple[float, float]]) -> Iterator[str]:
+    """Yield a warning if two clocks differ too much, even in the best case within the bounds."""
+    if not offset_bounds:
         return
-    ahead = max(ranges, key=lambda host: ranges[host][0])
-    behind = min(ranges, key=lambda host: ranges[host][1])
-    seconds = ranges[ahead][0] - ranges[behind][1]
+    lower_bounds = {host: lower for host, (lower, _) in offset_bounds.items()}
+    upper_bounds = {host: upper for host, (_, upper) in offset_bounds.items()}
+    ahead = max(lower_bounds, key=lambda host: lower_bounds[host])
+    behind = min(upper_bounds, key=lambda host: upper_bounds[host])
+    seconds = lower_bounds[ahead] - upper_bounds[behind]
     if seconds > _DRIFT_SECONDS:
         yield f"{ahead} is {seconds:.2f} s ahead of {behind}, and mons allow {_DRIFT_SECONDS} s"
 

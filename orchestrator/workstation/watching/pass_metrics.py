@@ -10,6 +10,8 @@ from orchestrator.reconcile.one_round import Result
 from orchestrator.workstation import metrics_files
 from orchestrator.workstation.on_hosts import Workstation
 
+_METRICS_FILE_STEM = "service"  # the hosts get the file service.prom
+
 
 @dataclass(slots=True, kw_only=True)
 class PassMetrics:
@@ -27,9 +29,10 @@ class PassMetrics:
         if converged:
             self._last_good_pass = workstation.world.now().timestamp()
         values = {alerts.LAST_GOOD_PASS: self._last_good_pass, alerts.PASS_INTERVAL: self.interval}
-        if backup_failed or destination.read(os.environ):
-            # Without a quorum no backup is tried, so none has succeeded.
-            values[alerts.BACKUP_SUCCEEDED] = int(bool(result.facts.cluster) and not backup_failed)
+        backups_are_configured = backup_failed or bool(destination.read(os.environ))
+        if backups_are_configured:
+            has_quorum = bool(result.facts.cluster)  # without a quorum, no backup is tried
+            values[alerts.BACKUP_SUCCEEDED] = int(has_quorum and not backup_failed)
         labels = metrics_files.labels_of(workstation.cluster)
         text = "".join(alerts.gauge_text(name, [(labels, value)]) for name, value in values.items())
-        return metrics_files.store("service", text, result.facts, workstation.world)
+        return metrics_files.store(_METRICS_FILE_STEM, text, result.facts, workstation.world)

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from ..ceph.ceph_client import CephClient
 
 
-def record_and_check_stores(
+def save_links_and_check_removals(
     client: CephClient, parameters: Mapping[str, Any], *, check: bool
 ) -> list[Failure]:
     """Record in the config-key store which RGW zone each object store uses.

@@ -11,7 +11,8 @@ osd_look_first: true
 # A hash of the desired configuration. It is stored with each OSD of the host, so that later runs can detect changes.
 osd_record: ""
 
-# Further content that OSDs read only when they start. If `osd_record` is set, a change of it requires a restart.
+# Not a list of OSDs, but any text that stands for settings which OSDs read only when they start, such as network
+# options. If `osd_record` is set and this text changes, the OSDs need a restart. Only those in `osd_restarts` get it.
 osd_restart_on: ""
 
 # Resource limits and config hashes of OSDs, by device class. The empty name stands for all other classes.
@@ -24,11 +25,12 @@ osd_known_classes: {}
 # OSDs on the host that must not run, such as purged ones whose disk was not cleared yet.
 osd_ignored_uuids: []
 
-# The numbers of OSDs on this host that may be restarted if a change of their configuration requires it. Other running
-# OSDs are left alone.
+# The OSDs of this host, by number, that are allowed to restart. They restart only if a change of their configuration
+# requires it. To force a restart, use `osd_renewed`.
 osd_restarts: []
 
-# OSDs of this host whose key was changed in Ceph. They get the new key.
+# The OSDs of this host whose CephX key was changed in Ceph, each as `id` and `restart`. The role updates their
+# keyrings. A running OSD gets the new key without a restart, unless its `restart` is true.
 osd_rekeyed: []
 
 # In Kubernetes, OSDs that exist on PersistentVolumeClaims. The role then does not look at the node's disks.
@@ -36,8 +38,8 @@ osd_rekeyed: []
 # `device_set`, the `volumes` by role, the CRUSH `location`, and the `settings` of the pod.
 osd_claimed: []
 
-# OSDs of this host, by number, to restart although their configuration has not changed. This applies changes that an
-# OSD notices only when it starts, such as a new key or a larger device.
+# The OSDs of this host, by number, that are forced to restart, even if their configuration has not changed. This
+# applies changes that an OSD notices only when it starts, such as a new key or a larger device.
 osd_renewed: []
 
 # Whether to restart OSDs only if `ceph osd ok-to-stop` allows stopping those of all hosts in the play together.

@@ -111,8 +111,9 @@ argument_specs:
         type: str
         default: ""
       osd_restart_on:
-        description: Further content that OSDs read only when they start. If C(osd_record) is set, a change of it
-          requires a restart.
+        description: Not a list of OSDs, but any text that stands for settings which OSDs read only when they start,
+          such as network options. If C(osd_record) is set and this text changes, the OSDs need a restart. Only those in
+          C(osd_restarts) get it.
         type: str
         default: ""
       osd_resources:
@@ -144,13 +145,14 @@ argument_specs:
         default: []
       osd_restarts:
         description:
-          - The numbers of OSDs on this host that may be restarted if a change of their configuration requires it. Other
-            running OSDs are left alone.
+          - The OSDs of this host, by number, that are allowed to restart. They restart only if a change of their
+            configuration requires it. To force a restart, use C(osd_renewed).
         type: list
         elements: int
         default: []
       osd_rekeyed:
-        description: OSDs of this host whose key was changed in Ceph. They get the new key.
+        description: The OSDs of this host whose CephX key was changed in Ceph, each as C(id) and C(restart). The role
+          updates their keyrings. A running OSD gets the new key without a restart, unless its C(restart) is true.
         type: list
         elements: dict
         default: []
@@ -173,8 +175,8 @@ argument_specs:
         default: []
       osd_renewed:
         description:
-          - OSDs of this host, by number, to restart although their configuration has not changed. This applies changes
-            that an OSD notices only when it starts, such as a new key or a larger device.
+          - The OSDs of this host, by number, that are forced to restart, even if their configuration has not changed.
+            This applies changes that an OSD notices only when it starts, such as a new key or a larger device.
         type: list
         elements: int
         default: []

@@ -2,10 +2,8 @@
 
 The keys of the users are never shown.
 
-The module stores a "record" for each user in the config-key store. In `5e-3`, 5e is the hash of the
-user's settings and 3 the id of the store's metadata pool; `4d-3` has an older hash. `new-3` marks a
-creation and `unfinished-3` an edit that has not ended. `taken-` marks a user that somebody else
-created. `EXISTING_USER` is a user as `radosgw-admin` prints it. Changes of the user `bad` fail.
+The module stores a "record" for each user in the config-key store. It says who created the user,
+and which settings were applied. Changes of the user `bad` fail.
 """
 
 import json
@@ -17,9 +15,17 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_object_user
 
-ALICE = {"name": "alice", "store": "objects", "record": "5e"}
+SETTINGS_HASH = "5e"
+META_POOL_ID = 3
+CURRENT_RECORD = f"{SETTINGS_HASH}-{META_POOL_ID}"
+OUTDATED_RECORD = f"4d-{META_POOL_ID}"  # with the hash of earlier settings
+TAKEN_OVER_RECORD = f"taken-{CURRENT_RECORD}"  # somebody else created the user
+UNFINISHED_CREATION_RECORD = f"new-{META_POOL_ID}"
+UNFINISHED_EDIT_RECORD = f"unfinished-{META_POOL_ID}"
+
+ALICE = {"name": "alice", "store": "objects", "record": SETTINGS_HASH}
 KEYS = [{"user": "alice", "access_key": "ACCESS", "secret_key": "SECRET"}]
-EXISTING_USER = {
+EXISTING_USER = {  # as `radosgw-admin` prints it
     "display_name": "alice",
     "max_buckets": 1000,
     "op_mask": "read, write, delete",
@@ -38,11 +44,12 @@ def existing_users() -> dict[str, dict]:
 @pytest.fixture(autouse=True)
 def write_calls(ceph, existing_users, monkeypatch) -> list[str]:
     """Return a list that collects the `radosgw-admin` calls that change something."""
-    ceph.answers["osd dump"] = {"pools": [{"pool_name": "objects.rgw.meta", "pool": 3}]}
+    ceph.answers["osd dump"] = {"pools": [{"pool_name": "objects.rgw.meta", "pool": META_POOL_ID}]}
     changes: list[str] = []
 
     def run(argv, _seconds):
-        command = " ".join(argv[1:-3])
+        _program, *arguments, _realm_option, _zonegroup_option, _zone_option = argv
+        command = " ".join(arguments)
         if command.startswith("bucket list"):
             assert "--max-entries=6" in command
             return json.dumps(existing_users[command.rpartition("=")[2]].get("buckets", []))
@@ -60,6 +67,16 @@ def write_calls(ceph, existing_users, monkeypatch) -> list[str]:
     return changes
 
 
+def as_stored(record: str) -> bytes:
+    return json.dumps(record).encode()
+
+
+def last_stored_value(ceph) -> bytes:
+    """Return the value that the last change, a `config-key set`, has written."""
+    _command, arguments = ceph.changes()[-1]
+    return arguments["inbuf"]
+
+
 def test_a_new_user_gets_caps_and_limits(run_module, ceph, write_calls):
     wanted = {**ALICE, "caps": {"users": "read, write"}, "max_size": 1024}
     result = run_module(ceph_object_user, users=[wanted])
@@ -73,7 +90,10 @@ def test_a_new_user_gets_caps_and_limits(run_module, ceph, write_calls):
     ]
     assert "SECRET" not in json.dumps(result)
     key = "ceph-orchestrator/made/CephObjectStoreUser/objects/alice"
-    assert ceph.changes()[-1] == ("config-key set", {"key": key, "inbuf": b'"5e-3"'})
+    assert ceph.changes()[-1] == (
+        "config-key set",
+        {"key": key, "inbuf": as_stored(CURRENT_RECORD)},
+    )
 
 
 def test_a_user_as_described_is_left_alone(run_module, existing_users, write_calls):
@@ -85,7 +105,7 @@ def test_a_user_as_described_is_left_alone(run_module, existing_users, write_cal
 
 
 def test_only_what_differs_is_changed(run_module, ceph, existing_users, write_calls):
-    ceph.answers["config-key get"] = "4d-3"
+    ceph.answers["config-key get"] = OUTDATED_RECORD
     existing_users["alice"] = {
         **EXISTING_USER,
         "user_quota": {"enabled": True, "max_size": 5, "max_objects": -1},
@@ -146,7 +166,7 @@ def test_a_user_who_is_gone_needs_no_command(run_module, write_calls, store):
     assert write_calls == []
 
 
-def test_a_user_of_others_is_changed_only_with_consent(
+def test_a_user_of_others_is_changed_only_with_take_over(
     run_module, ceph, existing_users, write_calls
 ):
     existing_users["alice"] = EXISTING_USER
@@ -154,20 +174,20 @@ def test_a_user_of_others_is_changed_only_with_consent(
     assert "caps rm --caps=users=*" in result["msg"]
     assert (write_calls, result["foreign"]) == ([], [{"name": "alice", "store": "objects"}])
     run_module(ceph_object_user, users=[{**ALICE, "take_over": True}])
-    assert (len(write_calls), ceph.changes()[-1][1]["inbuf"]) == (1, b'"taken-5e-3"')
+    assert (len(write_calls), last_stored_value(ceph)) == (1, as_stored(TAKEN_OVER_RECORD))
 
 
 def test_an_interrupted_creation_is_ours(run_module, ceph, existing_users):
     run_module(ceph_object_user, users=[{**ALICE, "name": "bad"}])
-    assert ceph.changes()[-1][1]["inbuf"] == b'"new-3"'
+    assert last_stored_value(ceph) == as_stored(UNFINISHED_CREATION_RECORD)
     existing_users["alice"] = EXISTING_USER
-    ceph.answers["config-key get"] = "new-3"
+    ceph.answers["config-key get"] = UNFINISHED_CREATION_RECORD
     run_module(ceph_object_user, users=[ALICE])
-    assert ceph.changes()[-1][1]["inbuf"] == b'"5e-3"'
+    assert last_stored_value(ceph) == as_stored(CURRENT_RECORD)
 
 
 def test_a_right_that_stays_is_never_taken_away(run_module, ceph, existing_users, write_calls):
-    ceph.answers["config-key get"] = "4d-3"
+    ceph.answers["config-key get"] = OUTDATED_RECORD
     existing_users["alice"] = EXISTING_USER
     run_module(ceph_object_user, users=[{**ALICE, "caps": {"users": "read"}}])
     assert write_calls == ["caps rm --uid=alice --caps=users=write"]
@@ -176,14 +196,14 @@ def test_a_right_that_stays_is_never_taken_away(run_module, ceph, existing_users
 def test_a_refused_edit_takes_nothing_away_and_voids_the_record(
     run_module, ceph, existing_users, write_calls
 ):
-    ceph.answers["config-key get"] = "4d-3"
+    ceph.answers["config-key get"] = OUTDATED_RECORD
     existing_users["bad"] = EXISTING_USER
     run_module(ceph_object_user, users=[{**ALICE, "name": "bad", "caps": {"accounts": "*"}}])
     assert write_calls == ["caps add --uid=bad --caps=accounts=*"]
-    assert ceph.changes()[-1][1]["inbuf"] == b'"unfinished-3"'
+    assert last_stored_value(ceph) == as_stored(UNFINISHED_EDIT_RECORD)
 
 
-@pytest.mark.parametrize(("record", "new_keys"), [("5e-3", 1), ("taken-5e-3", 0)])
+@pytest.mark.parametrize(("record", "new_keys"), [(CURRENT_RECORD, 1), (TAKEN_OVER_RECORD, 0)])
 def test_only_a_user_of_ours_gets_a_new_key(run_module, ceph, existing_users, record, new_keys):
     ceph.answers["config-key get"] = record
     existing_users["alice"] = {**EXISTING_USER, "keys": [], "caps": []}
@@ -197,7 +217,7 @@ def test_only_a_user_of_ours_gets_a_new_key(run_module, ceph, existing_users, re
     [
         ("SECRET", {}, "", True),
         ("GUESS", {}, "", False),
-        ("GUESS", {}, "new-3", False),
+        ("GUESS", {}, UNFINISHED_CREATION_RECORD, False),
         ("SECRET", {"system": True}, "", False),
         ("SECRET", {"account_id": "RGW1"}, "", False),
     ],

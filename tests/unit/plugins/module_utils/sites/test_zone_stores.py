@@ -27,5 +27,6 @@ def test_a_zone_that_is_needed_keeps_one_of_its_two_stores(monkeypatch, names, r
         "removed": [{"name": name, **site} for name in names],
     }
     assert (
-        list(map(str, zone_stores.record_and_check_stores(None, parameters, check=True))) == refused
+        list(map(str, zone_stores.save_links_and_check_removals(None, parameters, check=True)))
+        == refused
     )

@@ -7,19 +7,34 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.poo
 
 
 @pytest.mark.parametrize(
-    ("present", "wanted", "sent"),
+    ("option_value", "must_be_listed", "expected_commands"),
     [
-        ("", {"images": True}, ["config set images"]),
-        ("by-hand", {"images": True}, ["config set by-hand,images"]),
-        ("by-hand; images", {"images": False}, ["config set by-hand"]),
-        ('"images"', {"images": False}, ["config set ", "config rm "]),
-        ("images", {"images": True}, []),
-        ("by-hand", {"images": False}, []),
+        pytest.param("", {"images": True}, ["config set images"], id="the first pool is added"),
+        pytest.param(
+            "by-hand",
+            {"images": True},
+            ["config set by-hand,images"],
+            id="adding keeps other pools",
+        ),
+        pytest.param(
+            "by-hand; images",
+            {"images": False},
+            ["config set by-hand"],
+            id="removing keeps other pools",
+        ),
+        # A running mgr does not notice the removal of an option, so the option is emptied first.
+        pytest.param(
+            '"images"',
+            {"images": False},
+            ["config set ", "config rm "],
+            id="the last pool is removed",
+        ),
+        pytest.param("images", {"images": True}, [], id="already listed"),
+        pytest.param("by-hand", {"images": False}, [], id="already not listed"),
     ],
 )
-def test_only_the_named_pools_change(present, wanted, sent):
-    """`present` is the option's value. `wanted` says for each pool whether it must be listed."""
-    commands = pool_statistics.commands(present, wanted)
+def test_only_the_named_pools_change(option_value, must_be_listed, expected_commands):
+    commands = pool_statistics.commands(option_value, must_be_listed)
     assert [
         f"{command.prefix} {command.arguments.get('value', '')}" for command in commands
-    ] == sent
+    ] == expected_commands
