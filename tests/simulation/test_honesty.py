@@ -106,14 +106,14 @@ FAULTS = [
         "has cost the data of PG 2.",
     ),
     (
-        f"{ORDER}._awaited",
+        f"{ORDER}._must_serve_first",
         always_returning([]),
         WITH_CLIENTS,
         "edit_servers:0 run",
         "the CephFS client",
     ),
     (
-        f"{ORDER}._awaited",
+        f"{ORDER}._must_serve_first",
         always_returning([]),
         WITH_CLIENTS,
         "break_gateways run run",
@@ -124,7 +124,7 @@ FAULTS = [
         *("maintenance:1 restart_server:2 run", "NFS client, without the hosts in maintenance"),
     ),
     (
-        *(f"{HOST_SET}._absences", always_returning(()), WITH_CLIENTS),
+        *(f"{HOST_SET}._no_daemon_left_warnings", always_returning(()), WITH_CLIENTS),
         *("server_crashes:1 maintenance:1", "nobody is told"),
     ),
     (
@@ -148,7 +148,7 @@ FAULTS = [
         *("edit_server_count:1 run maintenance:1 edit_servers:1 run", "lacks an edit"),
     ),
     (
-        f"{MOVE}._dispatch",
+        f"{MOVE}._send_upmaps",
         always_returning(None),
         THROTTLED,
         "add_host run",
