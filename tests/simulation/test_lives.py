@@ -60,6 +60,7 @@ KNOWN_SCENARIOS = {
         THROTTLED,
         "add_host killed_run:14 undo_move run run host_fails:2 drain_host:2 run hours_pass",
     ),
+    "a new host gets only degraded PGs": ((3, 1, 3, True), "add_host:5 disk_fails:0"),
 }
 FULL_SCENARIOS = {
     "an edit and an upgrade meet a gateway that has crashed": (

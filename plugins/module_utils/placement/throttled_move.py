@@ -248,7 +248,8 @@ class Move:
             "maintenances": self._hosts_about_to_stop,
         }
         has_pgs_left = bool(pacing.waiting or pacing.moving)
-        if remaps or (self.state.sent and has_pgs_left):
+        sends_remaps = bool(remaps) and not is_entering
+        if sends_remaps or (self.state.sent and has_pgs_left):
             self._override_option(_BALANCER)  # the balancer would undo our upmaps
         if is_entering:
             self._add_osds(additions)
