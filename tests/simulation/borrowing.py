@@ -19,13 +19,18 @@ def _upgraded(ceph):
     return {(unit.type, unit.id, unit.version) for _, unit in units if unit.version}
 
 
+def _sent_upmaps(ceph):
+    """Return the positions of the acts that send an upmap. The mons may drop one silently."""
+    return {number for number, act in enumerate(ceph.acts) if "pg-upmap" in act}
+
+
 _RESULTS = {
     "noautoscale": _upgraded,
     "norebalance": lambda ceph: {
         (osd.uuid, osd.weight, osd.reweight) for osd in ceph.data.osds.values()
     },
     _INITIAL_WEIGHT: lambda ceph: {osd.uuid for osd in ceph.data.osds.values()},
-    _BALANCER: lambda ceph: {frozenset(ceph.data.upmaps.items())},
+    _BALANCER: _sent_upmaps,
 }
 """What is set ahead of a step, each with a set that gets a new item by that step."""
 
