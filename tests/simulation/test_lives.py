@@ -61,6 +61,7 @@ KNOWN_SCENARIOS = {
         "add_host killed_run:14 undo_move run run host_fails:2 drain_host:2 run hours_pass",
     ),
     "a new host gets only degraded PGs": ((3, 1, 3, True), "add_host:5 disk_fails:0"),
+    "a drained OSD returns gently": ((4, 2, 3, True), "drain_osd:9 run cancel_osd:4"),
 }
 FULL_SCENARIOS = {
     "an edit and an upgrade meet a gateway that has crashed": (

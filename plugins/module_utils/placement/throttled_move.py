@@ -185,10 +185,13 @@ class Move:
     def hold(self, replaced: Sequence[int]) -> None:
         """Make OSDs that are created from now on start with no weight, so that they get no data.
 
-        `replaced` lists the ids that replacement OSDs will reuse.
+        `replaced` lists the ids that replacement OSDs will reuse, or else running OSDs that return
+        after a drain. For those, no OSD is created.
         """
         self._require_upmaps()
-        if not any(name.endswith("/osd_crush_initial_weight") for name in self._options):
+        only_return = bool(replaced) and all(self.maps.osds[osd]["up"] for osd in replaced)
+        is_set = any(name.endswith("/osd_crush_initial_weight") for name in self._options)
+        if not (is_set or only_return):
             self._override_option(_INITIAL_WEIGHT)
         for osd in replaced:
             is_destroyed = "destroyed" in self.maps.osds[osd]["state"]

@@ -327,7 +327,7 @@ class Client:
         self._data.noout.difference_update(who)
 
     def do_osd_reweight(self, id, weight):  # noqa: A002 - as Ceph names it
-        self._data.osds[id].reweight = weight
+        self._data.osds[id].reweight = int(weight * WEIGHT_ONE) / WEIGHT_ONE  # as Ceph rounds
         self._data.osds[id].out_from = 0.0
 
     def do_osd_out(self, ids):
