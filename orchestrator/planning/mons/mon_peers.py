@@ -118,8 +118,8 @@ def _is_out_since_map_change(facts: Facts, mon: PlacedMon, monmap_age: float) ->
 def _min_outage_seconds(facts: Facts, mon: PlacedMon) -> float:
     """Return how long a mon must be out of quorum before we suspect its peers."""
     host = facts.hosts.get(mon.host) if mon.host else None
-    is_in_kubernetes = host is not None and host.platform.places_daemons
-    return POD_OUTAGE_SECONDS if is_in_kubernetes else 0.0
+    is_pod = host is not None and host.platform.places_daemons
+    return POD_OUTAGE_SECONDS if is_pod else 0.0
 
 
 def network_problem_reasons(facts: Facts, members: Sequence[PlacedMon]) -> Iterator[Reason]:

@@ -40,10 +40,9 @@ def permanent_addresses(host: Host) -> tuple[Interface, ...]:
     a NAT gateway. The inventory's address is added in only two cases: the host is a
     Kubernetes node, or it reports no addresses.
     """
-    is_kubernetes_node = host.platform.assigns_addresses
     texts = (
         (host.address, *host.addresses)
-        if is_kubernetes_node or not host.addresses
+        if host.platform.assigns_addresses or not host.addresses
         else host.addresses
     )
     usable = [
@@ -51,7 +50,7 @@ def permanent_addresses(host: Host) -> tuple[Interface, ...]:
         for interface in map(_parse_interface, texts)
         if interface and is_usable(interface.ip)
     ]
-    if is_kubernetes_node:
+    if host.platform.assigns_addresses:
         return tuple(usable)
     temporary_ips = {
         interface.ip for interface in map(_parse_interface, host.moving_addresses) if interface

@@ -20,8 +20,7 @@ def missing_address(spec: CephClusterSpec, facts: Facts, host: Host) -> str:
 
     Return "" if the addresses are fine, or if we cannot tell.
     """
-    is_kubernetes_node = host.platform.assigns_addresses
-    if is_kubernetes_node or not host.addresses:
+    if host.platform.assigns_addresses or not host.addresses:
         return ""
     for name, ranges in (("public", spec.public_ranges), ("cluster", spec.cluster_ranges)):
         family = _missing_family(spec, host, ranges) if ranges else ""
@@ -83,8 +82,7 @@ def restart_notices(facts: Facts, options: Mapping[tuple[str, str], str]) -> Ite
 
 def _is_bare_host_with_running_osds(host: Host) -> bool:
     osds = host.daemons_of(DaemonType.OSD)
-    is_kubernetes_node = host.platform.assigns_addresses
-    return not is_kubernetes_node and any(osd.running for osd in osds)
+    return not host.platform.assigns_addresses and any(osd.running for osd in osds)
 
 
 def _has_no_address_in(host: Host, ranges: str) -> bool:

@@ -23,8 +23,8 @@ def with_starts_first(
 ) -> tuple[OsdStep, ...]:
     """Return the OSD steps, with the starts in an early step if the monmap is going to change."""
     facts = context.view
-    in_kubernetes = facts.platform.places_daemons
-    if facts.cluster is None or in_kubernetes:  # Kubernetes starts a stopped pod by itself
+    # Kubernetes starts a stopped pod by itself.
+    if facts.cluster is None or facts.platform.places_daemons:
         return tuple(steps)
     planned_mons = context.mons
     if {mon.name for mon in present_mons} == {mon.name for mon in planned_mons}:
