@@ -4567,10 +4567,13 @@ spec:
                     image:
                       type: string
                       nullable: true
+                      description: The image that the spec names.
                     message:
                       type: string
                       nullable: true
+                      description: Why it is not used, and what to do.
                   nullable: true
+                  description: The image of the spec, if the operator does not use it, and why.
                 replication:
                   type: array
                   items:

@@ -12,6 +12,7 @@ model.crd.status.Status:
   orchestratorVersion: The version of the orchestrator that has written the phase and the condition `UpToDate`.
   overview: Which daemons serve, which hosts are unreachable, and which requests are open.
   phase: &phase The state in one word. It is `Ready` when the spec has been applied.
+  refusedImage: The image of the spec, if the operator does not use it, and why.
   replication: The pools, directories and zones that are copied to or from other sites.
   state: An older form of `phase`, such as `Creating`, `Created` or `Error`.
   storage: The disks and OSDs.
@@ -24,6 +25,10 @@ model.crd.status.Replication:
   message: Why it has this health, and what to do.
   name: The name of that object.
   subject: What is copied, such as `pool vms`.
+
+model.crd.status.RefusedImage:
+  image: The image that the spec names.
+  message: Why it is not used, and what to do.
 
 model.crd.status.Condition:
   lastHeartbeatTime: When the condition was last written.
