@@ -41,18 +41,23 @@ def main(kubeconfig: Path, namespace: str, osd_count: int, home: Path) -> None:
     while manager.readiness_error():
         time.sleep(0.1)
     (managed,) = manager.managed_clusters.values()
-    world = managed.world
+    dependencies = managed.dependencies
     for phase in map(str.strip, sys.stdin):
         if phase == "idle":
             time.sleep(IDLE_SECONDS)
         elif phase == "check":
-            world.ask_start_obstacles({f"osd.{osd}": ("labels",) for osd in range(CHECKED_OSDS)})
+            dependencies.ask_start_obstacles(
+                {f"osd.{osd}": ("labels",) for osd in range(CHECKED_OSDS)}
+            )
         else:
-            world.cache.facts.clear()
-            outcome = one_round.refresh_status(managed.key, world)
+            dependencies.cache.facts.clear()
+            outcome = one_round.refresh_status(managed.key, dependencies)
             if not (outcome and outcome.ok):
                 raise SystemExit(f"the pass has failed: {outcome and outcome.failures}")
-            if len(list(world.cache.facts[managed.key].daemons(DaemonType.OSD))) != osd_count:
+            if (
+                len(list(dependencies.cache.facts[managed.key].daemons(DaemonType.OSD)))
+                != osd_count
+            ):
                 raise SystemExit("the pass has not found all OSDs; the measure is void")
         print("done", flush=True)
     manager.stop("the benchmark ends")

@@ -70,7 +70,7 @@ def propose(inputs: Inputs) -> Proposal:
     proposal = replace(proposal, notices=(*ignored, *proposal.notices))
     # Add what the daemons that other planners will create, such as new RGWs, are going to need.
     if planned_daemons := new_daemons.with_own_ports(
-        inputs.outlook.new_daemons, inputs.spec, layout.mons
+        inputs.earlier_steps.new_daemons, inputs.spec, layout.mons
     ):
         invalid_names = {
             name for group in groups if group.validation_errors for name in group.names

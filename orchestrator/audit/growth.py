@@ -22,7 +22,7 @@ class Usage(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Outlook:
+class FillTrend:
     """When the cluster or an OSD reaches the full ratio. `days_left` is None if it never does."""
 
     name: str
@@ -38,38 +38,38 @@ class Growth:
     earlier: Usage
     today: Usage
     full_ratio: float
-    cluster: Outlook
-    fullest_osd: Outlook | None
-    first_full_osd: Outlook | None
+    cluster: FillTrend
+    fullest_osd: FillTrend | None
+    first_full_osd: FillTrend | None
 
     @property
     def days(self) -> float:
         return (self.today.time - self.earlier.time) / _DAY
 
-    def full_at(self, outlook: Outlook) -> datetime | None:
-        return None if outlook.days_left is None else self.today.time + outlook.days_left * _DAY
+    def full_at(self, trend: FillTrend) -> datetime | None:
+        return None if trend.days_left is None else self.today.time + trend.days_left * _DAY
 
 
 def predict(earlier: Usage, today: Usage, osds: Sequence[OsdFill], full_ratio: float) -> Growth:
     """Extend the growth between two reports in a straight line. `osds` has today's fills."""
     days = (today.time - earlier.time) / _DAY
     rate = (today.used - earlier.used) / days
-    outlooks = list(_osd_outlooks(earlier, today, osds, full_ratio))
-    filling = (outlook for outlook in outlooks if outlook.days_left is not None)
+    trends = list(_osd_trends(earlier, today, osds, full_ratio))
+    filling = (trend for trend in trends if trend.days_left is not None)
     return Growth(
         earlier=earlier,
         today=today,
         full_ratio=full_ratio,
-        cluster=_outlook("cluster", today.size, today.used, rate, full_ratio),
-        fullest_osd=max(outlooks, key=lambda outlook: outlook.fill, default=None),
+        cluster=_fill_trend("cluster", today.size, today.used, rate, full_ratio),
+        fullest_osd=max(trends, key=lambda trend: trend.fill, default=None),
         first_full_osd=min(filling, key=lambda osd: (osd.days_left, -osd.fill), default=None),
     )
 
 
-def _osd_outlooks(
+def _osd_trends(
     earlier: Usage, today: Usage, osds: Sequence[OsdFill], full_ratio: float
-) -> Iterator[Outlook]:
-    """Yield each OSD's outlook. It gets its present share of what its device class gains.
+) -> Iterator[FillTrend]:
+    """Yield each OSD's trend. It gets its present share of what its device class gains.
 
     Its own past growth would mislead, because PGs move between OSDs.
     """
@@ -88,16 +88,18 @@ def _osd_outlooks(
         used_by_group = sum(used[osd.id] for osd in group) or 1
         for osd in group:
             rate = gain / days * used[osd.id] / used_by_group
-            yield _outlook(f"osd.{osd.id}", osd.size, used[osd.id], rate, full_ratio)
+            yield _fill_trend(f"osd.{osd.id}", osd.size, used[osd.id], rate, full_ratio)
 
 
-def _outlook(name: str, size: int, used: float, bytes_per_day: float, full_ratio: float) -> Outlook:
+def _fill_trend(
+    name: str, size: int, used: float, bytes_per_day: float, full_ratio: float
+) -> FillTrend:
     free = size * full_ratio - used
     days_left = None
     if size and free <= 0:
         days_left = 0.0
     elif size and free < bytes_per_day * 365 * HORIZON_YEARS:
         days_left = free / bytes_per_day
-    return Outlook(
+    return FillTrend(
         name=name, fill=used / (size or 1), bytes_per_day=bytes_per_day, days_left=days_left
     )

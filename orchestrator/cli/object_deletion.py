@@ -26,7 +26,7 @@ def plan(workstation: on_hosts.Workstation, wanted: Mapping[str, Kind]) -> Plan:
     """
     deletable_resources, outcome = workstation.deletable_resources()
     ending.exit_if_no_facts(workstation, outcome)
-    workstation.world.memory.mode = ObjectDeletion(
+    workstation.dependencies.memory.mode = ObjectDeletion(
         tuple(_find_resource(name, kind, deletable_resources) for name, kind in wanted.items())
     )
     deletion, _ = workstation.plan()

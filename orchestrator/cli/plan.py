@@ -64,7 +64,7 @@ def plan(  # noqa: PLR0913 - one for each option
     workstation = workstations.build_workstation(
         target, reading.quiet_progress_view(), preview=True
     )
-    workstation.world.thorough = thorough
+    workstation.dependencies.thorough = thorough
     computed_plan, outcome = workstation.plan()
     ending.exit_if_no_facts(workstation, outcome)
     if save:

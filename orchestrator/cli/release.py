@@ -60,7 +60,7 @@ def release(  # noqa: PLR0913 - one for each option
         entered_passwords,
     )
     # In this mode, the planner plans the release instead of reconciling the manifest.
-    workstation.world.memory.mode = Release()
+    workstation.dependencies.memory.mode = Release()
     if check:
         plan, outcome = workstation.plan()
         ending.exit_if_no_facts(workstation, outcome)

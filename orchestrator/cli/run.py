@@ -91,11 +91,11 @@ def run(  # noqa: PLR0913 - one for each option
             with view.showing():
                 return workstation.run(patience_seconds=patience, lock_seconds=lock_seconds)
 
-        workstation.world.thorough = thorough
+        workstation.dependencies.thorough = thorough
         if can_prompt and watching:
-            workstation.world.review = confirmation.block_unconfirmed_steps
+            workstation.dependencies.review = confirmation.block_unconfirmed_steps
         result = (
-            confirmation.run_and_ask(workstation.world, once)
+            confirmation.run_and_ask(workstation.dependencies, once)
             if can_prompt and not watching
             else once()
         )
@@ -110,11 +110,11 @@ def run(  # noqa: PLR0913 - one for each option
     if workstation.cluster.deleting and target.manifest and target.inventories:
         raise click.UsageError(f"{target.manifest}: {reading.TO_BE_DELETED}")
     if overwrite and target.inventories:  # with nothing to compare, no file counts as outdated
-        workstation.world.memory.seen_descriptions = {}
+        workstation.dependencies.memory.seen_descriptions = {}
     if plan_file:
         _hold_to_saved_plan(workstation, plan_file)
     if check:
-        workstation.world.thorough = thorough
+        workstation.dependencies.thorough = thorough
         _run_check_mode(workstation, view, output, allow_partial=allow_partial)
     ending.finish(workstation, reconcile(workstation), allow_partial=allow_partial)
 
@@ -138,7 +138,7 @@ def _hold_to_saved_plan(workstation: on_hosts.Workstation, path: Path) -> None:
             f"--plan {path} is no saved plan ({error}); write one with `orchestrator plan --save`"
         )
         raise click.UsageError(text) from None
-    workstation.world.memory.saved_plan = saved.signatures
+    workstation.dependencies.memory.saved_plan = saved.signatures
     plan, outcome = workstation.plan()
     ending.exit_if_no_facts(workstation, outcome)
     changed = [*saved_plans.differences(saved, workstation, plan)]

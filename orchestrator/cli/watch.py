@@ -79,7 +79,7 @@ class Manifest:
             view,
             ansible_passwords,
         )
-        workstation.world.children = lambda _cluster: self.children
+        workstation.dependencies.children = lambda _cluster: self.children
         return workstation
 
 

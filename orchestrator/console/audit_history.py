@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Any
 
 from orchestrator.audit.changes import Change, Changes
-from orchestrator.audit.growth import HORIZON_YEARS, Growth, Outlook
+from orchestrator.audit.growth import HORIZON_YEARS, FillTrend, Growth
 from orchestrator.console import escaping, findings
 from orchestrator.shared.wording import format_bytes, format_duration, join_limited
 
@@ -87,30 +87,28 @@ def _growth_rows(growth: Growth) -> Iterator[tuple[str, str]]:
     yield from (("note", caveat) for caveat in _caveats(growth))
 
 
-def _prediction(outlook: Outlook, growth: Growth) -> str:
+def _prediction(trend: FillTrend, growth: Growth) -> str:
     """Say how full the cluster or an OSD is, and when it will reach the full ratio.
 
-    `outlook.fill` is the fraction of its capacity that is used. The caller adds the subject.
+    `trend.fill` is the fraction of its capacity that is used. The caller adds the subject.
     """
-    fill = f"is at {outlook.fill:.0%}"
+    fill = f"is at {trend.fill:.0%}"
     limit = f"full ({growth.full_ratio:.0%})"
-    rate = f"{format_bytes(abs(outlook.bytes_per_day))} a day"
-    if outlook.days_left == 0:
+    rate = f"{format_bytes(abs(trend.bytes_per_day))} a day"
+    if trend.days_left == 0:
         return f"{fill}: it is {limit} already"
-    if outlook.bytes_per_day <= 0:
+    if trend.bytes_per_day <= 0:
         return (
-            f"{fill} and shrinks by {rate}"
-            if outlook.bytes_per_day
-            else f"{fill} and does not grow"
+            f"{fill} and shrinks by {rate}" if trend.bytes_per_day else f"{fill} and does not grow"
         )
-    if outlook.days_left is None:
+    if trend.days_left is None:
         return f"{fill} and grows by {rate}: not full within {HORIZON_YEARS} years"
-    time_left = format_duration(outlook.days_left * _SECONDS_PER_DAY)
-    return f"{fill} and grows by {rate}: {limit} in {time_left}, on {_full_on(outlook, growth)}"
+    time_left = format_duration(trend.days_left * _SECONDS_PER_DAY)
+    return f"{fill} and grows by {rate}: {limit} in {time_left}, on {_full_on(trend, growth)}"
 
 
-def _full_on(outlook: Outlook, growth: Growth) -> str | None:
-    time = growth.full_at(outlook)
+def _full_on(trend: FillTrend, growth: Growth) -> str | None:
+    time = growth.full_at(trend)
     return time.date().isoformat() if time else None
 
 
@@ -132,9 +130,9 @@ def _history_document(history: History) -> dict[str, Any]:
         "gone": list(map(_change_document, changes.gone)),
         "regraded": list(map(_change_document, changes.regraded)),
         "full_ratio": growth.full_ratio,
-        "cluster": _outlook_document(growth.cluster, growth),
-        "fullest_osd": _outlook_document(growth.fullest_osd, growth),
-        "first_full_osd": _outlook_document(growth.first_full_osd, growth),
+        "cluster": _trend_document(growth.cluster, growth),
+        "fullest_osd": _trend_document(growth.fullest_osd, growth),
+        "first_full_osd": _trend_document(growth.first_full_osd, growth),
         "notes": list(_caveats(growth)),
     }
 
@@ -150,13 +148,13 @@ def _change_document(change: Change) -> dict[str, Any]:
     }
 
 
-def _outlook_document(outlook: Outlook | None, growth: Growth) -> dict[str, Any] | None:
-    if outlook is None:
+def _trend_document(trend: FillTrend | None, growth: Growth) -> dict[str, Any] | None:
+    if trend is None:
         return None
     return {
-        "name": outlook.name,
-        "fill": round(outlook.fill, 4),
-        "bytes_per_day": round(outlook.bytes_per_day),
-        "days_left": None if outlook.days_left is None else round(outlook.days_left, 1),
-        "full_on": _full_on(outlook, growth),
+        "name": trend.name,
+        "fill": round(trend.fill, 4),
+        "bytes_per_day": round(trend.bytes_per_day),
+        "days_left": None if trend.days_left is None else round(trend.days_left, 1),
+        "full_on": _full_on(trend, growth),
     }

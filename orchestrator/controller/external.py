@@ -57,7 +57,7 @@ def connect_and_report(
     if ceph_state is None:
         set_condition(status.unreachable_condition(why))
         return PassResult(ending=Ending.FAILED, backoff=True, text=why), None
-    now = managed.world.now()
+    now = managed.dependencies.now()
     facts = Facts(hosts={}, cluster=ceph_state)
     managed.statuses.change(
         managed.key,
@@ -73,7 +73,7 @@ def delete_imported_objects(connection: Connection, managed: ManagedCluster) -> 
 
     The external cluster itself isn't changed.
     """
-    managed.world.identities.forget(managed.key)
+    managed.dependencies.identities.forget(managed.key)
     for kind, name in IMPORTED:
         connection.delete(kind, managed.key.namespace, name)
 

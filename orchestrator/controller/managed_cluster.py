@@ -11,7 +11,7 @@ from orchestrator.controller.resources.tenant_reads import TenantReads
 from orchestrator.controller.tokens import Cancellation, Token
 from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import ClusterKey
-from orchestrator.reconcile.one_round import World
+from orchestrator.reconcile.one_round import Dependencies
 from orchestrator.stores.kubernetes.clusters import OneCluster
 from orchestrator.stores.kubernetes.statuses import StatusSubresource
 
@@ -25,7 +25,7 @@ class ManagedCluster:
 
     source: OneCluster
     statuses: StatusSubresource
-    world: World
+    dependencies: Dependencies
     health: Callable[[], Mapping[str, Any] | None]
     cancellation: Cancellation
     child_runner: ChildRunner

@@ -75,7 +75,7 @@ class NamespaceGuard:
         if not DeletionIntents(self.connection).is_terminating(managed.key.namespace):
             return
         text = namespace_message(managed.key.namespace)
-        now = managed.world.now()
+        now = managed.dependencies.now()
         blocked = condition_times.deletion_condition(blocked=True, reason=INDIRECT, text=text)
 
         def with_deletion_conditions(before: dict[str, object]) -> dict[str, object]:

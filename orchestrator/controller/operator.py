@@ -46,7 +46,7 @@ from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.owner import Owner
 from orchestrator.model.plan import DecommissionStep, Plan, PvcStep, Step
-from orchestrator.reconcile.one_round import World
+from orchestrator.reconcile.one_round import Dependencies
 from orchestrator.status import condition_times
 from orchestrator.stores import StoreError, files
 from orchestrator.stores.kubernetes.client_profiles import ClientProfiles
@@ -278,7 +278,6 @@ class ManagedClusterFactory:
     def create(self, raw: Raw) -> ManagedCluster:
         """Build all that the operator needs to reconcile the CephCluster `raw`.
 
-        The `World` bundles the stores, the runner and the clock for the reconcile loop.
         `GuardedRunner` wraps the runner with checks that the pass is not canceled and that we hold
         the Lease.
         """
@@ -301,7 +300,7 @@ class ManagedClusterFactory:
             announce_plan(write_event, source.latest, plan)  # the end of the pass may be hours away
             self.listeners.on_step(plan, step)
 
-        world = World(
+        dependencies = Dependencies(
             specs=source,
             statuses=CancelableStatusSink(inner=statuses, canceled=cancellation.canceled),
             identities=IdentityObjects(self.connection),
@@ -322,7 +321,7 @@ class ManagedClusterFactory:
         return ManagedCluster(
             source=source,
             statuses=statuses,
-            world=world,
+            dependencies=dependencies,
             cancellation=cancellation,
             child_runner=ChildRunner(
                 namespace=key.namespace,

@@ -80,7 +80,8 @@ class Passes:
     `patience_seconds` is how long `converge` may wait for a blocker.
 
     In the methods, `raw` is the CephCluster as the API server returned it. `managed.source` reads
-    and changes that object, and `managed.world` has the stores, caches and clock for `converge`.
+    and changes that object, and `managed.dependencies` has the stores, caches and clock for
+    `converge`.
     """
 
     connection: Connection
@@ -244,9 +245,10 @@ class Passes:
         if is_being_deleted(raw) and not self._may_have_data(managed, raw):
             managed.source.remove_finalizer()
             return PassResult(ending=Ending.GONE)
-        world = managed.world
+        dependencies = managed.dependencies
         managed.statuses.change(
-            managed.key, lambda before: status.for_invalid_manifest(text, before, world.now())
+            managed.key,
+            lambda before: status.for_invalid_manifest(text, before, dependencies.now()),
         )
         self._write_failure_event(raw, text)
         return PassResult(ending=Ending.INVALID, text=text)
@@ -254,7 +256,7 @@ class Passes:
     def _may_have_data(self, managed: ManagedCluster, raw: Object) -> bool:
         """Return whether there may be daemons or data, even if the mons' Secret is lost."""
         return bool(
-            managed.world.identities.remembered(managed.key)
+            managed.dependencies.identities.remembered(managed.key)
             or ((raw.get("status") or {}).get("ceph") or {}).get("fsid")
             or owns_daemons(self.connection, managed.key.namespace, managed.uid)
         )
@@ -300,7 +302,7 @@ class Passes:
         """
         try:
             profiles_deleted = self.profiles.delete_for_cluster(
-                managed.key.namespace, managed.world.now()
+                managed.key.namespace, managed.dependencies.now()
             )
         except StoreError as error:
             log.warning("CSI drivers still know the deleted cluster", why=str(error))
@@ -323,11 +325,14 @@ class Passes:
     def _converge_and_report(
         self, managed: ManagedCluster, raw: Object, token: Token
     ) -> PassResult:
-        managed.world.cache.facts.pop(managed.key, None)  # so that `converge` gathers new facts
+        # So that `converge` gathers new facts.
+        managed.dependencies.cache.facts.pop(managed.key, None)
         self._check_new_image(managed, raw, token)
         self._write_image_refusal(managed, raw)
         result = converge(
-            managed.key, managed.world, WaitLimit(seconds=self.patience_seconds, sleep=token.sleep)
+            managed.key,
+            managed.dependencies,
+            WaitLimit(seconds=self.patience_seconds, sleep=token.sleep),
         )
         token.check()
         pass_result = next_pass.from_result(result)
@@ -339,7 +344,7 @@ class Passes:
 
         `source.unchecked_image` names the new image until it has passed the check.
         """
-        source, memory, image = managed.source, managed.world.memory, new_image(raw)
+        source, memory, image = managed.source, managed.dependencies.memory, new_image(raw)
         if image != source.unchecked_image:
             source.unchecked_image, memory.image_error = image, None
         if not image or is_being_deleted(raw):
@@ -355,7 +360,7 @@ class Passes:
 
     def _write_image_refusal(self, managed: ManagedCluster, raw: Object) -> None:
         """Keep the refusal in the status, where `orchestrator plan` finds it."""
-        error = managed.world.memory.image_error
+        error = managed.dependencies.memory.image_error
         refusal = {"image": new_image(raw), "message": error.message} if error else None
 
         def updated(before: dict[str, Any]) -> dict[str, Any]:
@@ -386,7 +391,7 @@ class Passes:
         A reconcile pass that cannot continue is retried often. The retries must not write the
         condition again and again.
         """
-        now = managed.world.now()
+        now = managed.dependencies.now()
         managed.statuses.change(
             managed.key,
             lambda before: (

@@ -41,9 +41,8 @@ def propose(inputs: Inputs) -> Proposal:
     There is no step if no host can run `ceph` commands. The planner that locates the cluster
     reports that.
     """
-    # `layout` has the fsid, the mons, and the admin host, which runs `ceph` commands. `outlook` has
-    # the effects of the steps that other planners have proposed, such as new daemons.
-    wanted, layout, outlook = inputs.objects, inputs.layout, inputs.outlook
+    # `layout` has the fsid, the mons, and the admin host, which runs `ceph` commands.
+    wanted, layout, earlier_steps = inputs.objects, inputs.layout, inputs.earlier_steps
     view = inputs.views.all_in_service  # the facts, including hosts that are only clients
     if view.cluster is None and layout.admin_host is None:
         return NOTHING  # we don't know what exists, so any advice would be misleading
@@ -51,7 +50,9 @@ def propose(inputs: Inputs) -> Proposal:
     if waits_for_stretch_mode and view.cluster:
         return NOTHING  # the planner of stretch mode reports that the resources wait
     # Reserve the ports of daemons that are only planned, so that no resource is given one of them.
-    planned_daemons = new_daemons.with_own_ports(outlook.new_daemons, inputs.spec, layout.mons)
+    planned_daemons = new_daemons.with_own_ports(
+        earlier_steps.new_daemons, inputs.spec, layout.mons
+    )
     view = new_daemons.with_ports(view, planned_daemons)
     default_rule_plan = crush_roots.plan_default_rule(
         crush_roots.root_for_cluster(wanted), view.cluster
@@ -64,8 +65,8 @@ def propose(inputs: Inputs) -> Proposal:
         ]
     elif view.cluster is None and not view.platform.examines_disks_late:
         # The cluster is new and its disks are known, so we can tell which OSDs it will have.
-        kind_plans = _without_impossible_pools(kind_plans, wanted, view, outlook.devices)
-    phase = Phase.RESOURCES_BEFORE_RESTARTS if outlook.restarts_osds else Phase.RESOURCES
+        kind_plans = _without_impossible_pools(kind_plans, wanted, view, earlier_steps.devices)
+    phase = Phase.RESOURCES_BEFORE_RESTARTS if earlier_steps.restarts_osds else Phase.RESOURCES
     return _proposal(kind_plans, wanted, view, _steps(kind_plans, wanted, view, layout, phase))
 
 

@@ -69,7 +69,7 @@ class Change:
     - `edits`: the names of all settings of a daemon that change, even if the action is an upgrade
     - `takes_over`: it only marks something that already exists as managed by us
     - `risk`: what can be lost afterwards, if the change lowers the safety of data
-    - `needs_consent`: whether a user at a terminal is asked first
+    - `needs_confirmation`: whether a user at a terminal is asked first
     - `loss`: set if the change recreates something that Ceph has lost
     - `stops`: the daemon or Deployment that the change may stop temporarily
     - `ends`: the daemon or Deployment, possibly still in use, that the change stops permanently
@@ -89,7 +89,7 @@ class Change:
     edits: tuple[str, ...] = field(default=(), compare=False)
     takes_over: bool = False
     risk: str = ""
-    needs_consent: bool = False
+    needs_confirmation: bool = False
     loss: Loss | None = None
     stops: str = field(default=_FROM_ACTION, compare=False)
     ends: str = field(default=_FROM_ACTION, compare=False)

@@ -174,7 +174,7 @@ def propose_mgrs(inputs: Inputs, context: Context) -> Proposal:
         steps=(
             *autoscaler.with_pause(mgrs.steps(context), context.view),
             *mgr_removal.mgr_steps(context),
-            *mgrs.module_and_dashboard_steps(context, inputs.outlook.restarted_modules),
+            *mgrs.module_and_dashboard_steps(context, inputs.earlier_steps.restarted_modules),
         ),
         blocked=(
             *mgrs.delayed_restarts(context),

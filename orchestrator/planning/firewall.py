@@ -18,9 +18,9 @@ from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.config import config
 from orchestrator.planning.context import Context
+from orchestrator.planning.earlier_steps import EarlierSteps
 from orchestrator.planning.inputs import Inputs, needs_admin_host
 from orchestrator.planning.options import module_options
-from orchestrator.planning.outlook import Outlook
 from orchestrator.planning.proposals import Proposal
 
 _TYPES_WITH_PORT_RANGE = (DaemonType.MGR, DaemonType.OSD, DaemonType.MDS)
@@ -112,14 +112,16 @@ def creation_blockers(context: Context) -> Iterator[Reason]:
 @needs_admin_host
 def propose(inputs: Inputs, context: Context) -> Proposal:
     """Report the required ports that will still be closed after the planned steps."""
-    return Proposal(notices=tuple(_notices(context, inputs.outlook)))
+    return Proposal(notices=tuple(_notices(context, inputs.earlier_steps)))
 
 
-def _notices(context: Context, outlook: Outlook) -> Iterator[Reason]:
+def _notices(context: Context, earlier_steps: EarlierSteps) -> Iterator[Reason]:
     for host in context.view.hosts.values():
         if not host.closed_ports:
             continue
-        opened = set(_opened_ports(context, host, outlook)) if host.firewall_managed else set()
+        opened = (
+            set(_opened_ports(context, host, earlier_steps)) if host.firewall_managed else set()
+        )
         if ports := blocked_ports(host, set(_needed_ports(context, host)) - opened):
             yield closed_ports_notice(host, ports, "Ceph's daemons listen")
 
@@ -168,12 +170,12 @@ def _mon_ports(context: Context, host: Host) -> Iterator[str]:
             yield from (f"{port}/tcp" for port in (mon.ports.v2, mon.ports.v1) if port)
 
 
-def _opened_ports(context: Context, host: Host, outlook: Outlook) -> Iterator[str]:
+def _opened_ports(context: Context, host: Host, earlier_steps: EarlierSteps) -> Iterator[str]:
     """Yield the ports that the planned steps will open on a host with a managed firewall.
 
-    `outlook.setups` are the daemons that these steps set up.
+    `earlier_steps.setups` are the daemons that these steps set up.
     """
-    for setup in outlook.setups:
+    for setup in earlier_steps.setups:
         if setup.host != host.name:
             continue
         if setup.type is DaemonType.MON:

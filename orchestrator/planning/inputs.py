@@ -11,7 +11,7 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
 from orchestrator.planning import facts_after_steps
 from orchestrator.planning.context import Context
-from orchestrator.planning.outlook import Outlook
+from orchestrator.planning.earlier_steps import EarlierSteps
 from orchestrator.planning.proposals import NOTHING, Proposal
 
 if TYPE_CHECKING:
@@ -67,7 +67,7 @@ class Inputs:
     - `packages`, `images`: the plans for Ceph's packages and images. They are made first, because
       the views show the hosts as they will be after these plans.
     - `predicted_context`: `location.context` as it will be after the steps for mons and mgrs so far
-    - `outlook`: the effects of all steps that were proposed so far, such as new daemons
+    - `earlier_steps`: the effects of all steps that were proposed so far, such as new daemons
     """
 
     objects: Objects
@@ -76,7 +76,7 @@ class Inputs:
     packages: "PackagePlan"
     images: "ImagePlan"
     predicted_context: Context | None = None
-    outlook: Outlook = field(default_factory=Outlook)
+    earlier_steps: EarlierSteps = field(default_factory=EarlierSteps)
 
     @property
     def spec(self) -> CephClusterSpec:
@@ -93,7 +93,7 @@ class Inputs:
         It has an admin host even without a quorum, if a repair of the mons is planned.
         """
         context = self.location.context
-        is_repair = self.outlook.has_steps and not self.layout.admin_host
+        is_repair = self.earlier_steps.has_steps and not self.layout.admin_host
         return context.layout if context and is_repair else self.layout
 
     def after(self, proposal: Proposal) -> "Inputs":
@@ -103,7 +103,9 @@ class Inputs:
         expected = None
         if self.predicted_context:
             expected = facts_after_steps.predict_context(self.predicted_context, proposal.steps)
-        return replace(self, predicted_context=expected, outlook=self.outlook.after(proposal))
+        return replace(
+            self, predicted_context=expected, earlier_steps=self.earlier_steps.after(proposal)
+        )
 
 
 Planner = Callable[[Inputs], Proposal]

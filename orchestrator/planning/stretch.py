@@ -74,7 +74,7 @@ def propose(inputs: Inputs) -> Proposal:
     text = f"stretch mode is turned on, and pools are made, when {missing}"
     waits = (Reason(code="StretchWaits", message=text),)
     # Other steps of this plan may meet the condition. Without any steps, the plan is blocked.
-    return Proposal(notices=waits) if inputs.outlook.has_steps else Proposal(blocked=waits)
+    return Proposal(notices=waits) if inputs.earlier_steps.has_steps else Proposal(blocked=waits)
 
 
 def _missing_conditions(

@@ -1,7 +1,6 @@
 """The loop of `orchestrator run`: repeats rounds until nothing is left to do.
 
-A round gathers facts, plans, and runs the plan's first step (see `one_round.py`). `World` bundles
-what a round depends on, such as Ansible, the stores and the clock.
+A round gathers facts, plans, and runs the plan's first step (see `one_round.py`).
 
 In a round's `Result`, `step` is the step that ran, if any, and `outcome` is Ansible's result.
 `plan` is made afterwards from the new facts, so `plan.first` is the step that would run next.
@@ -18,8 +17,8 @@ from orchestrator.planning import skipped_steps
 from orchestrator.planning.osds import early_starts
 from orchestrator.reconcile import fresh_facts, start_checks
 from orchestrator.reconcile.one_round import (
+    Dependencies,
     Result,
-    World,
     expire_facts,
     expire_old_facts,
     reconcile,
@@ -42,40 +41,42 @@ class WaitLimit:
     clock: Callable[[], float] = time.monotonic
 
 
-def converge(key: ClusterKey, world: World, timeout: WaitLimit) -> Result:
+def converge(key: ClusterKey, dependencies: Dependencies, timeout: WaitLimit) -> Result:
     """Bring all hosts to the desired state. If a host fails, continue with the other hosts.
 
     The result has the failures of all hosts. The cluster lock is released at the end, unless
     a step was cancelled. In that case the lock stays until it expires, because tasks may
     still be running on the hosts.
     """
-    with world.at_work():
-        result = _converge_despite_failures(key, world, timeout)
+    with dependencies.at_work():
+        result = _converge_despite_failures(key, dependencies, timeout)
     if not (result.step and result.outcome and result.outcome.canceled):
-        release_lock(key, world)
+        release_lock(key, dependencies)
     return result
 
 
-def _converge_despite_failures(key: ClusterKey, world: World, timeout: WaitLimit) -> Result:
+def _converge_despite_failures(
+    key: ClusterKey, dependencies: Dependencies, timeout: WaitLimit
+) -> Result:
     """Repeat rounds. After a failure, skip the failed hosts or changes and continue if possible.
 
     The result has the failures of all attempts.
     """
-    world.memory.failed_hosts.clear()
-    world.memory.failed_changes.clear()
-    world.memory.refused_stops.clear()
+    dependencies.memory.failed_hosts.clear()
+    dependencies.memory.failed_changes.clear()
+    dependencies.memory.refused_stops.clear()
     failures: tuple[Failure, ...] = ()
     while True:
-        result = _repeat_rounds(key, world, timeout)
+        result = _repeat_rounds(key, dependencies, timeout)
         if not (result.failed and result.outcome):
             break
-        if _remember_refused_stops(result, world):
+        if _remember_refused_stops(result, dependencies):
             continue
         earlier_failures = failures
         failures = (*earlier_failures, *result.outcome.failures)
-        can_continue = _skip_failed_hosts(result, world)
+        can_continue = _skip_failed_hosts(result, dependencies)
         if not can_continue:
-            can_continue = _skip_failed_changes(result, world, earlier_failures)
+            can_continue = _skip_failed_changes(result, dependencies, earlier_failures)
         if not can_continue:
             break
         last_failed_outcome = result.outcome
@@ -85,7 +86,7 @@ def _converge_despite_failures(key: ClusterKey, world: World, timeout: WaitLimit
     return replace(result, outcome=replace(outcome, failures=failures)) if outcome else result
 
 
-def _remember_refused_stops(result: Result, world: World) -> bool:
+def _remember_refused_stops(result: Result, dependencies: Dependencies) -> bool:
     """Let the gate delay the daemons that a module refused to stop. Return whether any is new.
 
     Such a refusal is no fault of the host, whose other daemons must still be repaired.
@@ -93,13 +94,13 @@ def _remember_refused_stops(result: Result, world: World) -> bool:
     if result.outcome is None or result.outcome.canceled or isinstance(result.step, ObjectStep):
         return False
     refused = start_checks.refused_stops(result.outcome)
-    is_new = any(name not in world.memory.refused_stops for name in refused)
-    world.memory.refused_stops.update(refused)
+    is_new = any(name not in dependencies.memory.refused_stops for name in refused)
+    dependencies.memory.refused_stops.update(refused)
     return is_new
 
 
-def _skip_failed_hosts(result: Result, world: World) -> bool:
-    """Add the hosts with failed tasks to `world.memory.failed_hosts`, so that this run skips them.
+def _skip_failed_hosts(result: Result, dependencies: Dependencies) -> bool:
+    """Add the hosts with failed tasks to `memory.failed_hosts`, so that this run skips them.
 
     Returns False if no host was added. This happens if the failure is not specific to a
     host, or if the hosts are already listed. If only OSDs failed to start, and for the first time,
@@ -113,21 +114,23 @@ def _skip_failed_hosts(result: Result, world: World) -> bool:
     changed_hosts = {change.host for change in result.step.changes}
     failure_by_host = {failure.host: failure for failure in outcome.failures}
     is_on_changed_hosts = all(host in changed_hosts for host in failure_by_host)
-    has_new_host = any(host not in world.memory.failed_hosts for host in failure_by_host)
+    has_new_host = any(host not in dependencies.memory.failed_hosts for host in failure_by_host)
     if not (_only_tasks_failed(outcome) and is_on_changed_hosts and has_new_host):
         return False
     changes_on_failed_hosts = [
         change for change in result.step.changes if change.host in failure_by_host
     ]
     change_keys = skipped_steps.change_keys(result.step)
-    is_new_failure = any(key not in world.memory.failed_changes for key in change_keys)
+    is_new_failure = any(key not in dependencies.memory.failed_changes for key in change_keys)
     if is_new_failure and all(map(early_starts.is_osd_start, changes_on_failed_hosts)):
         return False  # a dead disk says nothing about the other daemons of its host
-    world.memory.failed_hosts.update(failure_by_host)
+    dependencies.memory.failed_hosts.update(failure_by_host)
     return True
 
 
-def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequence[Failure]) -> bool:
+def _skip_failed_changes(
+    result: Result, dependencies: Dependencies, earlier_failures: Sequence[Failure]
+) -> bool:
     """Remember the changes of a failed step, so that they are not tried again.
 
     Return whether anything was added.
@@ -155,9 +158,9 @@ def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequenc
             skipped_steps.change_keys(failed_step), failed_step.changes, strict=True
         )
     }
-    if causes.keys() <= world.memory.failed_changes.keys():
+    if causes.keys() <= dependencies.memory.failed_changes.keys():
         return False
-    world.memory.failed_changes.update(causes)
+    dependencies.memory.failed_changes.update(causes)
     return True
 
 
@@ -179,7 +182,7 @@ def _only_tasks_failed(outcome: Outcome) -> bool:
     return all(failure.task for failure in outcome.failures)
 
 
-def _repeat_rounds(key: ClusterKey, world: World, timeout: WaitLimit) -> Result:
+def _repeat_rounds(key: ClusterKey, dependencies: Dependencies, timeout: WaitLimit) -> Result:
     """Repeat rounds until nothing is left to do.
 
     Stop early if a round fails, or if there is a problem that waiting does not solve.
@@ -190,16 +193,20 @@ def _repeat_rounds(key: ClusterKey, world: World, timeout: WaitLimit) -> Result:
     hosts_of_last_step: Collection[HostName] = ()
     while True:
         began = timeout.clock()
-        result = reconcile(key, world)
-        world.on_result(result)
+        result = reconcile(key, dependencies)
+        dependencies.on_result(result)
         if result.failed:
             return result
         transient = next((reason for reason in result.plan.blocked if reason.transient), None)
         if result.step is None and transient and waited < timeout.seconds:
-            world.on_wait(transient)
+            dependencies.on_wait(transient)
             timeout.sleep(PAUSE_SECONDS)
             waited += max(PAUSE_SECONDS, timeout.clock() - began)
-            expire_facts(key, world, {*hosts_of_last_step, *_awaited_hosts(result, world, waited)})
+            expire_facts(
+                key,
+                dependencies,
+                {*hosts_of_last_step, *_awaited_hosts(result, dependencies, waited)},
+            )
             has_refreshed_all_hosts = False
         elif result.step and _is_same_work(result.plan.first, result.step):
             # The step succeeded but is planned again. The facts may be outdated, so gather them
@@ -207,9 +214,9 @@ def _repeat_rounds(key: ClusterKey, world: World, timeout: WaitLimit) -> Result:
             if has_regathered:
                 return _no_progress_failure(result)
             has_regathered = True
-            world.cache.facts.pop(key, None)
+            dependencies.cache.facts.pop(key, None)
         elif result.step is None or result.plan.converged:
-            if has_refreshed_all_hosts or not expire_old_facts(key, world):
+            if has_refreshed_all_hosts or not expire_old_facts(key, dependencies):
                 return result
             has_refreshed_all_hosts = True
         else:
@@ -220,14 +227,14 @@ def _repeat_rounds(key: ClusterKey, world: World, timeout: WaitLimit) -> Result:
             hosts_of_last_step = {change.host for change in result.step.changes if change.host}
 
 
-def _awaited_hosts(result: Result, world: World, waited: float) -> set[HostName]:
+def _awaited_hosts(result: Result, dependencies: Dependencies, waited: float) -> set[HostName]:
     """Return the hosts whose facts a wait refreshes. A long wait refreshes all now and then."""
     if result.facts is None or not fresh_facts.is_large(result.facts):
         return set()
     hosts = fresh_facts.awaited(result.plan, result.facts)
     if waited >= fresh_facts.MAX_AGE_ELSEWHERE.total_seconds():
-        limit = world.now() - fresh_facts.MAX_AGE_ELSEWHERE
-        hosts |= world.cache.ages.older(result.facts.hosts, limit)
+        limit = dependencies.now() - fresh_facts.MAX_AGE_ELSEWHERE
+        hosts |= dependencies.cache.ages.older(result.facts.hosts, limit)
     return hosts
 
 

@@ -93,7 +93,7 @@ class Cache:
 
 
 @dataclass(slots=True, kw_only=True)
-class World:
+class Dependencies:
     """The dependencies of a round, such as the stores, Ansible and the clock.
 
     Unit tests replace them. All that a round changes is in `memory` and `cache`.
@@ -158,94 +158,102 @@ ELECTION_ATTEMPTS = 5
 ELECTION_PAUSE_SECONDS = 1.0
 
 
-def reconcile(key: ClusterKey, world: World) -> Result:
+def reconcile(key: ClusterKey, dependencies: Dependencies) -> Result:
     """Gather facts if none are cached, plan, run the first step, and write the status."""
-    cluster = world.specs.get(key)
+    cluster = dependencies.specs.get(key)
     if cluster is None:
         return GONE
-    facts, gathering = get_or_gather_facts(key, world, cluster)
+    facts, gathering = get_or_gather_facts(key, dependencies, cluster)
     if gathering and (gathering.canceled or failed_before_any_result(gathering)):
-        return _end_failed_round(cluster, world, gathering)
-    facts, plan = compute_plan(cluster, world, facts)
+        return _end_failed_round(cluster, dependencies, gathering)
+    facts, plan = compute_plan(cluster, dependencies, facts)
     asked_again = set[HostName]()
-    while old_hosts := _too_old_for_first_step(world, plan, facts) - asked_again:
+    while old_hosts := _too_old_for_first_step(dependencies, plan, facts) - asked_again:
         asked_again |= old_hosts
-        expire_facts(key, world, old_hosts)
-        facts, gathering = get_or_gather_facts(key, world, cluster)
+        expire_facts(key, dependencies, old_hosts)
+        facts, gathering = get_or_gather_facts(key, dependencies, cluster)
         if gathering and (gathering.canceled or failed_before_any_result(gathering)):
-            return _end_failed_round(cluster, world, gathering)
-        facts, plan = compute_plan(cluster, world, facts)
-    recorded = _store_records(cluster, world, plan, facts)
+            return _end_failed_round(cluster, dependencies, gathering)
+        facts, plan = compute_plan(cluster, dependencies, facts)
+    recorded = _store_records(cluster, dependencies, plan, facts)
     if plan.approvals and recorded is not facts:
-        recorded, plan = compute_plan(cluster, world, recorded)
+        recorded, plan = compute_plan(cluster, dependencies, recorded)
     facts, plan = recorded, planning.locks.block_if_locked(plan, recorded)
     if plan.first is None:
         if not any(reason.transient for reason in plan.blocked):
-            world.memory.is_new_cluster = False  # its creation has ended
+            dependencies.memory.is_new_cluster = False  # its creation has ended
         # A run that died may have left our lock behind. Remember it, so that `release_lock`
         # releases it although no step runs.
         if (
             gathering
             and plan.converged
-            and (leftover_lock := locking.leftover_lock_variables(plan, facts, world.owner))
+            and (leftover_lock := locking.leftover_lock_variables(plan, facts, dependencies.owner))
         ):
-            world.cache.held_locks[key] = locking.merge_locked_hosts(
-                leftover_lock, world.cache.held_locks.get(key)
+            dependencies.cache.held_locks[key] = locking.merge_locked_hosts(
+                leftover_lock, dependencies.cache.held_locks.get(key)
             )
-        return _finish_round(cluster, world, Result(plan=plan, facts=facts))
-    return _run_first_step(cluster, world, plan, facts)
+        return _finish_round(cluster, dependencies, Result(plan=plan, facts=facts))
+    return _run_first_step(cluster, dependencies, plan, facts)
 
 
-def _store_records(cluster: CephCluster, world: World, plan: Plan, facts: Facts) -> Facts:
+def _store_records(
+    cluster: CephCluster, dependencies: Dependencies, plan: Plan, facts: Facts
+) -> Facts:
     """Write what the mons must remember about the manifests, and return the facts with that.
 
     After a failure, the next round tries again.
     """
     is_locked_out = any(planning.locks.foreign_lock_reasons(facts))
-    if is_locked_out or not (world.keeps_records and plan.admin_host and facts.requests.are_known):
+    if is_locked_out or not (
+        dependencies.keeps_records and plan.admin_host and facts.requests.are_known
+    ):
         return facts
-    memory = world.memory
-    own_records = records.Records(_objects(cluster, world), facts, memory)
-    entries = own_records.missing(plan, writer(world, plan))
-    if entries and world.ansible.apply(variables.for_requests(plan.layout, entries)).ok:
-        facts = world.cache.facts[cluster.key] = records.with_entries(facts, entries)
+    memory = dependencies.memory
+    own_records = records.Records(_objects(cluster, dependencies), facts, memory)
+    entries = own_records.missing(plan, writer(dependencies, plan))
+    if entries and dependencies.ansible.apply(variables.for_requests(plan.layout, entries)).ok:
+        facts = dependencies.cache.facts[cluster.key] = records.with_entries(facts, entries)
     if memory.seen_descriptions is not None:
         seen = {**memory.seen_descriptions, **own_records.matching(facts.requests.applied)}
         if seen != memory.seen_descriptions:
             memory.seen_descriptions = seen
-            world.remember_seen(seen)
+            dependencies.remember_seen(seen)
     return facts
 
 
-def writer(world: World, plan: Plan) -> Applied:
+def writer(dependencies: Dependencies, plan: Plan) -> Applied:
     """Return who writes to which cluster now."""
-    return Applied(fsid=str(plan.fsid), by=world.owner.name, at=timestamp(world.now()))
+    return Applied(
+        fsid=str(plan.fsid), by=dependencies.owner.name, at=timestamp(dependencies.now())
+    )
 
 
-def _too_old_for_first_step(world: World, plan: Plan, facts: Facts) -> set[HostName]:
+def _too_old_for_first_step(dependencies: Dependencies, plan: Plan, facts: Facts) -> set[HostName]:
     if plan.first is None or not fresh_facts.is_large(facts):
         return set()
-    return fresh_facts.too_old_for_first_step(plan, facts, world.cache.ages, world.now())
+    return fresh_facts.too_old_for_first_step(
+        plan, facts, dependencies.cache.ages, dependencies.now()
+    )
 
 
-def refresh_status(key: ClusterKey, world: World) -> Outcome | None:
+def refresh_status(key: ClusterKey, dependencies: Dependencies) -> Outcome | None:
     """Gather facts and update the status. Nothing is changed on the hosts.
 
     Returns the outcome of the Ansible run, or None if the facts were cached.
     """
-    cluster = world.specs.get(key)
-    facts, gathering = get_or_gather_facts(key, world, cluster)
+    cluster = dependencies.specs.get(key)
+    facts, gathering = get_or_gather_facts(key, dependencies, cluster)
     if cluster and not (gathering and (gathering.canceled or failed_before_any_result(gathering))):
-        facts, plan = compute_plan(cluster, world, facts)
+        facts, plan = compute_plan(cluster, dependencies, facts)
         plan = planning.locks.block_if_locked(plan, facts)
         condition = status.end_of_pass_condition(plan, None, deleting=cluster.deleting)
-        condition = status.with_last_failure(condition, world.statuses.get(key))
-        _write_status(cluster, world, facts, condition, plan.devices)
+        condition = status.with_last_failure(condition, dependencies.statuses.get(key))
+        _write_status(cluster, dependencies, facts, condition, plan.devices)
     return gathering
 
 
 def compute_plan(
-    cluster: CephCluster, world: World, facts: Facts, *, all_steps: bool = False
+    cluster: CephCluster, dependencies: Dependencies, facts: Facts, *, all_steps: bool = False
 ) -> tuple[Facts, Plan]:
     """Compute the plan, and return `(facts, plan)`. The facts may have been refreshed.
 
@@ -258,28 +266,28 @@ def compute_plan(
     movement that its changes (`map_edits`) cause. We fetch each of these, and plan again. Last,
     `start_checks` asks Kubernetes whether the next pods of daemons will start.
     """
-    plan = _plan(cluster, world, facts)
+    plan = _plan(cluster, dependencies, facts)
     if queries := plan.package_queries:
-        outcome = world.ansible.apply(variables.for_package_queries(queries), check=True)
-        facts = world.cache.facts[cluster.key] = answers.with_offers(facts, queries, outcome)
-        plan = _plan(cluster, world, facts)
+        outcome = dependencies.ansible.apply(variables.for_package_queries(queries), check=True)
+        facts = dependencies.cache.facts[cluster.key] = answers.with_offers(facts, queries, outcome)
+        plan = _plan(cluster, dependencies, facts)
     if plan.needs_ok_to_stop and (all_steps or _are_restarts_next(plan)):
-        facts, plan = _replan_after_ok_to_stop(cluster, world, facts, plan)
+        facts, plan = _replan_after_ok_to_stop(cluster, dependencies, facts, plan)
     if consequences.needs_forecast(plan, facts, all_steps=all_steps):
-        cluster_with_forecast = ask(world, consequences.forecast_request(plan))
-        facts = world.cache.facts[cluster.key] = with_forecast(
+        cluster_with_forecast = ask(dependencies, consequences.forecast_request(plan))
+        facts = dependencies.cache.facts[cluster.key] = with_forecast(
             facts, plan.map_edits, cluster_with_forecast
         )
-        plan = _plan(cluster, world, facts)
+        plan = _plan(cluster, dependencies, facts)
         if plan.needs_ok_to_stop and _are_restarts_next(plan):  # the earlier steps are blocked
-            fresh, _ = _replan_after_ok_to_stop(cluster, world, facts, plan)
+            fresh, _ = _replan_after_ok_to_stop(cluster, dependencies, facts, plan)
             # The fresh facts lack the forecast, so add it again for the same edits.
             asked_edits = plan.forecast.asked if plan.forecast else ()
             facts = with_forecast(fresh, asked_edits, cluster_with_forecast)
-            plan = _plan(cluster, world, facts)
-    plan_again = partial(_plan, cluster, world)
+            plan = _plan(cluster, dependencies, facts)
+    plan_again = partial(_plan, cluster, dependencies)
     return start_checks.plan_with_answers(
-        facts, plan, plan_again, world.ask_start_obstacles, all_steps=all_steps
+        facts, plan, plan_again, dependencies.ask_start_obstacles, all_steps=all_steps
     )
 
 
@@ -289,93 +297,105 @@ def _are_restarts_next(plan: Plan) -> bool:
 
 
 def _replan_after_ok_to_stop(
-    cluster: CephCluster, world: World, facts: Facts, plan: Plan
+    cluster: CephCluster, dependencies: Dependencies, facts: Facts, plan: Plan
 ) -> tuple[Facts, Plan]:
     """Gather facts again, now with `ceph osd ok-to-stop` for the pending restarts, and plan."""
-    query = _facts_query(cluster.key, world, cluster)
+    query = _facts_query(cluster.key, dependencies, cluster)
     if fresh_facts.is_large(facts):
-        fresh, outcome = _gather_from_some(world, query, facts, fresh_facts.awaited(plan, facts))
+        fresh, outcome = _gather_from_some(
+            dependencies, query, facts, fresh_facts.awaited(plan, facts)
+        )
         if outcome.canceled:
             return facts, plan
         if fresh.cluster:
-            fresh = _complete_and_cache_facts(cluster.key, world, fresh)
-            return fresh, _plan(cluster, world, fresh)
-    _members, outcome = _gather_facts(world, query)
+            fresh = _complete_and_cache_facts(cluster.key, dependencies, fresh)
+            return fresh, _plan(cluster, dependencies, fresh)
+    _members, outcome = _gather_facts(dependencies, query)
     if outcome.canceled or failed_before_any_result(outcome):
         return facts, plan
-    facts = _complete_and_cache_facts(cluster.key, world, answers.update_facts(facts, outcome))
-    return facts, _plan(cluster, world, facts)
+    facts = _complete_and_cache_facts(
+        cluster.key, dependencies, answers.update_facts(facts, outcome)
+    )
+    return facts, _plan(cluster, dependencies, facts)
 
 
-def ask(world: World, question: Mapping[str, Any]) -> Cluster | None:
+def ask(dependencies: Dependencies, question: Mapping[str, Any]) -> Cluster | None:
     """Ask Ceph where data would be placed, and return the cluster's facts with the answer."""
     query = FactsQuery(placement_question=question)
-    return answers.reported_cluster_state(world.ansible.observe(query))
+    return answers.reported_cluster_state(dependencies.ansible.observe(query))
 
 
-def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
-    """Run the planner, cache the pending OSD restarts, and let `world.review` revise the plan."""
-    world.memory.now = world.now()
-    plan = planner.plan(_objects(cluster, world), facts, world.memory)
+def _plan(cluster: CephCluster, dependencies: Dependencies, facts: Facts) -> Plan:
+    """Run the planner, cache the pending OSD restarts, and have the plan reviewed."""
+    dependencies.memory.now = dependencies.now()
+    plan = planner.plan(_objects(cluster, dependencies), facts, dependencies.memory)
     if plan.restarts is not None:
-        world.cache.pending_restarts[cluster.key] = plan.restarts
+        dependencies.cache.pending_restarts[cluster.key] = plan.restarts
         if not plan.needs_ok_to_stop:
-            _record_restart_refusal(cluster.key, world, plan.restarts)
-    return world.review(plan)
+            _record_restart_refusal(cluster.key, dependencies, plan.restarts)
+    return dependencies.review(plan)
 
 
-def plan_for_predicted_facts(cluster: CephCluster, world: World, facts: Facts) -> Plan:
+def plan_for_predicted_facts(
+    cluster: CephCluster, dependencies: Dependencies, facts: Facts
+) -> Plan:
     """Compute the plan for facts that are expected after a change, as a preview."""
-    plan = planner.plan(_objects(cluster, world), facts, world.memory)
+    plan = planner.plan(_objects(cluster, dependencies), facts, dependencies.memory)
     if consequences.needs_forecast(plan, facts, all_steps=True):
         facts = with_forecast(
-            facts, plan.map_edits, ask(world, consequences.forecast_request(plan))
+            facts, plan.map_edits, ask(dependencies, consequences.forecast_request(plan))
         )
-        plan = planner.plan(_objects(cluster, world), facts, world.memory)
-    return world.review(plan)
+        plan = planner.plan(_objects(cluster, dependencies), facts, dependencies.memory)
+    return dependencies.review(plan)
 
 
-def _objects(cluster: CephCluster, world: World) -> Objects:
-    return Objects(cluster=cluster, children=() if cluster.deleting else world.children(cluster))
+def _objects(cluster: CephCluster, dependencies: Dependencies) -> Objects:
+    return Objects(
+        cluster=cluster, children=() if cluster.deleting else dependencies.children(cluster)
+    )
 
 
-def _record_restart_refusal(key: ClusterKey, world: World, restarts: Restarts) -> None:
+def _record_restart_refusal(
+    key: ClusterKey, dependencies: Dependencies, restarts: Restarts
+) -> None:
     """Record when Ceph began to refuse all OSD restarts.
 
     The time is cleared when Ceph allows a restart, or when no OSD needs a restart.
     """
     if not restarts.refused:
-        world.cache.restarts_refused_since[key] = None
-    elif not world.cache.restarts_refused_since.get(key):
-        world.cache.restarts_refused_since[key] = world.now()
+        dependencies.cache.restarts_refused_since[key] = None
+    elif not dependencies.cache.restarts_refused_since.get(key):
+        dependencies.cache.restarts_refused_since[key] = dependencies.now()
 
 
-def _pending_restarts(key: ClusterKey, world: World) -> Restarts:
+def _pending_restarts(key: ClusterKey, dependencies: Dependencies) -> Restarts:
     """Return the OSDs that must restart, and how long Ceph has been refusing all restarts."""
-    if key not in world.cache.restarts_refused_since:
-        world.cache.restarts_refused_since[key] = refused_restarts.read_refused_since(
-            world.statuses.get(key)
+    if key not in dependencies.cache.restarts_refused_since:
+        dependencies.cache.restarts_refused_since[key] = refused_restarts.read_refused_since(
+            dependencies.statuses.get(key)
         )
-    since = world.cache.restarts_refused_since[key]
-    seconds = (world.now() - since).total_seconds() if since else 0.0
-    return replace(world.cache.pending_restarts.get(key, Restarts()), refused_seconds=seconds)
+    since = dependencies.cache.restarts_refused_since[key]
+    seconds = (dependencies.now() - since).total_seconds() if since else 0.0
+    return replace(
+        dependencies.cache.pending_restarts.get(key, Restarts()), refused_seconds=seconds
+    )
 
 
-def dry_run(key: ClusterKey, world: World) -> Iterator[tuple[Plan, Step, Outcome]]:
+def dry_run(key: ClusterKey, dependencies: Dependencies) -> Iterator[tuple[Plan, Step, Outcome]]:
     """Do a dry run: run each step in Ansible's check mode. Nothing is changed or stored.
 
     Earlier steps are not really applied, so a later step may report only a part of its changes.
     """
-    cluster = world.specs.get(key)
+    cluster = dependencies.specs.get(key)
     if cluster is None:
         return
     facts, plan = compute_plan(
-        cluster, world, get_or_gather_facts(key, world, cluster)[0], all_steps=True
+        cluster, dependencies, get_or_gather_facts(key, dependencies, cluster)[0], all_steps=True
     )
     for step in plan.steps:
-        world.on_step(plan, step)
+        dependencies.on_step(plan, step)
         step_variables = variables.for_step(step, facts, step.fsid or Fsid(""))
-        outcome = world.ansible.apply(step_variables, check=True)
+        outcome = dependencies.ansible.apply(step_variables, check=True)
         yield plan, step, outcome
         if outcome.canceled:
             return
@@ -390,7 +410,7 @@ def failed_before_any_result(outcome: Outcome) -> bool:
 
 
 def get_or_gather_facts(
-    key: ClusterKey, world: World, cluster: CephCluster | None
+    key: ClusterKey, dependencies: Dependencies, cluster: CephCluster | None
 ) -> tuple[Facts, Outcome | None]:
     """Return the cluster's facts, and the outcome of the Ansible run that gathered them.
 
@@ -400,58 +420,66 @@ def get_or_gather_facts(
     During a mon election, Ceph cannot answer and the plan would be incomplete. The facts are then
     gathered again, up to a few times. OSD sizes are gathered only if the spec needs them.
     """
-    cached, expired = world.cache.facts.get(key), world.cache.expired.pop(key, None)
+    cached, expired = dependencies.cache.facts.get(key), dependencies.cache.expired.pop(key, None)
     if cached is not None:
         return cached, None
     if expired:
-        facts, outcome = _gather_from_some(world, _facts_query(key, world, cluster), *expired)
+        facts, outcome = _gather_from_some(
+            dependencies, _facts_query(key, dependencies, cluster), *expired
+        )
         if outcome.canceled:
             return facts, outcome
         if facts.cluster:
-            return _complete_and_cache_facts(key, world, facts), outcome
+            return _complete_and_cache_facts(key, dependencies, facts), outcome
     for _ in range(ELECTION_ATTEMPTS):
-        members, outcome = _gather_facts(world, _facts_query(key, world, cluster))
+        members, outcome = _gather_facts(dependencies, _facts_query(key, dependencies, cluster))
         facts = answers.build_facts(members, outcome)
         if outcome.canceled or not planning.electing(facts):
             break
-        world.pause(ELECTION_PAUSE_SECONDS)
-    return _complete_and_cache_facts(key, world, facts), outcome
+        dependencies.pause(ELECTION_PAUSE_SECONDS)
+    return _complete_and_cache_facts(key, dependencies, facts), outcome
 
 
-def expire_facts(key: ClusterKey, world: World, hosts: Collection[HostName]) -> None:
+def expire_facts(key: ClusterKey, dependencies: Dependencies, hosts: Collection[HostName]) -> None:
     """Drop the cached facts, because Ceph's state or that of these hosts may have changed.
 
     In a large cluster, the facts of most other hosts will be used again (see `fresh_facts`).
     """
-    facts = world.cache.facts.pop(key, None)
+    facts = dependencies.cache.facts.pop(key, None)
     if facts and fresh_facts.is_large(facts):
-        world.cache.expired[key] = (facts, hosts)
-    elif facts is None and key in world.cache.expired:
-        facts, earlier_hosts = world.cache.expired[key]
-        world.cache.expired[key] = (facts, {*earlier_hosts, *hosts})
+        dependencies.cache.expired[key] = (facts, hosts)
+    elif facts is None and key in dependencies.cache.expired:
+        facts, earlier_hosts = dependencies.cache.expired[key]
+        dependencies.cache.expired[key] = (facts, {*earlier_hosts, *hosts})
 
 
-def expire_old_facts(key: ClusterKey, world: World, also: Collection[HostName] = ()) -> bool:
+def expire_old_facts(
+    key: ClusterKey, dependencies: Dependencies, also: Collection[HostName] = ()
+) -> bool:
     """Expire the facts that are too old for a command's result. Return whether there are any.
 
     If there are, the hosts in `also` are asked again too.
     """
-    facts = world.cache.facts.get(key)
+    facts = dependencies.cache.facts.get(key)
     if facts is None or not fresh_facts.is_large(facts):
         return False
-    if old_hosts := fresh_facts.too_old_for_result(facts, world.cache.ages, world.now()):
-        expire_facts(key, world, {*old_hosts, *also})
+    if old_hosts := fresh_facts.too_old_for_result(
+        facts, dependencies.cache.ages, dependencies.now()
+    ):
+        expire_facts(key, dependencies, {*old_hosts, *also})
     return bool(old_hosts)
 
 
-def cache_facts_after(key: ClusterKey, world: World, facts: Facts, outcome: Outcome) -> Facts:
+def cache_facts_after(
+    key: ClusterKey, dependencies: Dependencies, facts: Facts, outcome: Outcome
+) -> Facts:
     """Update `facts` with what the hosts reported at the end of a step, and cache them."""
-    world.cache.ages.note(outcome.reports, outcome, world.now())
-    return _complete_and_cache_facts(key, world, answers.update_facts(facts, outcome))
+    dependencies.cache.ages.note(outcome.reports, outcome, dependencies.now())
+    return _complete_and_cache_facts(key, dependencies, answers.update_facts(facts, outcome))
 
 
 def _gather_from_some(
-    world: World, query: FactsQuery, facts: Facts, hosts: Collection[HostName]
+    dependencies: Dependencies, query: FactsQuery, facts: Facts, hosts: Collection[HostName]
 ) -> tuple[Facts, Outcome]:
     """Gather facts from `hosts` and the hosts of the mons, and return the updated `facts`.
 
@@ -461,8 +489,8 @@ def _gather_from_some(
     wanted = {*hosts, *fresh_facts.always_asked(facts)}
     while True:
         asked = tuple(name for name in facts.hosts if name in wanted)
-        outcome = world.ansible.observe(replace(query, only_hosts=asked))
-        world.cache.ages.note(asked, outcome, world.now())
+        outcome = dependencies.ansible.observe(replace(query, only_hosts=asked))
+        dependencies.cache.ages.note(asked, outcome, dependencies.now())
         facts = answers.with_answers_of(facts, asked, outcome)
         contradicted = fresh_facts.contradicted(facts)
         if outcome.canceled or contradicted <= wanted:
@@ -470,143 +498,161 @@ def _gather_from_some(
         wanted |= contradicted
 
 
-def _facts_query(key: ClusterKey, world: World, cluster: CephCluster | None) -> FactsQuery:
+def _facts_query(
+    key: ClusterKey, dependencies: Dependencies, cluster: CephCluster | None
+) -> FactsQuery:
     sizes = cluster is not None and cluster.spec.storage.allow_osd_crush_weight_update
-    restarts = world.cache.pending_restarts.get(key, Restarts())
-    return replace(restarts.query, osd_sizes=sizes, thorough=world.thorough)
+    restarts = dependencies.cache.pending_restarts.get(key, Restarts())
+    return replace(restarts.query, osd_sizes=sizes, thorough=dependencies.thorough)
 
 
-def _gather_facts(world: World, query: FactsQuery) -> tuple[tuple[Member, ...], Outcome]:
+def _gather_facts(
+    dependencies: Dependencies, query: FactsQuery
+) -> tuple[tuple[Member, ...], Outcome]:
     """Return the inventory's hosts, and the outcome of gathering their facts.
 
     Facts are gathered first, because that Ansible run also lists the hosts.
     """
-    outcome = world.ansible.observe(query)
-    members = world.ansible.members()
-    world.cache.ages.note((member.name for member in members), outcome, world.now())
+    outcome = dependencies.ansible.observe(query)
+    members = dependencies.ansible.members()
+    dependencies.cache.ages.note((member.name for member in members), outcome, dependencies.now())
     return members, outcome
 
 
-def _complete_and_cache_facts(key: ClusterKey, world: World, facts: Facts) -> Facts:
+def _complete_and_cache_facts(key: ClusterKey, dependencies: Dependencies, facts: Facts) -> Facts:
     """Complete the facts with stored state, such as the cluster's identity, and cache them.
 
     If the mons have a quorum, this also records that the cluster with this fsid now exists.
     """
     if facts.cluster and facts.cluster.quorum_names:
-        stored = world.identities.remembered(key)
+        stored = dependencies.identities.remembered(key)
         if stored is None or stored.fsid == facts.cluster.fsid:
-            world.identities.establish(key, facts.cluster.fsid)
-    previous = world.statuses.get(key)
+            dependencies.identities.establish(key, facts.cluster.fsid)
+    previous = dependencies.statuses.get(key)
     facts = replace(
         facts,
-        identity=world.identities.remembered(key),
-        owner=world.owner.id,
+        identity=dependencies.identities.remembered(key),
+        owner=dependencies.owner.id,
         start_obstacles={},
         namespace=key.namespace,
         cephx_status=previous.get("cephx") or {},
         pace=pace.average_recovery_rate(facts.cluster, previous),
-        restarts=_pending_restarts(key, world),
-        outages=mon_outages.measure_outages(facts.cluster, previous.get("mon") or {}, world.now()),
+        restarts=_pending_restarts(key, dependencies),
+        outages=mon_outages.measure_outages(
+            facts.cluster, previous.get("mon") or {}, dependencies.now()
+        ),
     )
-    world.cache.facts[key] = facts
-    world.cache.gathered_at = world.now()
+    dependencies.cache.facts[key] = facts
+    dependencies.cache.gathered_at = dependencies.now()
     return facts
 
 
-def _run_first_step(cluster: CephCluster, world: World, plan: Plan, facts: Facts) -> Result:
+def _run_first_step(
+    cluster: CephCluster, dependencies: Dependencies, plan: Plan, facts: Facts
+) -> Result:
     """Run the plan's first step under the cluster lock, then plan again and write the status."""
     step = plan.steps[0]
-    world.on_step(plan, step)
+    dependencies.on_step(plan, step)
     condition = status.running_step_condition(step, deleting=cluster.deleting)
-    _write_status(cluster, world, facts, condition, plan.devices)
+    _write_status(cluster, dependencies, facts, condition, plan.devices)
     # The step erases the cluster's identity from the hosts, so remember it for the rest of the run.
     if isinstance(step, CleanupStep) and step.destroy and step.fsid:
-        world.memory.wiped_identity = StoredIdentity(fsid=step.fsid, established=True)
-    step_variables = _first_step_variables(cluster.key, world, plan, facts)
-    outcome = world.ansible.apply(step_variables)
-    _record_lock_state(cluster.key, world, step_variables, outcome)
+        dependencies.memory.wiped_identity = StoredIdentity(fsid=step.fsid, established=True)
+    step_variables = _first_step_variables(cluster.key, dependencies, plan, facts)
+    outcome = dependencies.ansible.apply(step_variables)
+    _record_lock_state(cluster.key, dependencies, step_variables, outcome)
     if outcome.foreign_lock:  # another orchestrator holds the cluster lock
         if facts.identity is None and not outcome.canceled:
-            world.identities.forget(cluster.key)  # this cluster was not created
-        return _end_round_locked_out(cluster, world, plan, step_variables, outcome.foreign_lock)
+            dependencies.identities.forget(cluster.key)  # this cluster was not created
+        return _end_round_locked_out(
+            cluster, dependencies, plan, step_variables, outcome.foreign_lock
+        )
     if outcome.ok_to_stop_refusal and not outcome.canceled:
-        return _end_round_refused(cluster, world, plan, outcome.ok_to_stop_refusal)
+        return _end_round_refused(cluster, dependencies, plan, outcome.ok_to_stop_refusal)
     if not outcome.ok:
-        return _end_failed_round(cluster, world, outcome, step)
+        return _end_failed_round(cluster, dependencies, outcome, step)
     if isinstance(step, OsdStep) and any(host.restarts for host in step.hosts):
-        world.cache.restarts_refused_since[cluster.key] = (
+        dependencies.cache.restarts_refused_since[cluster.key] = (
             None  # the waiting time starts again for each OSD
         )
-    facts = cache_facts_after(cluster.key, world, facts, outcome)
-    after = planning.locks.block_if_locked(_plan(cluster, world, facts), facts)
-    facts = _store_records(cluster, world, after, facts)  # a new cluster had no mons before
-    world.memory.is_new_cluster &= not after.converged
+    facts = cache_facts_after(cluster.key, dependencies, facts, outcome)
+    after = planning.locks.block_if_locked(_plan(cluster, dependencies, facts), facts)
+    facts = _store_records(cluster, dependencies, after, facts)  # a new cluster had no mons before
+    dependencies.memory.is_new_cluster &= not after.converged
     result = Result(plan=after, facts=facts, step=step, outcome=outcome)
-    return _finish_round(cluster, world, result)
+    return _finish_round(cluster, dependencies, result)
 
 
-def _first_step_variables(key: ClusterKey, world: World, plan: Plan, facts: Facts) -> Variables:
+def _first_step_variables(
+    key: ClusterKey, dependencies: Dependencies, plan: Plan, facts: Facts
+) -> Variables:
     """Return the first step's Ansible variables. For a new cluster, also store its fsid."""
     step = plan.steps[0]
     creates_cluster = isinstance(step, CreationStep) or (
         isinstance(step, MonStep) and step.new_cluster
     )
-    world.memory.is_new_cluster |= creates_cluster
-    fsid = world.identities.begin(key, step.fsid) if creates_cluster else step.fsid
+    dependencies.memory.is_new_cluster |= creates_cluster
+    fsid = dependencies.identities.begin(key, step.fsid) if creates_cluster else step.fsid
     step_variables = variables.for_step(step, facts, fsid or Fsid(""))
-    if world.thorough:  # the playbook ends by gathering facts
+    if dependencies.thorough:  # the playbook ends by gathering facts
         step_variables = replace(
             step_variables, extra={**step_variables.extra, "facts_thorough": True}
         )
     return locking.add_lock_variables(
         step_variables,
         facts,
-        world.owner,
+        dependencies.owner,
         # The last step releases the lock. But after an upgrade's restarts, more steps will follow.
         last=len(plan.steps) == 1 and not step.only_restarts,
-        kept=_is_lock_still_held(world, locking.hosts_to_lock(step_variables, facts), facts),
+        kept=_is_lock_still_held(dependencies, locking.hosts_to_lock(step_variables, facts), facts),
     )
 
 
-def _is_lock_still_held(world: World, hosts: Sequence[HostName], facts: Facts) -> bool:
+def _is_lock_still_held(
+    dependencies: Dependencies, hosts: Sequence[HostName], facts: Facts
+) -> bool:
     """Return whether we still hold the cluster lock on `hosts` and need not take it again.
 
     The result is False if the facts are older than `MAX_FACTS_AGE`, or if less than half of the
     lock's lifetime remains.
     """
     fresh = (
-        world.cache.gathered_at is not None
-        and world.now() - world.cache.gathered_at < MAX_FACTS_AGE
+        dependencies.cache.gathered_at is not None
+        and dependencies.now() - dependencies.cache.gathered_at < MAX_FACTS_AGE
     )
-    return fresh and planning.locks.is_own_lock_valid(facts, hosts, world.owner.seconds / 2)
+    return fresh and planning.locks.is_own_lock_valid(facts, hosts, dependencies.owner.seconds / 2)
 
 
 def _record_lock_state(
-    key: ClusterKey, world: World, run_variables: Variables, outcome: Outcome
+    key: ClusterKey, dependencies: Dependencies, run_variables: Variables, outcome: Outcome
 ) -> None:
     """Remember whether we still hold the cluster lock after a playbook run.
 
     Normally the playbook of a plan's last step releases the lock. If we still hold the lock,
     `release_lock` releases it later.
     """
-    before = world.cache.held_locks.pop(key, None)
+    before = dependencies.cache.held_locks.pop(key, None)
     is_released = outcome.ok and run_variables.extra["lock_release_hosts"]
     if not is_released and not outcome.foreign_lock:
-        world.cache.held_locks[key] = locking.merge_locked_hosts(run_variables, before)
+        dependencies.cache.held_locks[key] = locking.merge_locked_hosts(run_variables, before)
 
 
-def release_lock(key: ClusterKey, world: World) -> None:
+def release_lock(key: ClusterKey, dependencies: Dependencies) -> None:
     """Release the cluster lock if we still hold it, so that other users can take it at once.
 
     If the release fails, the lock expires by itself.
     """
-    lock_variables = world.cache.held_locks.pop(key, None)
+    lock_variables = dependencies.cache.held_locks.pop(key, None)
     if lock_variables is not None:
-        world.ansible.release(locking.unlock_variables(lock_variables))
+        dependencies.ansible.release(locking.unlock_variables(lock_variables))
 
 
 def _end_round_locked_out(
-    cluster: CephCluster, world: World, plan: Plan, run_variables: Variables, holder: Lock
+    cluster: CephCluster,
+    dependencies: Dependencies,
+    plan: Plan,
+    run_variables: Variables,
+    holder: Lock,
 ) -> Result:
     """End the round as blocked, because somebody else holds the cluster lock.
 
@@ -615,74 +661,84 @@ def _end_round_locked_out(
     facts again.
     """
     if len(run_variables.extra["lock_renewal_hosts"]) > 1:
-        world.ansible.release(locking.unlock_variables(run_variables))
-    world.cache.facts.pop(cluster.key, None)
+        dependencies.ansible.release(locking.unlock_variables(run_variables))
+    dependencies.cache.facts.pop(cluster.key, None)
     blocked = (planning.locks.locked_reason(holder), *plan.blocked)
     blocked_plan = replace(plan, steps=(), postponed=(), blocked=blocked)
-    return _finish_round(cluster, world, Result(plan=blocked_plan))
+    return _finish_round(cluster, dependencies, Result(plan=blocked_plan))
 
 
-def _end_round_refused(cluster: CephCluster, world: World, plan: Plan, refusal: str) -> Result:
+def _end_round_refused(
+    cluster: CephCluster, dependencies: Dependencies, plan: Plan, refusal: str
+) -> Result:
     """End the round with a wait, because PGs have changed since Ceph allowed these OSDs to stop.
 
     That is no fault of their host. The next round gathers facts again, and asks Ceph anew.
     """
-    world.cache.facts.pop(cluster.key, None)
+    dependencies.cache.facts.pop(cluster.key, None)
     waits = Reason(code="NotOkToStop", message=refusal, transient=True)
     postponed = (*(change for step in plan.steps for change in step.changes), *plan.postponed)
     waiting_plan = replace(plan, steps=(), postponed=postponed, blocked=(waits, *plan.blocked))
-    return _finish_round(cluster, world, Result(plan=waiting_plan))
+    return _finish_round(cluster, dependencies, Result(plan=waiting_plan))
 
 
 def _end_failed_round(
-    cluster: CephCluster, world: World, outcome: Outcome, step: Step | None = None
+    cluster: CephCluster, dependencies: Dependencies, outcome: Outcome, step: Step | None = None
 ) -> Result:
     """End a round in which Ansible failed, and drop the cached facts.
 
     A failed run may have changed anything, so the next round gathers facts again.
     """
-    world.cache.facts.pop(cluster.key, None)
+    dependencies.cache.facts.pop(cluster.key, None)
     plan = Plan(steps=(step,) if step else ())
     _write_status(
-        cluster, world, None, status.end_of_pass_condition(plan, outcome, deleting=cluster.deleting)
+        cluster,
+        dependencies,
+        None,
+        status.end_of_pass_condition(plan, outcome, deleting=cluster.deleting),
     )
     return Result(plan=plan, step=step, outcome=outcome)
 
 
-def _finish_round(cluster: CephCluster, world: World, result: Result) -> Result:
+def _finish_round(cluster: CephCluster, dependencies: Dependencies, result: Result) -> Result:
     # In the mode `Release`, we stop managing the cluster without deleting it.
-    if (cluster.deleting or isinstance(world.memory.mode, Release)) and result.plan.converged:
-        return _forget_cluster(cluster, world, result)
+    if (
+        cluster.deleting or isinstance(dependencies.memory.mode, Release)
+    ) and result.plan.converged:
+        return _forget_cluster(cluster, dependencies, result)
     condition = status.end_of_pass_condition(result.plan, result.outcome, deleting=cluster.deleting)
-    _write_status(cluster, world, result.facts, condition, result.plan.devices)
+    _write_status(cluster, dependencies, result.facts, condition, result.plan.devices)
     return result
 
 
-def _forget_cluster(cluster: CephCluster, world: World, result: Result) -> Result:
+def _forget_cluster(cluster: CephCluster, dependencies: Dependencies, result: Result) -> Result:
     """Delete the stored identity and status after the cluster was deleted or released."""
-    world.identities.forget(cluster.key)
-    world.statuses.forget(cluster.key)
-    world.cache.facts.pop(cluster.key, None)
+    dependencies.identities.forget(cluster.key)
+    dependencies.statuses.forget(cluster.key)
+    dependencies.cache.facts.pop(cluster.key, None)
     return result
 
 
 def _write_status(
     cluster: CephCluster,
-    world: World,
+    dependencies: Dependencies,
     facts: Facts | None,
     condition: Condition,
     devices: Sequence[Decision] = (),
 ) -> None:
     """Write the CephCluster's status. `devices` has the plan's decision for each disk."""
-    if world.memory.mode:
+    if dependencies.memory.mode:
         return  # the plan of a special task, such as an adoption, does not cover the whole cluster
-    now, refused_since = world.now(), world.cache.restarts_refused_since.get(cluster.key)
+    now, refused_since = (
+        dependencies.now(),
+        dependencies.cache.restarts_refused_since.get(cluster.key),
+    )
 
     def updated(previous: dict[str, Any]) -> dict[str, Any]:
         new_status = status.build_status(cluster, facts, condition, previous, now)
         counts = overview.wanted_by_cluster(cluster.spec, facts, devices) if facts else {}
-        if facts and world.has_all_children:
-            wanted = Objects(cluster=cluster, children=world.children(cluster))
+        if facts and dependencies.has_all_children:
+            wanted = Objects(cluster=cluster, children=dependencies.children(cluster))
             new_status = replicated.into_status(new_status, replicated.collect(wanted, facts), now)
             counts |= overview.wanted_by_resources(wanted)
         if facts:
@@ -691,8 +747,8 @@ def _write_status(
                 new_status, facts, counts, timestamp(now), dashboard
             )
             new_status = survived.into_status(new_status, facts)  # which failures clients survive
-            by_operator = world.memory.has_budget_loop
-            view = views.with_confirmations(cluster, facts, world.memory)
+            by_operator = dependencies.memory.has_budget_loop
+            view = views.with_confirmations(cluster, facts, dependencies.memory)
             new_status = operations.into_status(
                 new_status,
                 cluster.spec,
@@ -706,4 +762,4 @@ def _write_status(
             status.with_devices(new_status, devices), refused_since
         )
 
-    world.statuses.change(cluster.key, updated)
+    dependencies.statuses.change(cluster.key, updated)

@@ -8,10 +8,10 @@ from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephCluster
-from orchestrator.reconcile.one_round import World
+from orchestrator.reconcile.one_round import Dependencies
 
 
-def store(name: str, text: str, facts: Facts, world: World) -> tuple[Reason, ...]:
+def store(name: str, text: str, facts: Facts, dependencies: Dependencies) -> tuple[Reason, ...]:
     """Write NAME.prom on each reachable host with a probe exporter. Return a notice per failure."""
     hosts = tuple(
         host.name
@@ -28,17 +28,21 @@ def store(name: str, text: str, facts: Facts, world: World) -> tuple[Reason, ...
     )
     return tuple(
         Reason(code="MetricsOutdated", message=f"Prometheus was not told of this run: {failure}")
-        for failure in world.ansible.apply(variables, check=False).failures
+        for failure in dependencies.ansible.apply(variables, check=False).failures
     )
 
 
-def store_operations(cluster: CephCluster, facts: Facts, world: World) -> tuple[Reason, ...]:
+def store_operations(
+    cluster: CephCluster, facts: Facts, dependencies: Dependencies
+) -> tuple[Reason, ...]:
     """Report the open operations. If they are unknown, the earlier report stays."""
     operations = alerts.open_operations(cluster.spec, facts)
     if operations is None:
         return ()
     samples = (({**labels_of(cluster), **operation}, 1) for operation in operations)
-    return store("operations", alerts.gauge_text(alerts.OPERATION_OPEN, samples), facts, world)
+    return store(
+        "operations", alerts.gauge_text(alerts.OPERATION_OPEN, samples), facts, dependencies
+    )
 
 
 def labels_of(cluster: CephCluster) -> dict[str, str]:

@@ -1,7 +1,7 @@
 """Builds the Workstation, which manages a cluster on bare hosts from the command line.
 
-`Workstation.world` bundles what the reconcile loop needs: the Ansible runner, the state files and
-the facts cache. For Kubernetes, see `on_nodes`.
+`Workstation.dependencies` bundles what the reconcile loop needs: the Ansible runner, the state
+files and the facts cache. For Kubernetes, see `on_nodes`.
 """
 
 import signal
@@ -86,7 +86,7 @@ class Workstation:
 
     cluster: CephCluster
     home: files.Home
-    world: one_round.World
+    dependencies: one_round.Dependencies
     interruption: Interruption
     recorder: Recorder
     secrets: Secrets | None = None
@@ -98,17 +98,17 @@ class Workstation:
             self._clear_deleting_status()
             files.store_generation(self.home, self.cluster)
             owner = files.ensure_lock_owner(self.home, self.cluster.key)
-            self.world.owner = replace(owner, seconds=lock_seconds)
+            self.dependencies.owner = replace(owner, seconds=lock_seconds)
             self._tolerate_write_errors()
             self.recorder.begin(self.cluster)
-            result = self.recorder.end(converge(self.cluster.key, self.world, timeout))
+            result = self.recorder.end(converge(self.cluster.key, self.dependencies, timeout))
             return self._report_operations(self._update_orch_backend(result))
 
     def _report_operations(self, result: one_round.Result) -> one_round.Result:
         """Tell the hosts' Prometheus, if there is one, which operations are still under way."""
         if result.facts is None or self.interruption.event.is_set():
             return result
-        notices = metrics_files.store_operations(self.cluster, result.facts, self.world)
+        notices = metrics_files.store_operations(self.cluster, result.facts, self.dependencies)
         return replace(result, plan=replace(result.plan, notices=(*result.plan.notices, *notices)))
 
     def _update_orch_backend(self, result: one_round.Result) -> one_round.Result:
@@ -119,8 +119,8 @@ class Workstation:
             return result
         if self.interruption.signal_number:
             return result
-        objects = Objects(cluster=self.cluster, children=self.world.children(self.cluster))
-        records = orch_backend.snapshot(objects, facts, timestamp(self.world.now()))
+        objects = Objects(cluster=self.cluster, children=self.dependencies.children(self.cluster))
+        records = orch_backend.snapshot(objects, facts, timestamp(self.dependencies.now()))
         storing = variables.for_admin_host(plan.layout, "snapshot.yml", snapshot_records=records)
         outcome = self.apply_unlocked(storing, check=False)
         failure_notices = (
@@ -136,11 +136,15 @@ class Workstation:
         The state files hold the cluster's status. They also record whether the mons have ever
         reached a quorum.
         """
-        world = self.world
+        dependencies = self.dependencies
         report_error = self.recorder.record_write_error
-        if not isinstance(world.statuses, optional_writes.Statuses):  # --wait runs many times
-            world.statuses = optional_writes.Statuses(world.statuses, report_error)
-            world.identities = optional_writes.Identities(world.identities, report_error)
+        if not isinstance(
+            dependencies.statuses, optional_writes.Statuses
+        ):  # --wait runs many times
+            dependencies.statuses = optional_writes.Statuses(dependencies.statuses, report_error)
+            dependencies.identities = optional_writes.Identities(
+                dependencies.identities, report_error
+            )
 
     def plan(self) -> tuple[Plan, Outcome | None]:
         """Return the plan that `run` would apply now, and the outcome of gathering facts.
@@ -149,9 +153,9 @@ class Workstation:
         """
         with self.interruption.catch_signals():
             facts, gathering = one_round.get_or_gather_facts(
-                self.cluster.key, self.world, self.cluster
+                self.cluster.key, self.dependencies, self.cluster
             )
-            _, plan = one_round.compute_plan(self.cluster, self.world, facts, all_steps=True)
+            _, plan = one_round.compute_plan(self.cluster, self.dependencies, facts, all_steps=True)
         if not plan.steps:
             return planning.locks.block_if_locked(plan, facts), gathering
         notices = (*planning.locks.foreign_lock_reasons(facts), *plan.notices)
@@ -166,14 +170,14 @@ class Workstation:
 
         This method takes no cluster lock, so it can store or cancel a request during another run.
         """
-        facts = self.world.cache.facts.pop(self.cluster.key)
+        facts = self.dependencies.cache.facts.pop(self.cluster.key)
         step_variables = variables.for_step(step, facts, step.fsid or Fsid(""))
         with self.interruption.catch_signals():
             return self.apply_unlocked(step_variables, check=check)
 
     def store_requests(self, plan: Plan, stored: Sequence[str], removed: Sequence[str]) -> Outcome:
         """Store and remove requests that consist only of a name. No cluster lock is taken."""
-        self.world.cache.facts.clear()
+        self.dependencies.cache.facts.clear()
         # The document None removes a request.
         documents: dict[str, object] = {**dict.fromkeys(removed), **{name: {} for name in stored}}
         run_variables = variables.for_requests(plan.layout, documents, days=1)
@@ -182,21 +186,21 @@ class Workstation:
 
     def apply_unlocked(self, run_variables: variables.Variables, *, check: bool = False) -> Outcome:
         """Run a playbook beside any other run, without the cluster lock."""
-        return self.world.ansible.apply(run_variables, check=check)
+        return self.dependencies.ansible.apply(run_variables, check=check)
 
     def deletable_resources(self) -> tuple[Children, Outcome | None]:
         """Return the deletable resources (such as pools), and the outcome of gathering facts."""
         with self.interruption.catch_signals():
             facts, gathering = one_round.get_or_gather_facts(
-                self.cluster.key, self.world, self.cluster
+                self.cluster.key, self.dependencies, self.cluster
             )
-        objects = Objects(cluster=self.cluster, children=self.world.children(self.cluster))
+        objects = Objects(cluster=self.cluster, children=self.dependencies.children(self.cluster))
         return leaving.deletable_resources(objects, facts), gathering
 
     def dry_run(self) -> tuple[tuple[Step, Outcome], ...]:
         """Run all steps in Ansible's check mode to show their changes."""
         with self.interruption.catch_signals():
-            steps = one_round.dry_run(self.cluster.key, self.world)
+            steps = one_round.dry_run(self.cluster.key, self.dependencies)
             return tuple((step, outcome) for _, step, outcome in steps)
 
     def placements(self, plan: Plan) -> tuple[PlacementDecision, ...]:
@@ -204,7 +208,7 @@ class Workstation:
 
         The explanation uses the facts that were gathered for the last plan.
         """
-        facts, _ = one_round.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
+        facts, _ = one_round.get_or_gather_facts(self.cluster.key, self.dependencies, self.cluster)
         return planning.explain(self.cluster.spec, facts, plan)
 
     def _clear_deleting_status(self) -> None:
@@ -212,15 +216,15 @@ class Workstation:
 
         That status would be wrong, because the command `run` now sets up the cluster again.
         """
-        status = self.world.statuses.get(self.cluster.key)
+        status = self.dependencies.statuses.get(self.cluster.key)
         if status.get("phase") == "Deleting" and not self.cluster.deleting:
-            self.world.statuses.put(self.cluster.key, {})
+            self.dependencies.statuses.put(self.cluster.key, {})
 
     def devices(self) -> tuple[Listing, Outcome | None]:
         """Return the data for `orchestrator devices`, and the outcome of gathering facts."""
         with self.interruption.catch_signals():
             facts, gathering = one_round.get_or_gather_facts(
-                self.cluster.key, self.world, self.cluster
+                self.cluster.key, self.dependencies, self.cluster
             )
         # `survey` has the decision for each disk, and `skipped_host_messages` a message for each
         # skipped host. `unmatched` reports the names in the manifest that match no host or device.
@@ -244,9 +248,9 @@ class Workstation:
         """
         with self.interruption.catch_signals():
             facts, outcome = one_round.get_or_gather_facts(
-                self.cluster.key, self.world, self.cluster
+                self.cluster.key, self.dependencies, self.cluster
             )
-            _, plan = one_round.compute_plan(self.cluster, self.world, facts)
+            _, plan = one_round.compute_plan(self.cluster, self.dependencies, facts)
             host = plan.admin_host
             if facts.cluster is None or host is None or self.secrets is None:
                 reasons = "; ".join(reason.message for reason in plan.blocked)
@@ -254,7 +258,9 @@ class Workstation:
                 if reasons:
                     problem += f": {reasons}"
                 return Credentials(access=Access(problem=problem)), outcome
-            objects = Objects(cluster=self.cluster, children=self.world.children(self.cluster))
+            objects = Objects(
+                cluster=self.cluster, children=self.dependencies.children(self.cluster)
+            )
             access = check_user_exists(describe_access(child, objects, facts), facts.cluster)
             if access.problem or not access.user:
                 return Credentials(access=access), outcome
@@ -280,20 +286,20 @@ class Workstation:
         deadline = time.monotonic() + wait_seconds
         with self.interruption.catch_signals():
             while True:
-                self.world.cache.facts.pop(self.cluster.key, None)
-                outcome = one_round.refresh_status(self.cluster.key, self.world)
+                self.dependencies.cache.facts.pop(self.cluster.key, None)
+                outcome = one_round.refresh_status(self.cluster.key, self.dependencies)
                 must_stop = time.monotonic() >= deadline or self.interruption.event.is_set()
                 if must_stop or self.health() == "HEALTH_OK":
                     return outcome
                 self.interruption.sleep(1.0)
 
     def health(self) -> str:
-        stored = self.world.statuses.get(self.cluster.key)
+        stored = self.dependencies.statuses.get(self.cluster.key)
         return str((stored.get("ceph") or {}).get("health", ""))
 
     def health_checks(self) -> dict[str, str]:
         """Return Ceph's active health checks as {code: message}. Muted checks are left out."""
-        ceph = self.world.statuses.get(self.cluster.key).get("ceph") or {}
+        ceph = self.dependencies.statuses.get(self.cluster.key).get("ceph") or {}
         checks = ceph.get("details") or {}
         return {code: str(check.get("message", "")) for code, check in checks.items()}
 
@@ -348,7 +354,7 @@ def build_workstation(  # noqa: PLR0913 - the last three are for Ansible
             files.add_hints(home, cluster.key, mon_host=step.admin_host)
         recorder.on_step(plan, step)
 
-    world = one_round.World(
+    dependencies = one_round.Dependencies(
         specs=files.OneSpec(cluster),
         children=lambda _cluster: manifest.children,
         has_all_children=True,
@@ -369,7 +375,7 @@ def build_workstation(  # noqa: PLR0913 - the last three are for Ansible
     return Workstation(
         cluster=cluster,
         home=home,
-        world=world,
+        dependencies=dependencies,
         interruption=interruption,
         recorder=recorder,
         secrets=runner.credentials,

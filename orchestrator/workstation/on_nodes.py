@@ -132,7 +132,7 @@ class KubernetesWorkstation(Workstation):
     - `managed`: the operator's state for this cluster
     - `passes`: reconciles the CephCluster itself
     - `object_passes`: reconciles its child resources, such as CephBlockPools
-    - `world` (inherited): all that reconciling depends on, such as Ansible, stores and the clock
+    - `dependencies` (inherited): Ansible, the stores and the clock
     """
 
     managed: ManagedCluster
@@ -144,7 +144,8 @@ class KubernetesWorkstation(Workstation):
         """Change the cluster to match its CephCluster, as the operator does."""
         del lock_seconds  # the Lease is renewed in fixed intervals
         passes = replace(self.passes, patience_seconds=patience_seconds)
-        self.world.children = lambda _cluster: ()  # `_reconcile_children` reconciles them later
+        # `_reconcile_children` reconciles them later.
+        self.dependencies.children = lambda _cluster: ()
         token = self.managed.cancellation.token
         with self.interruption.catch_signals(), _hold_lease(self.lease, token):
             self.recorder.begin(self.cluster)
@@ -194,7 +195,10 @@ class KubernetesWorkstation(Workstation):
         outcome = self.managed.child_runner.inner.apply(run_variables, check=check)
         if outcome.ok and not check:
             annotate(
-                self.passes.connection, self.cluster.key, REQUESTED, self.world.now().isoformat()
+                self.passes.connection,
+                self.cluster.key,
+                REQUESTED,
+                self.dependencies.now().isoformat(),
             )
         return outcome
 
@@ -215,7 +219,7 @@ def build_kubernetes_workstation(
     cluster = parse_object(raw, source=f"CephCluster {key_of(raw)}").cluster
     interruption = Interruption()
     recorder = create_recorder(
-        cluster, settings.home, view, lambda: managed.world.cache.facts.get(cluster.key)
+        cluster, settings.home, view, lambda: managed.dependencies.cache.facts.get(cluster.key)
     )
     lease = Lease(
         connection,
@@ -240,26 +244,29 @@ def build_kubernetes_workstation(
     managed = clusters.create(raw)
     if refusal := image_refusal(raw):  # plan as the operator does, with the image that runs
         managed.source.unchecked_image = new_image(raw)
-        managed.world.memory.image_error = Reason(code="ImageUnusable", message=refusal)
+        managed.dependencies.memory.image_error = Reason(code="ImageUnusable", message=refusal)
         as_planned = managed.source.as_planned(raw)
         cluster = parse_object(as_planned, source=f"CephCluster {key_of(raw)}").cluster
     token = Token(interruption.event)
     managed.cancellation.token = token
     managed.child_runner.cancellation.token = token
-    managed.world.children = partial(
+    managed.dependencies.children = partial(
         children.list_valid_resources, connection, settings=operator_config
     )
     if selection.preview:
-        managed.world.specs = files.OneSpec(cluster)
-        managed.world.children = _merged_children_lister(managed.world.children, selection.children)
-    managed.child_runner.inner.use_secrets(secret_names(managed.world.children(cluster)))
-    managed.world.on_step = recorder.on_step  # without Events, because `--check` writes nothing
-    managed.world.on_result = view.on_result
-    managed.world.on_wait = view.on_wait
+        managed.dependencies.specs = files.OneSpec(cluster)
+        managed.dependencies.children = _merged_children_lister(
+            managed.dependencies.children, selection.children
+        )
+    managed.child_runner.inner.use_secrets(secret_names(managed.dependencies.children(cluster)))
+    # Without Events, because `--check` writes nothing.
+    managed.dependencies.on_step = recorder.on_step
+    managed.dependencies.on_result = view.on_result
+    managed.dependencies.on_wait = view.on_wait
     return KubernetesWorkstation(
         cluster=cluster,
         home=settings.home,
-        world=managed.world,
+        dependencies=managed.dependencies,
         interruption=interruption,
         recorder=recorder,
         managed=managed,

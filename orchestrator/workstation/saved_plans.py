@@ -103,9 +103,9 @@ def _cluster_name(workstation: Workstation, plan: Plan) -> str:
 def _described(workstation: Workstation) -> dict[str, Fields]:
     """Describe the manifests. A file may be shared, so it gets no digest of a Secret."""
     cluster = workstation.cluster
-    world = workstation.world
-    facts, _ = one_round.get_or_gather_facts(cluster.key, world, cluster)
-    objects = Objects(cluster=cluster, children=world.children(cluster))
+    dependencies = workstation.dependencies
+    facts, _ = one_round.get_or_gather_facts(cluster.key, dependencies, cluster)
+    objects = Objects(cluster=cluster, children=dependencies.children(cluster))
     described: dict[str, Fields] = {}
     for name, fields in descriptions.of_files(objects, facts).items():
         if not name.startswith("Secret/"):

@@ -19,8 +19,8 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
 from orchestrator.planning import proposals
 from orchestrator.planning.context import Context
+from orchestrator.planning.earlier_steps import EarlierSteps
 from orchestrator.planning.inputs import Inputs, Location, Planner
-from orchestrator.planning.outlook import Outlook
 from orchestrator.reconcile import planner, views
 from tests.fakes.clusters import make_ceph_cluster
 
@@ -59,11 +59,13 @@ def plan_of_planner(
     objects: Objects,
     facts: Facts,
     layout: Layout,
-    outlook: Outlook | None = None,
+    earlier_steps: EarlierSteps | None = None,
 ) -> Plan:
     """Return one planner's part of the plan, for facts that are too few for a whole cluster."""
     inputs = planner_inputs(facts, objects)
-    inputs = replace(inputs, location=Location(layout=layout), outlook=outlook or Outlook())
+    inputs = replace(
+        inputs, location=Location(layout=layout), earlier_steps=earlier_steps or EarlierSteps()
+    )
     return proposals.combine([propose(inputs)], layout)
 
 

@@ -9,7 +9,7 @@ from orchestrator.model.facts import StoredIdentity
 from orchestrator.model.names import ClusterKey, Fsid
 from orchestrator.model.owner import Owner
 from orchestrator.model.spec import CephCluster
-from orchestrator.reconcile.one_round import World
+from orchestrator.reconcile.one_round import Dependencies
 from tests.fakes.machines import Machines
 
 NOW = datetime(2030, 1, 2, 3, 4, 5, tzinfo=UTC)
@@ -76,9 +76,9 @@ class FakeIdentities:
         self.stored = None
 
 
-def make_world(cluster: CephCluster, machines: Machines) -> World:
+def make_dependencies(cluster: CephCluster, machines: Machines) -> Dependencies:
     """Return what a reconcile depends on: fake stores, a fixed clock and simulated hosts."""
-    return World(
+    return Dependencies(
         specs=FakeSpecs(cluster),
         statuses=FakeStatuses(),
         identities=FakeIdentities(),

@@ -15,11 +15,11 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from orchestrator.reconcile.converge import WaitLimit, converge
-from orchestrator.reconcile.one_round import Result, World, get_or_gather_facts
+from orchestrator.reconcile.one_round import Dependencies, Result, get_or_gather_facts
 from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
 from tests.fakes.machines import Machines
 from tests.fakes.plans import plan_for
-from tests.fakes.stores import NOW, make_world
+from tests.fakes.stores import NOW, make_dependencies
 
 WAIT_LIMIT = WaitLimit(seconds=2, sleep=lambda _seconds: None)
 HOSTS = 6
@@ -31,19 +31,19 @@ class Room:
     """Six simulated hosts and the current manifest. It runs reconciles as an admin would."""
 
     machines: Machines
-    world: World
+    dependencies: Dependencies
     count: int = 3
 
     def ask(self, count: int, **network: Any) -> None:
         """Put this mon count and these fields of `spec.network` into the manifest."""
         self.count = count
         wanted = make_ceph_cluster(mon={"count": count}, mgr={"count": 1}, network=network)
-        self.world.specs.cluster = wanted  # type: ignore[attr-defined]
+        self.dependencies.specs.cluster = wanted  # type: ignore[attr-defined]
 
     def run(self) -> Result:
         """Make one pass with new facts."""
-        self.world.cache.facts.clear()
-        return converge(self.world.specs.cluster.key, self.world, WAIT_LIMIT)  # type: ignore[attr-defined]
+        self.dependencies.cache.facts.clear()
+        return converge(self.dependencies.specs.cluster.key, self.dependencies, WAIT_LIMIT)  # type: ignore[attr-defined]
 
     def settled(self) -> Result:
         """Repeat the pass until it does not fail."""
@@ -61,9 +61,11 @@ class Room:
 def running_simulation() -> Room:
     """Return a simulation in which a cluster with three mons runs."""
     machines = simulated_hosts(hosts=HOSTS, disks=0)
-    the_world = make_world(make_ceph_cluster(mon={"count": 3}, mgr={"count": 1}), machines)
-    the_world.now = lambda: NOW + timedelta(seconds=machines.clock)
-    simulation = Room(machines=machines, world=the_world)
+    dependencies = make_dependencies(
+        make_ceph_cluster(mon={"count": 3}, mgr={"count": 1}), machines
+    )
+    dependencies.now = lambda: NOW + timedelta(seconds=machines.clock)
+    simulation = Room(machines=machines, dependencies=dependencies)
     simulation.settled()
     return simulation
 
@@ -186,10 +188,10 @@ def test_mons_that_keep_one_out_restart_once_for_each_change_until_all_are_in_qu
     def sleep(seconds: float) -> None:
         machines.clock += seconds
 
-    simulation.world.cache.facts.clear()
-    key = simulation.world.specs.cluster.key  # type: ignore[attr-defined]
+    simulation.dependencies.cache.facts.clear()
+    key = simulation.dependencies.specs.cluster.key  # type: ignore[attr-defined]
     result = converge(
-        key, simulation.world, WaitLimit(seconds=200, sleep=sleep, clock=machines.time)
+        key, simulation.dependencies, WaitLimit(seconds=200, sleep=sleep, clock=machines.time)
     )
 
     assert result.plan.converged, result.plan
@@ -219,12 +221,12 @@ def test_a_run_does_what_the_plan_lists(
     simulation.ask(first[0], **first[1])
     assert simulation.settled().plan.converged
     simulation.ask(second[0], **second[1])
-    simulation.world.cache.facts.clear()
-    ceph_cluster = simulation.world.specs.cluster  # type: ignore[attr-defined]
-    facts, _ = get_or_gather_facts(ceph_cluster.key, simulation.world, ceph_cluster)
+    simulation.dependencies.cache.facts.clear()
+    ceph_cluster = simulation.dependencies.specs.cluster  # type: ignore[attr-defined]
+    facts, _ = get_or_gather_facts(ceph_cluster.key, simulation.dependencies, ceph_cluster)
     plan = plan_for(ceph_cluster.spec, facts)
     done: list[tuple[str, str]] = []
-    simulation.world.on_step = lambda _plan, step: done.extend(
+    simulation.dependencies.on_step = lambda _plan, step: done.extend(
         (str(change.action), change.subject) for change in step.changes
     )
 

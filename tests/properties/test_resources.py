@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from orchestrator.reconcile.converge import WaitLimit, converge
 from tests.fakes import clusters
 from tests.fakes.plans import plan_for
-from tests.fakes.stores import make_world
+from tests.fakes.stores import make_dependencies
 
 amounts = st.fixed_dictionaries(
     {},
@@ -29,7 +29,7 @@ def test_limits_end_as_the_last_manifest_says(wanted):
     machines = clusters.simulated_hosts()
     for resources in wanted:
         cluster = clusters.make_ceph_cluster(resources=resources)
-        the_world = make_world(cluster, machines)
-        result = converge(cluster.key, the_world, WaitLimit(seconds=5, sleep=lambda _: None))
+        dependencies = make_dependencies(cluster, machines)
+        result = converge(cluster.key, dependencies, WaitLimit(seconds=5, sleep=lambda _: None))
         assert result.plan.converged, (result.plan, result.outcome)
-        assert plan_for(cluster.spec, the_world.cache.facts[cluster.key]).steps == ()
+        assert plan_for(cluster.spec, dependencies.cache.facts[cluster.key]).steps == ()

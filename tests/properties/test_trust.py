@@ -11,10 +11,10 @@ from hypothesis import strategies as st
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.plan import Plan, Step
 from orchestrator.reconcile.converge import WaitLimit, converge
-from orchestrator.reconcile.one_round import World, get_or_gather_facts
+from orchestrator.reconcile.one_round import Dependencies, get_or_gather_facts
 from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
 from tests.fakes.plans import plan_for
-from tests.fakes.stores import make_world
+from tests.fakes.stores import make_dependencies
 
 KEY = ClusterKey("rook-ceph", "test")
 WAIT_LIMIT = WaitLimit(seconds=4, sleep=lambda _seconds: None)
@@ -63,25 +63,27 @@ def change_rows(steps: tuple[Step, ...]) -> list[tuple[str, str, str, str | None
     ]
 
 
-def current_plan(the_world: World) -> Plan:
+def current_plan(dependencies: Dependencies) -> Plan:
     """Gather new facts, and return the plan for the current manifest."""
-    the_world.cache.facts.clear()
-    ceph_cluster = the_world.specs.cluster  # type: ignore[attr-defined]
-    facts, _ = get_or_gather_facts(KEY, the_world, ceph_cluster)
+    dependencies.cache.facts.clear()
+    ceph_cluster = dependencies.specs.cluster  # type: ignore[attr-defined]
+    facts, _ = get_or_gather_facts(KEY, dependencies, ceph_cluster)
     return plan_for(ceph_cluster.spec, facts)
 
 
 @settings(max_examples=30)
 @given(specs=st.lists(random_specs(), min_size=2, max_size=3))
 def test_a_run_does_what_the_plan_lists_and_nothing_else(specs: list[dict[str, Any]]) -> None:
-    the_world = make_world(make_ceph_cluster(**specs[0]), simulated_hosts(hosts=HOSTS, disks=DISKS))
+    dependencies = make_dependencies(
+        make_ceph_cluster(**specs[0]), simulated_hosts(hosts=HOSTS, disks=DISKS)
+    )
     for spec in specs:
-        the_world.specs.cluster = make_ceph_cluster(**spec)  # type: ignore[attr-defined]
-        announced = current_plan(the_world)
+        dependencies.specs.cluster = make_ceph_cluster(**spec)  # type: ignore[attr-defined]
+        announced = current_plan(dependencies)
         done: list[Step] = []
-        the_world.on_step = lambda _plan, step, done=done: done.append(step)  # type: ignore[misc]
-        the_world.cache.facts.clear()
-        result = converge(KEY, the_world, WAIT_LIMIT)
+        dependencies.on_step = lambda _plan, step, done=done: done.append(step)  # type: ignore[misc]
+        dependencies.cache.facts.clear()
+        result = converge(KEY, dependencies, WAIT_LIMIT)
         assert not result.failed
         assert change_rows(tuple(done)) == change_rows(announced.steps)
-        assert current_plan(the_world).steps == ()
+        assert current_plan(dependencies).steps == ()

@@ -29,7 +29,7 @@ class LargeLife(Simulation):
         machines = (large.machine(number, disks) for number in range(1, hosts + 1))
         self.ceph = large.Large(machines={host.name: host for host in machines}, disks=disks)
         self.spec, self.pace = {"mon": {"count": 3}, "mgr": {"count": 2}}, {}
-        self._stations = [stores.make_world(None, None)]
+        self._stations = [stores.make_dependencies(None, None)]
         self._station = 0
         self.unchanged()
 
@@ -37,8 +37,8 @@ class LargeLife(Simulation):
         return WaitLimit(seconds=self.timeout, sleep=self.ceph.wait, clock=self.ceph.time)
 
     def run(self, _number=0):
-        world = self.world()
-        return converge(world.specs.cluster.key, world, self._patience())
+        dependencies = self.dependencies()
+        return converge(dependencies.specs.cluster.key, dependencies, self._patience())
 
     def unchanged(self):
         result = self.run()

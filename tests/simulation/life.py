@@ -70,7 +70,7 @@ class Simulation:
         self.spec = {"mon": {"count": mons}, "mgr": {"count": 2}, **self.SPEC}
         self.pace = {"ceph-orchestrator/move-share": "20%"} if gently else {}
         self.overlaps = set()
-        self._stations = [stores.make_world(None, self.ceph) for _ in range(2)]
+        self._stations = [stores.make_dependencies(None, self.ceph) for _ in range(2)]
         self._station = 0
         self._ledger = borrowing.Ledger(self.ceph)
         self.ceph.after_act = self._ledger.note
@@ -89,7 +89,7 @@ class Simulation:
             self.ceph.settle()
             self.overlaps |= promises.overlaps(self)
 
-    def world(self):
+    def dependencies(self):
         """Return the manifest, runner and stores for one command.
 
         Each command begins with nothing but the state folder of its workstation.
@@ -97,7 +97,7 @@ class Simulation:
         manifest = replace(clusters.make_ceph_cluster(**self.spec), annotations=self.pace)
         stored_state = self._stations[self._station]
         return replace(
-            stores.make_world(manifest, self.ceph),
+            stores.make_dependencies(manifest, self.ceph),
             statuses=stored_state.statuses,
             identities=stored_state.identities,
             owner=Owner(name="root@here", id=f"station-{self._station}"),
@@ -108,9 +108,9 @@ class Simulation:
 
     def run(self, _number=0):
         """Make one pass, as `orchestrator run` does, and check what it leaves set in Ceph."""
-        world = self.world()
+        dependencies = self.dependencies()
         meets_fault = bool(self.ceph.meanwhile)
-        result = converge(world.specs.cluster.key, world, self._patience())
+        result = converge(dependencies.specs.cluster.key, dependencies, self._patience())
         if result.failed or meets_fault:
             self._ledger.excuse()
         self._ledger.check_used()
@@ -133,19 +133,21 @@ class Simulation:
         assert not has_failed_task, result.outcome
 
     def status(self, _number=0):
-        world = self.world()
-        one_round.refresh_status(world.specs.cluster.key, world)
-        if world.cache.facts[world.specs.cluster.key].cluster:
-            promises.check_status(self.ceph, world.statuses.status)
+        dependencies = self.dependencies()
+        one_round.refresh_status(dependencies.specs.cluster.key, dependencies)
+        if dependencies.cache.facts[dependencies.specs.cluster.key].cluster:
+            promises.check_status(self.ceph, dependencies.statuses.status)
 
     def _request(self, propose):
         """Store a request as `orchestrator osd` and `host` do, unless they would refuse it."""
-        world = self.world()
-        cluster = world.specs.cluster
-        facts, _ = one_round.get_or_gather_facts(cluster.key, world, cluster)
+        dependencies = self.dependencies()
+        cluster = dependencies.specs.cluster
+        facts, _ = one_round.get_or_gather_facts(cluster.key, dependencies, cluster)
         with suppress(NotFoundError, RefusedError):
             proposal = propose(facts)
-            plan = one_round.plan_for_predicted_facts(cluster, world, proposal.predict_facts(facts))
+            plan = one_round.plan_for_predicted_facts(
+                cluster, dependencies, proposal.predict_facts(facts)
+            )
             if not plan.admin_host or proposal.blocker(plan):
                 return
             if step := proposal.step(plan, facts):
@@ -175,7 +177,7 @@ class Simulation:
         self._retire(OsdGoal.REPLACE, number)
 
     def _request_rebuild(self, propose, **options):
-        self._request(partial(propose, self.world().specs.cluster.spec, **options))
+        self._request(partial(propose, self.dependencies().specs.cluster.spec, **options))
 
     def rebuild_osds(self, number):
         ids = {pick(self.ceph.data.osds, number + offset) for offset in range(2)}
@@ -231,11 +233,11 @@ class Simulation:
         self._restart("osd", number)
 
     def workstation(self):
-        world = self.world()
+        dependencies = self.dependencies()
         return Workstation(
-            cluster=world.specs.cluster,
+            cluster=dependencies.specs.cluster,
             home=_NO_HOME,
-            world=world,
+            dependencies=dependencies,
             interruption=Interruption(),
             recorder=None,
         )
@@ -274,7 +276,7 @@ class Simulation:
         )
         with suppress(FailedError, choice.RefusedError):
             if not (plan := recover.propose()).blocked:
-                recover.carry_out(plan, workstation.world.owner)
+                recover.carry_out(plan, workstation.dependencies.owner)
                 recover.end(plan, self.run())
 
     def killed_recovery(self, number):
@@ -427,7 +429,7 @@ class Simulation:
         promises.check_end(self.ceph, result, self.spec["mon"]["count"])
         self.status()
         if result.plan.converged:
-            listed = self.world().statuses.status["overview"]["operations"]
+            listed = self.dependencies().statuses.status["overview"]["operations"]
             assert "restart" not in {operation["kind"] for operation in listed}, (
                 "status lists a restart"
             )

@@ -28,7 +28,7 @@ class SimulationOnNodes(Simulation):
     def _follow(self):
         """Run the budgets' loop once: plan the budgets from fresh facts, and write them."""
         facts = build_facts(self.ceph.members(), self.ceph.observe())
-        for step in budgets.plan(self.world().specs.cluster.spec, facts).steps:
+        for step in budgets.plan(self.dependencies().specs.cluster.spec, facts).steps:
             self.ceph.write_budgets(variables.for_step(step, facts, step.fsid))
 
     def refuse_manifest(self, _number):

@@ -130,7 +130,7 @@ def test_a_life_by_chance_with_clients_or_shards(seed):
 def test_a_node_may_be_switched_off_only_when_the_budgets_protect_the_others():
     def advice():
         life.status()
-        (maintenance,) = life.world().statuses.status["overview"]["operations"]
+        (maintenance,) = life.dependencies().statuses.status["overview"]["operations"]
         return maintenance["progress"]
 
     with mock.patch.object(lives.maps, "CrushMap", lives.Crush):

@@ -96,7 +96,7 @@ def test_a_limit_keeps_an_edit_from_the_osds_of_other_hosts(life, edit):
 
 @pytest.mark.parametrize("edit", ["edit_osds", "upgrade"])
 def test_work_rests_when_its_hours_end_and_goes_on_the_next_day(life, edit):
-    now = life.world().now()
+    now = life.dependencies().now()
     life.pace[terms.RESTART_HOURS] = f"{now:%H}:00-{now + timedelta(hours=1):%H}:00"
     everything, note_act = running(life), life.ceph.after_act
 
@@ -112,7 +112,7 @@ def test_work_rests_when_its_hours_end_and_goes_on_the_next_day(life, edit):
     assert (codes(life), running(life)) == ({"OutsideRestartHours"}, everything)
     assert "noout" not in life.ceph.data.flags
 
-    life.ceph.wait((now + timedelta(days=1) - life.world().now()).total_seconds())
+    life.ceph.wait((now + timedelta(days=1) - life.dependencies().now()).total_seconds())
     assert play(life, "run run") == {"osd.1", "osd.2", "osd.3"}
     assert life.run().plan.converged
 

@@ -52,9 +52,11 @@ class SimulationWithClients(Simulation):
         assert self.run().plan.converged
         promises.check_clients(self.ceph)
 
-    def world(self):
+    def dependencies(self):
         children = _children(self._manifest()) if self.servers else ()
-        return replace(super().world(), children=lambda _cluster: children, has_all_children=True)
+        return replace(
+            super().dependencies(), children=lambda _cluster: children, has_all_children=True
+        )
 
     def _manifest(self):
         mds = self.servers["mds"]
@@ -89,10 +91,12 @@ class SimulationWithClients(Simulation):
     def status(self, number=0):
         """Also ask for the store's address, as `orchestrator credentials` does."""
         super().status(number)
-        world = self.world()
-        cluster = world.specs.cluster
-        facts, _ = one_round.get_or_gather_facts(cluster.key, world, cluster)
-        object_stores = [child for child in world.children(cluster) if child.key.name == "objects"]
+        dependencies = self.dependencies()
+        cluster = dependencies.specs.cluster
+        facts, _ = one_round.get_or_gather_facts(cluster.key, dependencies, cluster)
+        object_stores = [
+            child for child in dependencies.children(cluster) if child.key.name == "objects"
+        ]
         (store,) = object_stores
         promises.check_endpoint(self.ceph, access.store_endpoint(store, facts))
 

@@ -27,11 +27,11 @@ class WithTerms(Simulation):
     def _seen(self):
         return [{}, {}]
 
-    def world(self):
+    def dependencies(self):
         seen = self._seen[self._station]
         memory = Memory(seen_descriptions=dict(seen) if self.HAS_WRITERS else None)
         return replace(
-            super().world(), keeps_records=True, remember_seen=seen.update, memory=memory
+            super().dependencies(), keeps_records=True, remember_seen=seen.update, memory=memory
         )
 
     def _toggle(self, annotation, value):

@@ -654,9 +654,8 @@ class ClusterRunner:
         The operator's settings are added to the result, in the field `operator`.
         """
         raw = self._settings.applied(self._cluster())
-        operator_fields = (
-            self._settings.non_default_fields
-        )  # non-default settings that affect Kubernetes objects
+        # Non-default settings that affect Kubernetes objects.
+        operator_fields = self._settings.non_default_fields
         if orch_backend.is_requested(mapping_at(raw, "metadata", "annotations")):
             operator_fields = {**operator_fields, "mgrModule": orch_backend.module_source()}
         metadata_fields = ("name", "namespace", "uid", "deletionTimestamp")

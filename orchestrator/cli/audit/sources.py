@@ -243,7 +243,7 @@ def _make_query(workstation: on_hosts.Workstation) -> Query:
 
     def query(question: Mapping[str, Any]) -> Cluster | None:
         with workstation.interruption.catch_signals():
-            return one_round.ask(workstation.world, question)
+            return one_round.ask(workstation.dependencies, question)
 
     return query
 

@@ -3,7 +3,7 @@
 For a pool, the prompt comes between two runs. So no lock is held while it waits, and the second run
 gathers fresh facts. A confirmation applies only to the changes that were shown.
 
-`world.review` is a function that may change each plan before a run carries it out.
+`dependencies.review` is a function that may change each plan before a run carries it out.
 """
 
 import sys
@@ -18,7 +18,7 @@ from orchestrator.cli.common.options import Target
 from orchestrator.console import plans
 from orchestrator.console.output import echo
 from orchestrator.model.plan import Change, Plan, Reason
-from orchestrator.reconcile.one_round import Result, World
+from orchestrator.reconcile.one_round import Dependencies, Result
 
 
 def has_terminal(target: Target) -> bool:
@@ -37,21 +37,21 @@ def require_name(target: Target, name: str) -> None:
         sys.exit(ending.BLOCKED)
 
 
-def run_and_ask(world: World, run: Callable[[], Result]) -> Result:
+def run_and_ask(dependencies: Dependencies, run: Callable[[], Result]) -> Result:
     """Run, but stop at a plan that needs the user's confirmation, ask for it, and run again.
 
     If the user declines, the plan stays blocked.
     """
     question = _Question()
-    previous_review = world.review
-    world.review = question.block_if_unconfirmed
+    previous_review = dependencies.review
+    dependencies.review = question.block_if_unconfirmed
     try:
         result = run()
         while question.unconfirmed and not result.failed and question.ask():
-            world.cache.facts.clear()
+            dependencies.cache.facts.clear()
             result = run()
     finally:
-        world.review = previous_review
+        dependencies.review = previous_review
     return result
 
 
@@ -61,9 +61,9 @@ def block_unconfirmed_steps(plan: Plan) -> Plan:
     This is for `--watch`, where waiting at a prompt would hold up all repairs.
     """
     steps = (
-        step for step in plan.steps if not any(change.needs_consent for change in step.changes)
+        step for step in plan.steps if not any(change.needs_confirmation for change in step.changes)
     )
-    blockers = _reasons(change for change in plan.changes if change.needs_consent)
+    blockers = _reasons(change for change in plan.changes if change.needs_confirmation)
     return replace(plan, steps=tuple(steps), blocked=(*plan.blocked, *blockers))
 
 
@@ -78,7 +78,7 @@ class _Question:
         self.unconfirmed = tuple(
             change
             for change in plan.changes
-            if change.needs_consent and change.subject not in self.confirmed
+            if change.needs_confirmation and change.subject not in self.confirmed
         )
         return (
             replace(plan, steps=(), blocked=_reasons(self.unconfirmed))

@@ -153,8 +153,7 @@ def exit_code_and_messages(
 ) -> tuple[int, tuple[str, ...]]:
     """Return the exit code of a run and its last messages.
 
-    `workstation.world` holds the state of this process. Its `memory.mode` says whether the run does
-    a special job, such as deleting single resources (`ObjectDeletion`).
+    `memory.mode` says whether the run does a special job, such as deleting single resources.
     """
     from orchestrator.console import links, plans
     from orchestrator.reconcile.planner import ObjectDeletion
@@ -164,11 +163,11 @@ def exit_code_and_messages(
     state_notes = tuple(plans.note_lines(unwritten))
     if result.outcome and result.outcome.canceled:
         text = _interrupted_text("nothing is undone, and the next run continues from here")
-        seconds = workstation.world.owner.seconds  # the lifetime of our cluster lock
+        seconds = workstation.dependencies.owner.seconds  # the lifetime of our cluster lock
         lock_warning = (
             f"a task may still run, so other workstations are locked out for up to {seconds:g} s"
         )
-        is_locked = key in workstation.world.cache.held_locks
+        is_locked = key in workstation.dependencies.cache.held_locks
         earlier_lines = [failure_text(result.outcome), *state_notes]
         if is_locked:
             earlier_lines.append(lock_warning)
@@ -188,7 +187,7 @@ def exit_code_and_messages(
         blocked = plans.blocked_lines(shown_reasons)
         return FAILED, (failure_text(result.outcome), *blocked, *state_notes, *output)
     deleting = workstation.cluster.deleting or isinstance(
-        workstation.world.memory.mode, ObjectDeletion
+        workstation.dependencies.memory.mode, ObjectDeletion
     )
     ceph_answered = result.facts and result.facts.cluster
     checks = workstation.health_checks() if ceph_answered and not deleting else {}
@@ -210,7 +209,7 @@ def _success_lines(workstation: on_hosts.Workstation) -> list[str]:
     from orchestrator.reconcile.planner import ObjectDeletion, Release
 
     key = workstation.cluster.key
-    mode = workstation.world.memory.mode
+    mode = workstation.dependencies.memory.mode
     if isinstance(mode, ObjectDeletion):
         return [f"{leaving.label(resource)}: deleted" for resource in mode.objects]
     if isinstance(mode, Release):  # `orchestrator release` has undone the cluster's adoption

@@ -23,7 +23,7 @@ def monitoring(target: options.Target, file: str) -> None:
     workstation = daemons.quiet_workstation(target)
     daemons.gather_facts(workstation)  # this fills the cache that is read below
     cluster = workstation.cluster
-    facts = workstation.world.cache.facts[cluster.key]
+    facts = workstation.dependencies.cache.facts[cluster.key]
     if file == "targets":
         unreachable = [host.name for host in facts.hosts.values() if not host.reachable]
         if unreachable or facts.cluster is None:

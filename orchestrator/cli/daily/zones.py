@@ -33,7 +33,7 @@ def arguments(user_args: Sequence[str], workstation: on_hosts.Workstation) -> li
     ):
         return []
     facts = daemons.gather_facts(workstation)
-    children = workstation.world.children(workstation.cluster)
+    children = workstation.dependencies.children(workstation.cluster)
     stores = [child.key.name for child in children if child.key.kind == planning.KIND]
     return of_only_store(stores, facts)
 

@@ -133,7 +133,9 @@ class _Session:
         _, facts = self._plan_and_facts()
         self._proposal = _proposal(propose, self.workstation.cluster.spec, facts)
         self.plan = one_round.plan_for_predicted_facts(
-            self.workstation.cluster, self.workstation.world, self._proposal.predict_facts(facts)
+            self.workstation.cluster,
+            self.workstation.dependencies,
+            self._proposal.predict_facts(facts),
         )
         if self.plan.admin_host is None:  # there is no host on which `ceph` commands can run
             ending.refuse("; ".join(map(plans.reason_text, self.plan.blocked)))
@@ -151,7 +153,7 @@ class _Session:
     def _plan_and_facts(self) -> tuple[Plan, Facts]:
         plan, outcome = self.workstation.plan()
         ending.exit_if_no_facts(self.workstation, outcome)
-        return plan, self.workstation.world.cache.facts[self.workstation.cluster.key]
+        return plan, self.workstation.dependencies.cache.facts[self.workstation.cluster.key]
 
     def store(self) -> None:
         if self.step is None:
@@ -177,7 +179,7 @@ class _Session:
 
     def _sleep(self, seconds: float) -> None:
         time.sleep(seconds)
-        self.workstation.world.cache.facts.clear()  # so that the next attempt gathers new facts
+        self.workstation.dependencies.cache.facts.clear()  # the next attempt needs new facts
 
     def _print_waiting(self, plan: Plan) -> None:
         transient_reasons = [reason for reason in plan.blocked if reason.transient]
@@ -197,7 +199,7 @@ class _Session:
         # The user has confirmed only the request. So block the steps that need a confirmation of
         # their own, such as the reduction of a pool to one replica.
         if sys.stdin.isatty():
-            self.workstation.world.review = confirmation.block_unconfirmed_steps
+            self.workstation.dependencies.review = confirmation.block_unconfirmed_steps
         # In Kubernetes, a run from here needs librados. Without it, only the operator reconciles.
         if not self._call.target.kubeconfig or find_spec("rados"):
             with suppress(BusyError), self._view.showing():

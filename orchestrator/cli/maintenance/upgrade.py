@@ -50,7 +50,7 @@ def status(target: options.Target, output: str) -> NoReturn:
             else ["no upgrade is in progress"]
         )
         if all(reason.code != "UpgradePaused" for reason in plan.blocked):
-            facts = workstation.world.cache.facts.get(workstation.cluster.key)
+            facts = workstation.dependencies.cache.facts.get(workstation.cluster.key)
             upcoming_pauses = pauses(
                 workstation.cluster.annotations, facts.cluster if facts else None
             )

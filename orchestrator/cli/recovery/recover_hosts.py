@@ -51,7 +51,7 @@ class Command:
             plan = self._restore_quorum(procedure, check=check, yes=yes)
             # A normal run follows. `review` sees each of its plans, and here turns the steps that
             # would need another confirmation into blockers.
-            workstation.world.review = confirmation.block_unconfirmed_steps
+            workstation.dependencies.review = confirmation.block_unconfirmed_steps
             with view.showing():
                 result = workstation.run(
                     patience_seconds=self.timeout_seconds, lock_seconds=self.lock_seconds

@@ -73,8 +73,8 @@ def recover(  # noqa: PLR0913 - one for each option
     if check:
         sys.exit(ending.PENDING)
     if not uid_of(cluster):  # the CephCluster came from -f, and is not in Kubernetes yet
-        outlook = "the operator starts all daemons, and `orchestrator plan` says what is left"
-        echo(f"the mons are ready to start. Apply your manifests now; {outlook}")
+        what_follows = "the operator starts all daemons, and `orchestrator plan` says what is left"
+        echo(f"the mons are ready to start. Apply your manifests now; {what_follows}")
         sys.exit(ending.CONVERGED)
     key = key_of(cluster)
     _await_operator(

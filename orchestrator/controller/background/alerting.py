@@ -75,7 +75,7 @@ class AlertingLoop:
         if not raw or is_being_deleted(raw) or cluster_view(raw).do_not_reconcile:
             return
         cluster = parse_object(raw, source=f"CephCluster {managed.key}").cluster
-        facts = managed.world.cache.facts.get(managed.key)
+        facts = managed.dependencies.cache.facts.get(managed.key)
         # Operations are unfinished work, such as a host's maintenance. None means unknown.
         if facts and (operations := alerts.open_operations(cluster.spec, facts)) is not None:
             self.metrics.set_operations(managed.key, operations)

@@ -64,8 +64,8 @@ class BudgetLoop:
         Also add a hook before each step of a pass. It records the nodes on which the step stops
         daemons, and updates the budgets before OSDs stop.
         """
-        world = self.managed.world
-        on_step = world.on_step
+        dependencies = self.managed.dependencies
+        on_step = dependencies.on_step
 
         def before_step(plan: Plan, step: Step) -> None:
             nodes = frozenset(
@@ -78,8 +78,8 @@ class BudgetLoop:
                 self.update_budgets()
             on_step(plan, step)
 
-        world.memory.has_budget_loop = True
-        world.on_step = before_step
+        dependencies.memory.has_budget_loop = True
+        dependencies.on_step = before_step
         name = f"budgets of {self.managed.key}"
         threading.Thread(target=self._loop, name=name, daemon=True).start()
 

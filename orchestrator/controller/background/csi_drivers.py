@@ -89,7 +89,9 @@ def _write(managed: ManagedCluster, served: Served) -> None:
 
     def with_condition(status: dict[str, Any]) -> dict[str, Any]:
         old_conditions = status.get("conditions") or []
-        stamped = condition_times.add_or_keep_timestamps(entry, old_conditions, managed.world.now())
+        stamped = condition_times.add_or_keep_timestamps(
+            entry, old_conditions, managed.dependencies.now()
+        )
         if stamped in old_conditions or status.get("phase") not in _PHASES_WITH_CONDITION:
             return status
         others = (

@@ -51,8 +51,8 @@ class Monitor:
     returns True while missing mons must be ignored. `wake_resources` starts a pass over the pools
     and the other resources.
 
-    `managed` is the operator's state for this cluster. Its `health()` asks Ceph, and its `world`
-    has the clock and the cached facts of the last pass.
+    `managed` is the operator's state for this cluster. Its `health()` asks Ceph, and its
+    `dependencies` has the clock and the cached facts of the last pass.
     """
 
     managed: ManagedCluster
@@ -146,8 +146,8 @@ class Monitor:
 
         `survived.into_status` adds the widest failure domain whose loss clients would survive.
         """
-        key, now = self.managed.key, self.managed.world.now()
-        cached_facts = self.managed.world.cache.facts.get(key)
+        key, now = self.managed.key, self.managed.dependencies.now()
+        cached_facts = self.managed.dependencies.cache.facts.get(key)
         facts = replace(cached_facts, cluster=cluster) if cached_facts and cluster else None
 
         def updated(before: dict[str, Any]) -> dict[str, Any]:

@@ -82,7 +82,7 @@ class PodChecks:
         conditions = [entry for entry in before if entry.get("type") != PODS_PENDING]
         if text:
             entry = condition_times.condition_entry(PODS_PENDING, "True", "CannotStart", text)
-            now = self.managed.world.now()
+            now = self.managed.dependencies.now()
             conditions.insert(0, condition_times.add_or_keep_timestamps(entry, before, now))
         return status if conditions == before else {**status, "conditions": conditions}
 

@@ -99,4 +99,4 @@ class Snapshots:
             return {}
         resources = children.list_valid_resources(self.connection, cluster, with_tenants=False)
         objects = Objects(cluster=cluster, children=resources)
-        return orch_backend.snapshot(objects, facts, timestamp(self.managed.world.now()))
+        return orch_backend.snapshot(objects, facts, timestamp(self.managed.dependencies.now()))

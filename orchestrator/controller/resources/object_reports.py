@@ -49,7 +49,7 @@ class Reporter:
         `ran` is the step that has just run, with its outcome.
         """
         wanted_counts = overview.wanted_by_resources(wanted)
-        stamp = timestamp(self.managed.world.now())
+        stamp = timestamp(self.managed.dependencies.now())
         dashboard_certificate = certificates.dashboard_secret_name(wanted.cluster.spec)
 
         def with_new_counts(old: dict[str, Any]) -> dict[str, Any]:
@@ -137,5 +137,5 @@ class Reporter:
 
 def write_replication(managed: ManagedCluster, current: Sequence[Replication] | None) -> None:
     """Write the state of replication between sites to the CephCluster's status."""
-    now = managed.world.now()
+    now = managed.dependencies.now()
     managed.statuses.change(managed.key, lambda old: replicated.into_status(old, current, now))

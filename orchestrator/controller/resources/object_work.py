@@ -114,7 +114,7 @@ class ObjectWork:
     def _store_approvals(self, plan: Plan, facts: Facts) -> Facts | None:
         """Store the approval that the annotation gives. Return the facts with it, or None."""
         ids = terms.approved_plans(self.cluster.annotations)
-        writer = one_round.writer(self.managed.world, plan)
+        writer = one_round.writer(self.managed.dependencies, plan)
         entries = records.approvals(plan.approvals, ids, facts, writer)
         storing = variables.for_requests(plan.layout, entries)
         is_stored = entries and self.managed.child_runner.apply(storing).ok
@@ -194,8 +194,8 @@ def make_plan(
     """Return the plan for the resources. If it moves data, it includes a forecast from Ceph."""
     memory = Memory(
         mode=planner.Resources(_children(deleted)),
-        now=managed.world.now(),
-        saved_plan=managed.world.memory.saved_plan,
+        now=managed.dependencies.now(),
+        saved_plan=managed.dependencies.memory.saved_plan,
     )
     plan = planner.plan(wanted, facts, memory)
     if plan.map_edits:  # edits of Ceph's maps, which may move data
@@ -207,7 +207,7 @@ def make_plan(
     # Ask Kubernetes whether the daemons that the plan stops could start again. If one could not,
     # plan again with that answer. The result is a pair of facts and plan.
     plan_again = partial(planner.plan, wanted, memory=memory)
-    ask = managed.world.ask_start_obstacles
+    ask = managed.dependencies.ask_start_obstacles
     return start_checks.plan_with_answers(facts, plan, plan_again, ask, all_steps=True)[1]
 
 

@@ -46,7 +46,7 @@ def pool_changes(
             reason=reason,
             differs=(delta,),
             risk=risk,
-            needs_consent=bool(risk) and setting == safety.SIZE and spec.replicated.size == 1,
+            needs_confirmation=bool(risk) and setting == safety.SIZE and spec.replicated.size == 1,
         )
 
 

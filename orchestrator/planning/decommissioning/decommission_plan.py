@@ -70,7 +70,7 @@ def propose(inputs: Inputs, context: Context) -> Proposal:
 
 def _ids_reused_by_new_osds(inputs: Inputs) -> set[int]:
     """Return the ids of destroyed OSDs that the planned new OSDs will get."""
-    disk_decisions = inputs.outlook.devices  # `outlook` has the results of the earlier planners
+    disk_decisions = inputs.earlier_steps.devices
     planned_osds = [decision.wanted for decision in disk_decisions if decision.wanted]
     return {osd_id for planned in planned_osds for osd_id in planned.osd_ids}
 

@@ -29,16 +29,16 @@ def propose(inputs: Inputs) -> Proposal:
 
     If a part of the original state is unknown, no step may run at all.
 
-    `inputs.outlook` describes the steps that other planners have proposed. Without any, nothing
-    needs saving. A host `is_untouched` if another tool configured it and we have not changed it.
+    If no earlier planner has proposed a step, nothing needs saving.
+    A host `is_untouched` if another tool configured it and we have not changed it.
     """
     facts = inputs.views.cluster_hosts
     layout = inputs.layout_for_prerequisites
-    if not (inputs.outlook.has_steps and layout.fsid and layout.admin_host):
+    if not (inputs.earlier_steps.has_steps and layout.fsid and layout.admin_host):
         return NOTHING
     if not as_found.is_adopted(facts):
         return NOTHING
-    changed_hosts = inputs.outlook.changed_hosts
+    changed_hosts = inputs.earlier_steps.changed_hosts
     cluster = facts.cluster
     hosts = [
         host

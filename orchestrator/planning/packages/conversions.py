@@ -77,7 +77,7 @@ def _redeployment_reason(host: Host, daemon: Daemon, view: View) -> str:
 def propose(inputs: Inputs) -> Proposal:
     """Report what happens to running daemons of other tools that do not match their host's runtime.
 
-    A daemon that this plan adopts (`outlook.taken_over`) restarts in a later plan. The others are
+    A daemon that this plan adopts restarts in a later plan. The others are
     in no manifest, so they are not converted and get only a notice.
     """
     restarts: list[Change] = []
@@ -86,7 +86,7 @@ def propose(inputs: Inputs) -> Proposal:
         foreign = [daemon for daemon in host.daemons if daemon.running and not daemon.config_hash]
         for daemon in foreign:
             why = _runtime_change(host, daemon)
-            if why and daemon.subject in inputs.outlook.taken_over:
+            if why and daemon.subject in inputs.earlier_steps.taken_over:
                 restarts.append(
                     Change(
                         action=Action.RESTART, subject=daemon.subject, host=host.name, reason=why

@@ -28,10 +28,10 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons.daemon_repair import missing_keyring
+from orchestrator.planning.earlier_steps import EarlierSteps
 from orchestrator.planning.inputs import Inputs, needs_admin_host
 from orchestrator.planning.options import config_hashes, resources
 from orchestrator.planning.options.config_hashes import hash_with_settings
-from orchestrator.planning.outlook import Outlook
 from orchestrator.planning.proposals import NOTHING, Proposal
 from orchestrator.planning.users import caps, csi_users
 from orchestrator.shared import quantities
@@ -82,7 +82,7 @@ ServiceChange = tuple[Change, WantedService]
 @needs_admin_host
 def propose(inputs: Inputs, context: Context) -> Proposal:
     """Propose the step that sets up and removes host services, such as the crash collector."""
-    work = list(_work_by_host(context, inputs.outlook))
+    work = list(_work_by_host(context, inputs.earlier_steps))
     if not work:
         return NOTHING
     step = HostStep(
@@ -100,9 +100,9 @@ def propose(inputs: Inputs, context: Context) -> Proposal:
 
 
 def _work_by_host(
-    context: Context, outlook: Outlook
+    context: Context, earlier_steps: EarlierSteps
 ) -> Iterator[tuple[HostName, tuple[ServiceChange, ...]]]:
-    daemon_hosts = _hosts_with_daemons(context, outlook)
+    daemon_hosts = _hosts_with_daemons(context, earlier_steps)
     for host in context.view.hosts.values():
         if host.skipped:  # a task has failed on this host in this run
             continue
@@ -170,12 +170,12 @@ def _wanted_csi_state(context: Context, *, present: bool) -> WantedService:
     return replace(desired, settings=settings, reason=csi_users.describe_difference(spec, cluster))
 
 
-def _hosts_with_daemons(context: Context, outlook: Outlook) -> set[HostName]:
+def _hosts_with_daemons(context: Context, earlier_steps: EarlierSteps) -> set[HostName]:
     """Return the hosts that have daemons of this cluster now, or will have some."""
     hosts = context.view.hosts.values()
     known = (host for host in hosts if host.reachable or host.failed_in_run)
     present = {host.name for host in known if any(_ownership_of_daemons(host, context))}
-    planned = {setup.host for setup in outlook.setups}
+    planned = {setup.host for setup in earlier_steps.setups}
     return present | planned | decommissioning.hosts_awaiting_disks(context.view)
 
 

@@ -34,7 +34,7 @@ def connect(
         )
     given = {"ceph_fsid": cluster.fsid, **offer.playbook_variables(offered, facts, cluster)}
     if revoke:
-        children = workstation.world.children(workstation.cluster)
+        children = workstation.dependencies.children(workstation.cluster)
         given["credentials_removed_object_users"] = offer.other_s3_users(offered, children, facts)
     with workstation.interruption.catch_signals():
         outcome, keys = workstation.secrets(host, given)

@@ -86,7 +86,7 @@ def _build_workstation(
 def _gather_facts(workstation: on_hosts.Workstation) -> Facts:
     with workstation.interruption.catch_signals():
         facts, gathering = one_round.get_or_gather_facts(
-            workstation.cluster.key, workstation.world, None
+            workstation.cluster.key, workstation.dependencies, None
         )
     mon_playbooks.require_facts(workstation, gathering)
     # Normally a host is refused if its hostname differs from its inventory name. Here the inventory

@@ -21,11 +21,13 @@ def approve(workstation: Workstation, plan_id: str) -> str:
     if conflicts and plan_id not in waiting_ids:
         raise BlockedError(f"refused: {conflicts[0]}\nnothing was changed")
     require_waiting(plan_id, waiting_ids)
-    world = workstation.world
-    facts = world.cache.facts[workstation.cluster.key]
-    entries = records.approvals(plan.approvals, [plan_id], facts, one_round.writer(world, plan))
+    dependencies = workstation.dependencies
+    facts = dependencies.cache.facts[workstation.cluster.key]
+    entries = records.approvals(
+        plan.approvals, [plan_id], facts, one_round.writer(dependencies, plan)
+    )
     with workstation.interruption.catch_signals():
-        outcome = world.ansible.apply(variables.for_requests(plan.layout, entries))
+        outcome = dependencies.ansible.apply(variables.for_requests(plan.layout, entries))
     mon_playbooks.require_ok(workstation, outcome)
     return next(approval.reason.message for approval in plan.approvals if approval.id == plan_id)
 

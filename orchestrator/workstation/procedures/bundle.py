@@ -91,10 +91,10 @@ def _orchestrator_files(
     key = workstation.cluster.key
     plan, _ = workstation.plan()
     if not facts.platform.has_api_server:  # in Kubernetes, the operator writes the status
-        one_round.refresh_status(key, workstation.world)
+        one_round.refresh_status(key, workstation.dependencies)
     parts = {
         "plan": documents.plan_document(plan),
-        "status": workstation.world.statuses.get(key),
+        "status": workstation.dependencies.statuses.get(key),
         # `roster.rows` lists the daemons, and `add_details` adds details such as a pod's memory
         # use.
         "daemons": daemon_lists.document(

@@ -18,7 +18,7 @@ def await_guards(workstation: Workstation, host: HostName, sleep: Callable[[floa
     or not running.
     """
     cluster = workstation.cluster
-    cached_facts = workstation.world.cache.facts
+    cached_facts = workstation.dependencies.cache.facts
     missing = "Ceph does not say whether its maintenance is in force"
     for _ in range(ATTEMPTS):
         if cluster.key not in cached_facts:

@@ -21,7 +21,7 @@ def gather_facts(workstation: Workstation) -> Facts:
     """Return the facts of the cluster's own hosts. They may come from the cache."""
     with workstation.interruption.catch_signals():
         facts, gathering = one_round.get_or_gather_facts(
-            workstation.cluster.key, workstation.world, workstation.cluster
+            workstation.cluster.key, workstation.dependencies, workstation.cluster
         )
     require_facts(workstation, gathering)
     # Leave out the hosts of other clusters and tools.
@@ -30,7 +30,7 @@ def gather_facts(workstation: Workstation) -> Facts:
         return members
     cluster = workstation.cluster
     return members.with_adopted_daemons(
-        Objects(cluster=cluster, children=workstation.world.children(cluster))
+        Objects(cluster=cluster, children=workstation.dependencies.children(cluster))
     )
 
 
@@ -91,7 +91,7 @@ def run(
         hosts={hosts[0]: {}},
         extra={**connection_variables, **extra},
     )
-    return workstation.world.ansible.apply(variables)
+    return workstation.dependencies.ansible.apply(variables)
 
 
 def run_on_last_host(
@@ -102,7 +102,7 @@ def run_on_last_host(
     No facts are gathered first. The modules check the fsid themselves.
     """
     host = files.hints(workstation.home, workstation.cluster.key).get("mon_host")
-    identity = workstation.world.identities.remembered(workstation.cluster.key)
+    identity = workstation.dependencies.identities.remembered(workstation.cluster.key)
     if not (host and identity):
         return None
     connection_variables = {
@@ -119,7 +119,7 @@ def run_on_last_host(
         optional_hosts=(host,),
     )
     with workstation.interruption.catch_signals():
-        return workstation.world.ansible.apply(variables)
+        return workstation.dependencies.ansible.apply(variables)
 
 
 def store_on_last_host(

@@ -100,9 +100,9 @@ class Power:
 
     def shut_down(self) -> None:
         """Stop all daemons. Without a quorum no flag can be set, but no data can move either."""
-        world = self.workstation.world
-        name = world.owner.name if self.facts.platform.has_inventory else "an admin"
-        note = self.note or f"by {name} at {timestamp(world.now())}"
+        dependencies = self.workstation.dependencies
+        name = dependencies.owner.name if self.facts.platform.has_inventory else "an admin"
+        note = self.note or f"by {name} at {timestamp(dependencies.now())}"
         if self.facts.cluster:
             self.say("setting noout, norebalance, nobackfill and norecover")
             self._run_ceph_stage("begun", shutdown_note=note)
@@ -134,15 +134,15 @@ class Power:
 
     def wait_until_serving(self) -> list[str]:
         """Wait for the daemons that were started, and return those that do not serve."""
-        world, key = self.workstation.world, self.workstation.cluster.key
-        deadline = world.now() + timedelta(seconds=self.wait_seconds)
+        dependencies, key = self.workstation.dependencies, self.workstation.cluster.key
+        deadline = dependencies.now() + timedelta(seconds=self.wait_seconds)
         while True:
-            world.cache.facts.pop(key, None)
+            dependencies.cache.facts.pop(key, None)
             facts = mon_playbooks.gather_facts(self.workstation)
             idle = [row for row in roster.rows(facts) if row.host and not row.serves]
-            if world.now() >= deadline or all(row.state in _FINAL_STATES for row in idle):
+            if dependencies.now() >= deadline or all(row.state in _FINAL_STATES for row in idle):
                 return [row.name for row in idle]
-            world.pause(1.0)
+            dependencies.pause(1.0)
 
     def require_enough_mons(self) -> None:
         """Raise BlockedError if the hosts that are on could not form a quorum."""

@@ -77,7 +77,8 @@ class Reboot:
         self._print = say
         self.left_out: list[HostName] = []
         """The hosts that were unreachable when it was their turn."""
-        workstation.world.memory.mode = planner.Restarts()  # don't apply manifest changes now
+        # Don't apply manifest changes now.
+        workstation.dependencies.memory.mode = planner.Restarts()
 
     @property
     def _facts(self) -> Facts:
@@ -162,7 +163,9 @@ class Reboot:
 
     def _expire_facts(self, hosts: Collection[HostName]) -> None:
         if hosts:
-            one_round.expire_facts(self._workstation.cluster.key, self._workstation.world, hosts)
+            one_round.expire_facts(
+                self._workstation.cluster.key, self._workstation.dependencies, hosts
+            )
 
     def _reboot_group(self, group: Group) -> None:
         """Reboot one group, or resume its reboot. Once it serves again, end its maintenance."""
@@ -278,7 +281,7 @@ class Reboot:
         self, failure: str, reasons: Callable[[], Iterator[str]], hosts: Collection[HostName]
     ) -> None:
         """Like `_poll`, but begin with new facts from Ceph and from `hosts`."""
-        one_round.expire_facts(self._workstation.cluster.key, self._workstation.world, hosts)
+        one_round.expire_facts(self._workstation.cluster.key, self._workstation.dependencies, hosts)
         self._poll(failure, reasons, hosts)
 
     def _poll(
@@ -289,7 +292,7 @@ class Reboot:
         Each poll asks Ceph and `hosts`. Before it gives up, it also asks the other hosts.
         """
         key = self._workstation.cluster.key
-        world = self._workstation.world
+        dependencies = self._workstation.dependencies
         clock = self._timeout.clock
         deadline = clock() + self._timeout.seconds
         has_refreshed_all_hosts = False
@@ -297,7 +300,7 @@ class Reboot:
         while why := _first_reason(reasons()):
             if clock() >= deadline:
                 if has_refreshed_all_hosts or not one_round.expire_old_facts(
-                    key, world, also=hosts
+                    key, dependencies, also=hosts
                 ):
                     raise BlockedError(f"stopped, because {failure}: {why}\n{GO_ON}")
                 has_refreshed_all_hosts = True
@@ -306,7 +309,7 @@ class Reboot:
                 self._print(f"  waiting: {why}")
                 last_reason = why
             self._timeout.sleep(_PAUSE_SECONDS)
-            one_round.expire_facts(key, world, hosts)
+            one_round.expire_facts(key, dependencies, hosts)
 
     def _apply_changes(self, changes: Iterable[DecommissionChange]) -> Outcome | None:
         """Apply changes such as the start of a maintenance. Return None if there are none."""
@@ -316,16 +319,16 @@ class Reboot:
         if not (step := next(work.steps(plan.layout, changes), None)):
             return None
         key = self._workstation.cluster.key
-        world = self._workstation.world
-        facts = world.cache.facts[key]
+        dependencies = self._workstation.dependencies
+        facts = dependencies.cache.facts[key]
         outcome = self._workstation.request(step)  # runs the playbook, and drops the cached facts
         if fresh_facts.is_large(facts):
             # The step changes only Ceph's state, which the playbook reports if it succeeds.
             if outcome.ok and answers.reporting_host(outcome):
-                one_round.cache_facts_after(key, world, facts, outcome)
+                one_round.cache_facts_after(key, dependencies, facts, outcome)
             else:
-                world.cache.facts[key] = facts
-                one_round.expire_facts(key, world, ())
+                dependencies.cache.facts[key] = facts
+                one_round.expire_facts(key, dependencies, ())
         return outcome
 
     def _update_requests(
@@ -353,7 +356,7 @@ class Reboot:
             playbook=playbook, targets=group, hosts={name: {} for name in group}, extra={}
         )
         with self._workstation.interruption.catch_signals():
-            outcome = self._workstation.world.ansible.apply(variables)
+            outcome = self._workstation.dependencies.ansible.apply(variables)
         # A failure without a task means that the playbook has not addressed this host at all.
         skipped = [
             failure for failure in outcome.failures if failure.host in group and not failure.task

@@ -59,7 +59,7 @@ class Recover:
         if backup and backup.fsid != fsid:
             raise BackupError(f"it is of the cluster {backup.fsid}; this one is {fsid}")
         self._runner = RecoveryRunner(
-            apply=workstation.world.ansible.apply,
+            apply=workstation.dependencies.ansible.apply,
             facts=facts,
             fsid=fsid,
             osdmaps_file=workstation.home.runs(workstation.cluster.key).with_name("osd-maps"),
@@ -79,7 +79,8 @@ class Recover:
             # While the scan waited, a step of a killed recovery may have finished.
             facts = self._facts()
         objects = Objects(
-            cluster=workstation.cluster, children=workstation.world.children(workstation.cluster)
+            cluster=workstation.cluster,
+            children=workstation.dependencies.children(workstation.cluster),
         )
         recovery_inputs = inputs.gather(objects, backup, self.declared_lost)
         return on_hosts.plan(workstation.cluster.spec, facts, scans, recovery_inputs)
@@ -96,10 +97,10 @@ class Recover:
                         self.print_line(f"mon.{plan.first.name} has a quorum")
             finally:
                 if plan.steps:
-                    self.workstation.world.ansible.release(
+                    self.workstation.dependencies.ansible.release(
                         self._runner.unlock_variables(plan, owner)
                     )
-        self.workstation.world.cache.facts.clear()
+        self.workstation.dependencies.cache.facts.clear()
 
     def end(self, plan: Recovery, run: Result) -> Result:
         """Mark the recovery as finished on the hosts, unless `run` failed or was cancelled."""
@@ -136,7 +137,7 @@ class Recover:
                 yield Reason(code="PgsNotActive", message=text)
 
     def _facts(self) -> Facts:
-        self.workstation.world.cache.facts.clear()
+        self.workstation.dependencies.cache.facts.clear()
         return mon_playbooks.gather_facts(self.workstation)
 
     def _require_ok(self, outcome: Outcome) -> None:

@@ -25,10 +25,12 @@ def wait_until_serving(
     seen_states: set[tuple[str, ...]] = set()
     deadline = 0.0
     while True:
-        workstation.world.cache.facts.clear()
+        workstation.dependencies.cache.facts.clear()
         plan, gathering = workstation.plan()
         mon_playbooks.require_facts(workstation, gathering)
-        missing = dict(_missing(plan, workstation.world.cache.facts[workstation.cluster.key]))
+        missing = dict(
+            _missing(plan, workstation.dependencies.cache.facts[workstation.cluster.key])
+        )
         names = tuple(missing)
         if names and names not in seen_states:  # a new state is progress
             seen_states.add(names)

@@ -30,12 +30,12 @@ def checked_restart_order(
     Raise RefusedError if they may not, because the stored request would never complete.
     """
     cluster = workstation.cluster
-    objects = Objects(cluster=cluster, children=workstation.world.children(cluster))
+    objects = Objects(cluster=cluster, children=workstation.dependencies.children(cluster))
     no_edited_settings = dict.fromkeys(names, ())
     # In Kubernetes, ask whether each daemon's pod could start again, and add the answers to the
     # facts. The question lists each daemon's edited settings, and a plain restart has none.
     facts = start_checks.with_answers(
-        facts, no_edited_settings, workstation.world.ask_start_obstacles
+        facts, no_edited_settings, workstation.dependencies.ask_start_obstacles
     )
     # Add what a running upgrade or a maintenance asks of each daemon.
     facts = views.view_with_directives(objects, facts)
@@ -52,7 +52,7 @@ def checked_restart_order(
 
 def _check_placement_groups(workstation: Workstation, osd: OsdId) -> None:
     """Ask `ceph osd ok-to-stop` by gathering facts again. Raise RefusedError if Ceph refuses."""
-    cache = workstation.world.cache
+    cache = workstation.dependencies.cache
     key = workstation.cluster.key
     # Fact gathering asks `ok-to-stop` for the OSDs that the cache lists as waiting for a restart.
     cache.pending_restarts[key] = Restarts(waiting=(osd,))
@@ -81,7 +81,7 @@ def follow(
     performs the restarts.
     """
     # In this mode, the planner plans only the requested restarts, and no edits of the manifest.
-    workstation.world.memory.mode = planner.Restarts()
+    workstation.dependencies.memory.mode = planner.Restarts()
     if lock_seconds is not None:
         with suppress(BusyError):  # another run holds the lock, and will do the restarts
             result = workstation.run(patience_seconds=wait_limit.seconds, lock_seconds=lock_seconds)
@@ -106,12 +106,12 @@ def _wait_for_restarts(
         if len(remaining) < fewest_remaining:
             fewest_remaining = len(remaining)
             deadline = timeout.clock() + timeout.seconds
-            workstation.world.on_wait(wait_reason)
+            workstation.dependencies.on_wait(wait_reason)
         if timeout.clock() >= deadline:
             return Result(plan=Plan(blocked=(wait_reason, *workstation.plan()[0].blocked)))
         timeout.sleep(_PAUSE_SECONDS)
         hosts = {row.host for row in roster.rows(facts) if row.host and row.name in remaining}
-        one_round.expire_facts(workstation.cluster.key, workstation.world, hosts)
+        one_round.expire_facts(workstation.cluster.key, workstation.dependencies, hosts)
 
 
 def _unfinished(facts: Facts, names: Collection[str]) -> list[str]:

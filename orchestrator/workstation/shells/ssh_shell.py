@@ -45,7 +45,7 @@ class SshShell:
             extra={"ceph_targets": "ceph_targets", **self.connections.variables},
         )
         with self.workstation.interruption.catch_signals():
-            outcome = self.workstation.world.ansible.apply(variables)
+            outcome = self.workstation.dependencies.ansible.apply(variables)
         if outcome.canceled:
             mon_playbooks.require_ok(self.workstation, outcome)  # raises FailedError
         self.failures |= {failure.host: failure.message for failure in outcome.failures}

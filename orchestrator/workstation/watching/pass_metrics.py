@@ -27,7 +27,7 @@ class PassMetrics:
         if result.facts is None or workstation.interruption.event.is_set():
             return ()
         if converged:
-            self._last_good_pass = workstation.world.now().timestamp()
+            self._last_good_pass = workstation.dependencies.now().timestamp()
         values = {alerts.LAST_GOOD_PASS: self._last_good_pass, alerts.PASS_INTERVAL: self.interval}
         backups_are_configured = backup_failed or bool(destination.read(os.environ))
         if backups_are_configured:
@@ -35,4 +35,4 @@ class PassMetrics:
             values[alerts.BACKUP_SUCCEEDED] = int(has_quorum and not backup_failed)
         labels = metrics_files.labels_of(workstation.cluster)
         text = "".join(alerts.gauge_text(name, [(labels, value)]) for name, value in values.items())
-        return metrics_files.store(_METRICS_FILE_STEM, text, result.facts, workstation.world)
+        return metrics_files.store(_METRICS_FILE_STEM, text, result.facts, workstation.dependencies)

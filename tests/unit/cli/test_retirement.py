@@ -48,7 +48,7 @@ class Script:
         self.flags = ("noout",)
 
     def plan(self, workstation):
-        workstation.world.cache.facts[CLUSTER_KEY] = self.states[0]
+        workstation.dependencies.cache.facts[CLUSTER_KEY] = self.states[0]
         return replace(make_plan(self.states[0]), steps=()), None
 
     def request(self, _station, step, *, check):
@@ -230,7 +230,7 @@ def test_repeated_runs_do_not_wrap_the_stores_again(orchestrator_with_cluster, m
     def run_twice(workstation, **limits):
         for _ in range(2):
             result = run(workstation, **limits)
-            stores.append(workstation.world.statuses)
+            stores.append(workstation.dependencies.statuses)
         return result
 
     monkeypatch.setattr(on_hosts.Workstation, "run", run_twice)

@@ -159,7 +159,9 @@ def test_a_watch_follows_files_that_come_change_and_go(orchestrator_with_cluster
 
     def run(workstation, **_limits):
         runs.append(
-            " ".join(child.key.name for child in workstation.world.children(workstation.cluster))
+            " ".join(
+                child.key.name for child in workstation.dependencies.children(workstation.cluster)
+            )
         )
         edits.pop(0)()
         return loop.Result(plan=on_hosts.Plan())

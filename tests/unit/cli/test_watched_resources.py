@@ -1,4 +1,4 @@
-"""`run --watch` passes new resources to a run in progress, through `world.children`."""
+"""`run --watch` passes new resources to a run in progress, through `dependencies.children`."""
 
 from types import SimpleNamespace
 from unittest.mock import Mock
@@ -15,9 +15,9 @@ def test_a_run_in_progress_sees_a_pool_that_was_added_to_the_file(tmp_path, monk
     path.write_text((ROOT / "examples/cluster.yaml").read_text())
     reader = Manifest(target=SimpleNamespace(manifest=Sources((path,)), name=None, inventories=()))
     cluster = reader.read()
-    world = reader.workstation(cluster, Mock(), NONE).world
-    assert world.children(cluster) == ()
+    dependencies = reader.workstation(cluster, Mock(), NONE).dependencies
+    assert dependencies.children(cluster) == ()
 
     path.write_text((ROOT / "examples/demo.yaml").read_text())
     reader.read()
-    assert "images" in [child.key.name for child in world.children(cluster)]
+    assert "images" in [child.key.name for child in dependencies.children(cluster)]

@@ -43,13 +43,13 @@ class Scene:
         self.now, self.looks, self.written, self.events = 0.0, 0, [], []
         self.deleted = {}
         self.show(three_osd_facts())
-        self.world = SimpleNamespace(
+        self.dependencies = SimpleNamespace(
             memory=Memory(), on_step=lambda *_: self.written.append("step")
         )
         managed = SimpleNamespace(
             key=ClusterKey("ns", "c"),
             uid="1",
-            world=self.world,
+            dependencies=self.dependencies,
             cancellation=Cancellation(),
             stopped=SimpleNamespace(is_set=lambda: True),
             source=SimpleNamespace(connection=self, latest={}),
@@ -134,9 +134,9 @@ def test_a_failed_write_is_told_and_tried_again(scene):
 def test_the_budgets_are_true_before_an_osd_restarts(scene):
     scene.loop.start()
     scene.show(three_osd_facts(1, pgs=DEGRADED_PGS))
-    scene.world.on_step(None, SimpleNamespace(stops=("osd.1",), changes=()))
+    scene.dependencies.on_step(None, SimpleNamespace(stops=("osd.1",), changes=()))
     assert scene.written == ["", "store-b", "step"]
-    assert scene.world.memory.has_budget_loop
+    assert scene.dependencies.memory.has_budget_loop
 
 
 def test_a_cluster_with_the_label_is_left_alone(scene):
@@ -151,7 +151,7 @@ def test_a_cordon_cancels_only_the_restart_of_a_daemon_on_that_node(scene):
     managed = scene.loop.managed
     scene.loop.start()
     change = SimpleNamespace(stops="mon.c", host="store-c")
-    scene.world.on_step(None, SimpleNamespace(stops=("mon.c",), changes=(change,)))
+    scene.dependencies.on_step(None, SimpleNamespace(stops=("mon.c",), changes=(change,)))
     ManagedCluster.cancel_restart_on_node(managed, "store-a")
     assert not managed.cancellation.canceled()
     ManagedCluster.cancel_restart_on_node(managed, "store-c")

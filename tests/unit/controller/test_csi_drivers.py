@@ -71,7 +71,7 @@ def test_only_missing_drivers_are_made_and_only_on_request(creates, made):
     ],
 )
 def test_the_condition_says_what_volumes_lack(state, status, words):
-    managed = Mock(source=Mock(latest={}), world=Mock(now=lambda: datetime.now(UTC)))
+    managed = Mock(source=Mock(latest={}), dependencies=Mock(now=lambda: datetime.now(UTC)))
     make_driver_watch(managed, **state).check_drivers()
     change = managed.statuses.change.call_args.args[1]
     after = change({"phase": "Ready"})

@@ -17,7 +17,7 @@ from orchestrator.controller.tokens import Cancellation
 from orchestrator.model.names import ClusterKey
 from orchestrator.stores import StoreError
 from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
-from tests.fakes.stores import make_world
+from tests.fakes.stores import make_dependencies
 from tests.waiting import eventually
 
 KEY = ClusterKey("rook-ceph", "test")
@@ -93,7 +93,7 @@ def monitor(ceph, statuses, woken_clusters, clock):
     managed = ManagedCluster(
         source=SimpleNamespace(key=KEY, uid="u1", latest={}),
         statuses=statuses,
-        world=make_world(make_ceph_cluster(), simulated_hosts()),
+        dependencies=make_dependencies(make_ceph_cluster(), simulated_hosts()),
         cancellation=Cancellation(),
         child_runner=ChildRunner(
             inner=ceph, namespace="a", confirm_lease=lambda: None, on_outcome=lambda _outcome: None

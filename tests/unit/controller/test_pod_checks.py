@@ -18,7 +18,7 @@ def checks_of(pods, active="a"):
     managed = Mock(key=ClusterKey(namespace="rook-ceph", name="ceph"))
     managed.source.latest = {"metadata": {"name": "ceph", "uid": "u", "generation": 1}, "spec": {}}
     managed.statuses.change = lambda _key, change: status.update(change(status))
-    managed.world.now = lambda: datetime(2026, 1, 1, tzinfo=UTC)
+    managed.dependencies.now = lambda: datetime(2026, 1, 1, tzinfo=UTC)
     managed.health.return_value = {"mgr": {"active": active}}
     connection = Mock(list=Mock(return_value=pods))
     callbacks = {"write_event": Mock(), "wake_resources": Mock()}

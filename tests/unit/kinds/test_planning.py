@@ -1,6 +1,6 @@
 """Test the table of kinds, and the plan for all objects other than the CephCluster.
 
-LAYOUT tells it the fsid, the mons, and the `admin_host` on which Ceph's commands run. An Outlook
+LAYOUT tells it the fsid, the mons, and the `admin_host` on which Ceph's commands run. EarlierSteps
 says whether OSDs will restart. A step's `roles` and `hosts` have the Ansible variables by role and
 by host, and steps run in the order of their `phase`.
 """
@@ -22,7 +22,7 @@ from orchestrator.model.plan import (
     Reason,
 )
 from orchestrator.model.view import View
-from orchestrator.planning.outlook import Outlook
+from orchestrator.planning.earlier_steps import EarlierSteps
 from tests.fakes import facts
 from tests.fakes.clusters import make_ceph_cluster
 from tests.fakes.plans import plan_of_planner
@@ -126,8 +126,8 @@ def test_no_kind_stands_in_the_table_twice(attribute):
 def test_a_pool_waits_for_new_osds_but_not_for_restarts(monkeypatch, restarts_osds):
     monkeypatch.setattr(all_resources, "CHILDREN", [fake_kind("pools", "Pool")])
     objects = cluster_with_resources("a", kind="Pool")
-    outlook = Outlook(restarts_osds=restarts_osds)
-    (step,) = plan_of_planner(all_resources.propose, objects, FACTS, LAYOUT, outlook).steps
+    earlier_steps = EarlierSteps(restarts_osds=restarts_osds)
+    (step,) = plan_of_planner(all_resources.propose, objects, FACTS, LAYOUT, earlier_steps).steps
     assert step.roles == {"pools": {"pools_wanted": ["a"]}}
     assert step.phase > Phase.OSDS
     assert (step.phase < Phase.OSD_RESTARTS) == restarts_osds

@@ -2,7 +2,7 @@
 
 `machines` simulates the hosts and Ansible. Its `runs` lists the playbooks that ran, `broken` names
 the hosts on which they fail, and `cut_after` makes the next one fail after that many operations.
-`world` has all that a reconcile depends on. A "look" is a run of facts.yml.
+`dependencies` has all that a reconcile depends on. A "look" is a run of facts.yml.
 """
 
 from dataclasses import replace
@@ -18,7 +18,7 @@ from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.one_round import Result
 from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
 from tests.fakes.machines import Disk, daemons
-from tests.fakes.stores import make_world
+from tests.fakes.stores import make_dependencies
 
 KEY = ClusterKey("rook-ceph", "test")
 
@@ -43,21 +43,21 @@ def machines():
 
 
 @pytest.fixture
-def world(machines):
-    return make_world(make_ceph_cluster(mon={"count": 3}, mgr={"count": 2}), machines)
+def dependencies(machines):
+    return make_dependencies(make_ceph_cluster(mon={"count": 3}, mgr={"count": 2}), machines)
 
 
-def test_a_new_cluster_takes_one_look_and_one_run(world, machines):
+def test_a_new_cluster_takes_one_look_and_one_run(dependencies, machines):
     sleep = FakeSleep()
 
-    result = converge(KEY, world, sleep.wait_limit)
+    result = converge(KEY, dependencies, sleep.wait_limit)
 
     assert result.plan.converged
     assert machines.runs == ["facts.yml", "site.yml"]
     assert sleep.pauses == []
 
 
-def test_the_waits_of_an_upgrade_do_not_add_up(world, monkeypatch):
+def test_the_waits_of_an_upgrade_do_not_add_up(dependencies, monkeypatch):
     """Each upgrade step starts the timeout again, so many short waits do not exceed it."""
     waiting = Plan(blocked=(Reason(code="UpgradeWaits", message="", transient=True),))
     step = SimpleNamespace(changes=(Change(action=Action.UPGRADE, subject="osd.0", reason=""),))
@@ -65,28 +65,28 @@ def test_the_waits_of_an_upgrade_do_not_add_up(world, monkeypatch):
     done = Result(plan=Plan())
     monkeypatch.setattr("orchestrator.reconcile.converge.reconcile", lambda *_: next(results, done))
 
-    assert converge(KEY, world, FakeSleep().wait_limit) is done
+    assert converge(KEY, dependencies, FakeSleep().wait_limit) is done
 
 
-def test_a_failure_that_no_host_is_named_for_ends_it(world, machines):
+def test_a_failure_that_no_host_is_named_for_ends_it(dependencies, machines):
     failure = Failure(host="localhost", task="", message="ERROR! no such playbook")
     outcome = Outcome(ok=False, run="2", playbook="mon.yml", failures=(failure,))
-    world.ansible = SimpleNamespace(
+    dependencies.ansible = SimpleNamespace(
         members=machines.members,
         observe=machines.observe,
         apply=lambda _variables: outcome,
         release=machines.release,
     )
 
-    assert converge(KEY, world, FakeSleep().wait_limit).failed
+    assert converge(KEY, dependencies, FakeSleep().wait_limit).failed
     assert machines.runs == ["facts.yml", "unlock.yml"]
 
 
-def test_a_failed_host_does_not_stop_the_work_on_the_others(world, machines):
+def test_a_failed_host_does_not_stop_the_work_on_the_others(dependencies, machines):
     machines.broken = {"store-3"}
-    world.specs.cluster = make_ceph_cluster(mon={"count": 1}, mgr={"count": 1})
+    dependencies.specs.cluster = make_ceph_cluster(mon={"count": 1}, mgr={"count": 1})
 
-    result = converge(KEY, world, FakeSleep().wait_limit)
+    result = converge(KEY, dependencies, FakeSleep().wait_limit)
 
     assert machines.runs == ["facts.yml", "site.yml", "facts.yml", "unlock.yml"]
     assert machines.lock is None
@@ -100,33 +100,33 @@ def test_a_failed_host_does_not_stop_the_work_on_the_others(world, machines):
     ]
 
 
-def test_later_steps_go_on_without_a_failed_host(world, machines):
-    world.specs.cluster = make_ceph_cluster(mon={"count": 1}, mgr={"count": 2})
+def test_later_steps_go_on_without_a_failed_host(dependencies, machines):
+    dependencies.specs.cluster = make_ceph_cluster(mon={"count": 1}, mgr={"count": 2})
     machines.broken = {"store-2"}
 
-    result = converge(KEY, world, FakeSleep().wait_limit)
+    result = converge(KEY, dependencies, FakeSleep().wait_limit)
 
     assert result.failed
     assert len(machines.osds) == 2
     machines.broken = set()
-    assert converge(KEY, world, FakeSleep().wait_limit).plan.converged
+    assert converge(KEY, dependencies, FakeSleep().wait_limit).plan.converged
     assert len(machines.osds) == 3
 
 
-def test_a_mon_host_that_fails_first_begins_no_second_cluster(world, machines):
+def test_a_mon_host_that_fails_first_begins_no_second_cluster(dependencies, machines):
     machines.broken = {"store-1"}
 
-    result = converge(KEY, world, FakeSleep().wait_limit)
+    result = converge(KEY, dependencies, FakeSleep().wait_limit)
 
     assert result.failed
     assert len(machines.fsids) == 1
 
 
-def test_a_lasting_block_ends_the_run(world, machines):
+def test_a_lasting_block_ends_the_run(dependencies, machines):
     machines.machines["store-1"].reachable = False
     sleep = FakeSleep()
 
-    result = converge(KEY, world, sleep.wait_limit)
+    result = converge(KEY, dependencies, sleep.wait_limit)
 
     assert [reason.code for reason in result.plan.blocked] == ["ClusterStateUnknown"]
     assert sleep.pauses == []
@@ -137,25 +137,25 @@ def lose_quorum(machines, monkeypatch):
     monkeypatch.setattr(type(machines), "speaker", lambda _self, _names: "")
 
 
-def test_mons_that_are_electing_are_waited_for(world, machines, monkeypatch):
-    converge(KEY, world, FakeSleep().wait_limit)
-    world.cache.facts.clear()
+def test_mons_that_are_electing_are_waited_for(dependencies, machines, monkeypatch):
+    converge(KEY, dependencies, FakeSleep().wait_limit)
+    dependencies.cache.facts.clear()
     lose_quorum(machines, monkeypatch)
     sleep = FakeSleep(after=lambda count: monkeypatch.undo() if count == 2 else None)
 
-    result = converge(KEY, world, sleep.wait_limit)
+    result = converge(KEY, dependencies, sleep.wait_limit)
 
     assert result.plan.converged
     assert sleep.pauses == [2.0, 2.0]
 
 
-def test_the_wait_ends_at_its_time_limit(world, machines, monkeypatch):
-    converge(KEY, world, FakeSleep().wait_limit)
-    world.cache.facts.clear()
+def test_the_wait_ends_at_its_time_limit(dependencies, machines, monkeypatch):
+    converge(KEY, dependencies, FakeSleep().wait_limit)
+    dependencies.cache.facts.clear()
     lose_quorum(machines, monkeypatch)
     sleep = FakeSleep(seconds=5)
 
-    result = converge(KEY, world, sleep.wait_limit)
+    result = converge(KEY, dependencies, sleep.wait_limit)
 
     assert [reason.code for reason in result.plan.blocked] == ["NoQuorum"]
     assert sleep.pauses == [2.0, 2.0, 2.0]
@@ -173,10 +173,10 @@ def make_mgr_b_crash(monkeypatch, states):
     monkeypatch.setattr(daemons, "start", start)
 
 
-def test_work_without_effect_ends_after_a_second_try(world, machines, monkeypatch):
+def test_work_without_effect_ends_after_a_second_try(dependencies, machines, monkeypatch):
     make_mgr_b_crash(monkeypatch, iter(["failed", "activating", "failed", "activating"]))
 
-    result = converge(KEY, world, FakeSleep().wait_limit)
+    result = converge(KEY, dependencies, FakeSleep().wait_limit)
 
     assert result.failed
     assert machines.runs == ["facts.yml", "site.yml", "mgr.yml", "facts.yml", "mgr.yml"]
@@ -185,22 +185,22 @@ def test_work_without_effect_ends_after_a_second_try(world, machines, monkeypatc
     ]
 
 
-def with_a_new_disk(world, machines, **config):
+def with_a_new_disk(dependencies, machines, **config):
     """Build a cluster, then add an option to its manifest and a disk to one host.
 
     The plan sets the option first.
     """
-    assert converge(KEY, world, FakeSleep().wait_limit).plan.converged
+    assert converge(KEY, dependencies, FakeSleep().wait_limit).plan.converged
     machines.machines["store-1"].disks.append(Disk("sdz"))
     changed = {"mon": {"count": 3}, "mgr": {"count": 2}, "cephConfig": {"osd": config}}
-    world.specs.cluster = make_ceph_cluster(**changed)
-    world.cache.facts.clear()
+    dependencies.specs.cluster = make_ceph_cluster(**changed)
+    dependencies.cache.facts.clear()
     machines.runs.clear()
 
 
-def test_an_option_that_osds_take_back_keeps_no_disk_unused(world, machines, monkeypatch):
+def test_an_option_that_osds_take_back_keeps_no_disk_unused(dependencies, machines, monkeypatch):
     """An option that never stays set is reported, and the new disk still becomes an OSD."""
-    with_a_new_disk(world, machines, osd_max_scrubs="2", debug_osd="5")
+    with_a_new_disk(dependencies, machines, osd_max_scrubs="2", debug_osd="5")
     real = type(machines.store).set
 
     def take_back(store, setting):
@@ -208,7 +208,7 @@ def test_an_option_that_osds_take_back_keeps_no_disk_unused(world, machines, mon
             real(store, setting)
 
     monkeypatch.setattr(type(machines.store), "set", take_back)
-    result = converge(KEY, world, FakeSleep().wait_limit)
+    result = converge(KEY, dependencies, FakeSleep().wait_limit)
 
     assert len(machines.osds) == 4
     assert machines.config["osd", "debug_osd"] == "5"
@@ -245,11 +245,13 @@ def make_store_2_fail(
     monkeypatch.setattr(type(machines), "apply", apply)
 
 
-def test_a_refusal_of_ceph_is_named_at_the_end_and_the_rest_is_done(world, machines, monkeypatch):
-    with_a_new_disk(world, machines, osd_max_scrubs="2")
+def test_a_refusal_of_ceph_is_named_at_the_end_and_the_rest_is_done(
+    dependencies, machines, monkeypatch
+):
+    with_a_new_disk(dependencies, machines, osd_max_scrubs="2")
     make_store_2_fail(monkeypatch, machines, "config.yml")
 
-    result = converge(KEY, world, FakeSleep().wait_limit)
+    result = converge(KEY, dependencies, FakeSleep().wait_limit)
 
     assert len(machines.osds) == 4
     assert machines.runs == ["facts.yml", "config.yml", "facts.yml", "osd.yml"]
@@ -259,14 +261,16 @@ def test_a_refusal_of_ceph_is_named_at_the_end_and_the_rest_is_done(world, machi
     ]
 
 
-def test_a_failure_that_comes_again_with_the_next_step_ends_the_run(world, machines, monkeypatch):
-    with_a_new_disk(world, machines, osd_max_scrubs="2")
+def test_a_failure_that_comes_again_with_the_next_step_ends_the_run(
+    dependencies, machines, monkeypatch
+):
+    with_a_new_disk(dependencies, machines, osd_max_scrubs="2")
     machines.modules.clear()
     make_store_2_fail(
         monkeypatch, machines, "config.yml", "osd.yml", "mgr.yml", message="no answer"
     )
 
-    result = converge(KEY, world, FakeSleep().wait_limit)
+    result = converge(KEY, dependencies, FakeSleep().wait_limit)
 
     assert machines.runs == ["facts.yml", "config.yml", "facts.yml", "osd.yml", "unlock.yml"]
     assert [failure.message for failure in result.outcome.failures] == ["no answer", "no answer"]
@@ -275,16 +279,16 @@ def test_a_failure_that_comes_again_with_the_next_step_ends_the_run(world, machi
 FOREIGN_LOCK = {"owner": "root@there", "id": "theirs", "seconds_left": 250.0}
 
 
-def test_the_lock_of_another_is_waited_for(world, machines):
+def test_the_lock_of_another_is_waited_for(dependencies, machines):
     machines.lock = dict(FOREIGN_LOCK)
     waited = []
-    world.on_wait = lambda reason: waited.append(reason.code)
+    dependencies.on_wait = lambda reason: waited.append(reason.code)
 
     def release_lock(pause_count):
         if pause_count == 2:
             machines.lock = None
 
-    result = converge(KEY, world, FakeSleep(after=release_lock).wait_limit)
+    result = converge(KEY, dependencies, FakeSleep(after=release_lock).wait_limit)
 
     assert result.plan.converged
     assert waited == ["Locked", "Locked"]
@@ -292,10 +296,10 @@ def test_the_lock_of_another_is_waited_for(world, machines):
     assert machines.lock is None
 
 
-def test_a_lock_that_does_not_end_is_a_refusal_with_its_owners_name(world, machines):
+def test_a_lock_that_does_not_end_is_a_refusal_with_its_owners_name(dependencies, machines):
     machines.lock = dict(FOREIGN_LOCK)
 
-    result = converge(KEY, world, FakeSleep(seconds=2.0).wait_limit)
+    result = converge(KEY, dependencies, FakeSleep(seconds=2.0).wait_limit)
 
     assert machines.runs == ["facts.yml", "facts.yml"]
     assert [reason.code for reason in result.plan.blocked] == ["Locked"]
@@ -303,32 +307,34 @@ def test_a_lock_that_does_not_end_is_a_refusal_with_its_owners_name(world, machi
     assert not result.failed
 
 
-def test_slow_looks_count_as_waiting(world, machines):
+def test_slow_looks_count_as_waiting(dependencies, machines):
     """The clock advances 30 s at each reading, so the 120 s end after four pauses of 2 s."""
     machines.lock = dict(FOREIGN_LOCK)
     clock = iter(range(0, 1000, 30))
     sleep = FakeSleep(seconds=120.0)
 
-    converge(KEY, world, replace(sleep.wait_limit, clock=lambda: next(clock)))
+    converge(KEY, dependencies, replace(sleep.wait_limit, clock=lambda: next(clock)))
 
     assert len(sleep.pauses) == 4
 
 
-def test_a_lock_taken_between_look_and_run_is_waited_for(world, machines):
-    world.on_step = lambda _plan, _step: setattr(machines, "lock", dict(FOREIGN_LOCK))
+def test_a_lock_taken_between_look_and_run_is_waited_for(dependencies, machines):
+    dependencies.on_step = lambda _plan, _step: setattr(machines, "lock", dict(FOREIGN_LOCK))
     sleep = FakeSleep(seconds=2.0)
 
-    result = converge(KEY, world, sleep.wait_limit)
+    result = converge(KEY, dependencies, sleep.wait_limit)
 
     assert not machines.fsids
     assert [reason.code for reason in result.plan.blocked] == ["Locked"]
-    assert world.identities.stored is None  # the other's cluster has another fsid
-    world.on_step = lambda _plan, _step: None
+    assert dependencies.identities.stored is None  # the other's cluster has another fsid
+    dependencies.on_step = lambda _plan, _step: None
     machines.lock = None
-    assert converge(KEY, world, FakeSleep().wait_limit).plan.converged
+    assert converge(KEY, dependencies, FakeSleep().wait_limit).plan.converged
 
 
-def test_a_run_whose_lock_was_taken_over_waits_and_keeps_the_identity(world, machines, monkeypatch):
+def test_a_run_whose_lock_was_taken_over_waits_and_keeps_the_identity(
+    dependencies, machines, monkeypatch
+):
     apply = type(machines).apply
     other = Lock(**FOREIGN_LOCK)
 
@@ -339,18 +345,18 @@ def test_a_run_whose_lock_was_taken_over_waits_and_keeps_the_identity(world, mac
         return replace(outcome, ok=False, canceled=True, foreign_lock=other)
 
     monkeypatch.setattr(type(machines), "apply", taken_over)
-    result = converge(KEY, world, FakeSleep(seconds=2.0).wait_limit)
+    result = converge(KEY, dependencies, FakeSleep(seconds=2.0).wait_limit)
     monkeypatch.undo()
 
     assert [reason.code for reason in result.plan.blocked] == ["Locked"]
     assert machines.lock == FOREIGN_LOCK
-    assert world.identities.stored is not None  # hosts may have its fsid already
+    assert dependencies.identities.stored is not None  # hosts may have its fsid already
     machines.lock = None
-    assert converge(KEY, world, FakeSleep().wait_limit).plan.converged
+    assert converge(KEY, dependencies, FakeSleep().wait_limit).plan.converged
     assert len(machines.fsids) == 1
 
 
-def test_a_cut_run_keeps_its_lock_and_goes_on_with_it_at_once(world, machines, monkeypatch):
+def test_a_cut_run_keeps_its_lock_and_goes_on_with_it_at_once(dependencies, machines, monkeypatch):
     """A canceled run leaves its lock, and the next run of the same owner does not wait for it."""
     machines.cut_after = 2
     apply = type(machines).apply
@@ -360,51 +366,53 @@ def test_a_cut_run_keeps_its_lock_and_goes_on_with_it_at_once(world, machines, m
 
     monkeypatch.setattr(type(machines), "apply", apply_and_cancel)
 
-    assert converge(KEY, world, FakeSleep().wait_limit).failed
+    assert converge(KEY, dependencies, FakeSleep().wait_limit).failed
     assert machines.lock["id"] == "ours"
     monkeypatch.undo()
-    assert converge(KEY, world, FakeSleep().wait_limit).plan.converged
+    assert converge(KEY, dependencies, FakeSleep().wait_limit).plan.converged
     assert machines.lock is None
 
 
 @pytest.mark.parametrize(("owner", "lock_remains"), [("ours", False), ("theirs", True)])
-def test_a_run_with_nothing_to_do_releases_only_its_own_lock(world, machines, owner, lock_remains):
-    converge(KEY, world, FakeSleep().wait_limit)
+def test_a_run_with_nothing_to_do_releases_only_its_own_lock(
+    dependencies, machines, owner, lock_remains
+):
+    converge(KEY, dependencies, FakeSleep().wait_limit)
     machines.lock = {"owner": "root@killed", "id": owner, "seconds_left": 200.0}
     machines.runs.clear()
-    world.cache.facts.clear()
+    dependencies.cache.facts.clear()
 
-    assert converge(KEY, world, FakeSleep().wait_limit).plan.converged
+    assert converge(KEY, dependencies, FakeSleep().wait_limit).plan.converged
     assert (machines.lock is not None) == lock_remains
     assert ("unlock.yml" in machines.runs) != lock_remains
 
 
-def test_a_failed_run_releases_the_lock(world, machines):
+def test_a_failed_run_releases_the_lock(dependencies, machines):
     machines.cut_after = 2
 
-    assert converge(KEY, world, FakeSleep().wait_limit).failed
+    assert converge(KEY, dependencies, FakeSleep().wait_limit).failed
     assert machines.runs == ["facts.yml", "site.yml", "facts.yml", "unlock.yml"]
     assert machines.lock is None
 
 
-def test_a_blocked_run_releases_the_lock(world, machines, monkeypatch):
-    world.specs.cluster = make_ceph_cluster(mon={"count": 3}, dashboard={"enabled": True})
+def test_a_blocked_run_releases_the_lock(dependencies, machines, monkeypatch):
+    dependencies.specs.cluster = make_ceph_cluster(mon={"count": 3}, dashboard={"enabled": True})
 
     def lose_quorum_at_creation(_plan, step):
         if isinstance(step, CreationStep):
             lose_quorum(machines, monkeypatch)
 
-    world.on_step = lose_quorum_at_creation
+    dependencies.on_step = lose_quorum_at_creation
 
-    result = converge(KEY, world, FakeSleep(seconds=2).wait_limit)
+    result = converge(KEY, dependencies, FakeSleep(seconds=2).wait_limit)
 
     assert [reason.code for reason in result.plan.blocked] == ["NoQuorum"]
     assert machines.runs == ["facts.yml", "site.yml", "facts.yml", "unlock.yml"]
     assert machines.lock is None
 
 
-def test_a_run_interrupted_between_steps_releases_the_lock(world, machines, monkeypatch):
-    world.specs.cluster = make_ceph_cluster(mon={"count": 3}, dashboard={"enabled": True})
+def test_a_run_interrupted_between_steps_releases_the_lock(dependencies, machines, monkeypatch):
+    dependencies.specs.cluster = make_ceph_cluster(mon={"count": 3}, dashboard={"enabled": True})
     lose_quorum(machines, monkeypatch)
     cut = Outcome(ok=False, run="3", playbook="facts.yml", canceled=True)
 
@@ -413,7 +421,7 @@ def test_a_run_interrupted_between_steps_releases_the_lock(world, machines, monk
 
     sleep = FakeSleep(after=cancel_next_run)
 
-    result = converge(KEY, world, sleep.wait_limit)
+    result = converge(KEY, dependencies, sleep.wait_limit)
 
     assert result.outcome == cut
     assert machines.runs == ["facts.yml", "site.yml", "unlock.yml"]
@@ -423,23 +431,23 @@ def test_a_run_interrupted_between_steps_releases_the_lock(world, machines, monk
 def test_a_mon_that_leads_on_a_host_that_left_moves_as_any_other():
     """The leading mon is replaced when its host is no longer in the inventory."""
     machines = simulated_hosts(hosts=4, disks=1)
-    world = make_world(make_ceph_cluster(mon={"count": 3}), machines)
-    converge(KEY, world, FakeSleep().wait_limit)
+    dependencies = make_dependencies(make_ceph_cluster(mon={"count": 3}), machines)
+    converge(KEY, dependencies, FakeSleep().wait_limit)
     machines.machines[machines.leader()].listed = False
-    world.cache.facts.clear()
+    dependencies.cache.facts.clear()
 
-    assert converge(KEY, world, FakeSleep().wait_limit).plan.converged
+    assert converge(KEY, dependencies, FakeSleep().wait_limit).plan.converged
     assert sorted(machines.members_in_map) == ["b", "c", "d"]
     assert len(machines.quorum()) == 3
 
 
-def test_each_failed_change_gets_only_its_own_error(world, machines, monkeypatch):
-    with_a_new_disk(world, machines, osd_max_scrubs="2", debug_osd="5")
+def test_each_failed_change_gets_only_its_own_error(dependencies, machines, monkeypatch):
+    with_a_new_disk(dependencies, machines, osd_max_scrubs="2", debug_osd="5")
     errors = {"config osd/osd_max_scrubs": "too many", "config osd/debug_osd": "too loud"}
     causes = tuple(Cause(subject, "", text) for subject, text in errors.items())
     make_store_2_fail(monkeypatch, machines, "config.yml", causes=causes)
 
-    blocked = converge(KEY, world, FakeSleep().wait_limit).plan.blocked
+    blocked = converge(KEY, dependencies, FakeSleep().wait_limit).plan.blocked
 
     assert {reason.subject: reason.message.split(": ")[1] for reason in blocked} == errors
 
@@ -459,20 +467,20 @@ def results_of_a_roll(monkeypatch, subjects):
     return done
 
 
-def test_any_progress_starts_the_timeout_again(world, monkeypatch):
+def test_any_progress_starts_the_timeout_again(dependencies, monkeypatch):
     done = results_of_a_roll(monkeypatch, [f"osd.{osd}" for osd in range(200)])
 
-    assert converge(KEY, world, FakeSleep().wait_limit) is done
+    assert converge(KEY, dependencies, FakeSleep().wait_limit) is done
 
 
-def test_the_same_change_again_and_again_is_no_progress(world, monkeypatch):
+def test_the_same_change_again_and_again_is_no_progress(dependencies, monkeypatch):
     results_of_a_roll(monkeypatch, ["osd.0"] * 200)
 
-    assert converge(KEY, world, FakeSleep().wait_limit).plan.blocked[0].code == "NotOkToStop"
+    assert converge(KEY, dependencies, FakeSleep().wait_limit).plan.blocked[0].code == "NotOkToStop"
 
 
-def test_an_osd_that_cannot_start_does_not_make_the_run_skip_its_host(world, machines):
-    converge(KEY, world, FakeSleep().wait_limit)
+def test_an_osd_that_cannot_start_does_not_make_the_run_skip_its_host(dependencies, machines):
+    converge(KEY, dependencies, FakeSleep().wait_limit)
     host = machines.machines["store-1"]
     host.units["osd.0"].active = "failed"
     dead_disk = Failure(host="store-1", task="Wait for the OSDs", message="osd.0 is not up")
@@ -489,10 +497,10 @@ def test_an_osd_that_cannot_start_does_not_make_the_run_skip_its_host(world, mac
         apply=apply_but_fail_for_osds,
         release=machines.release,
     )
-    world.ansible = machines_with_dead_disk
-    world.cache.facts.clear()
+    dependencies.ansible = machines_with_dead_disk
+    dependencies.cache.facts.clear()
 
-    result = converge(KEY, world, FakeSleep().wait_limit)
+    result = converge(KEY, dependencies, FakeSleep().wait_limit)
 
     assert result.outcome.failures == (dead_disk,)
     assert [(reason.code, reason.subject) for reason in result.plan.blocked] == [

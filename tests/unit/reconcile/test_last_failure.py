@@ -7,7 +7,7 @@ from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.one_round import refresh_status
 from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
 from tests.fakes.machines import Disk
-from tests.fakes.stores import make_world
+from tests.fakes.stores import make_dependencies
 
 COUNTS = {"mon": {"count": 3}, "mgr": {"count": 2}}
 NO_WAIT = WaitLimit(seconds=0, sleep=lambda _seconds: None)
@@ -18,14 +18,16 @@ CAUSE = "unrecognized value"
 @pytest.mark.parametrize("edit", ["option", "disk"])
 def test_the_cause_outlasts_refreshes_until_a_run_succeeds(edit, task, monkeypatch):
     machines = simulated_hosts(hosts=3, disks=1)
-    world = make_world(make_ceph_cluster(**COUNTS), machines)
-    key = world.specs.cluster.key
-    converge(key, world, NO_WAIT)
+    dependencies = make_dependencies(make_ceph_cluster(**COUNTS), machines)
+    key = dependencies.specs.cluster.key
+    converge(key, dependencies, NO_WAIT)
     if edit == "option":
-        world.specs.cluster = make_ceph_cluster(**COUNTS, cephConfig={"osd": {"debug_osd": "2"}})
+        dependencies.specs.cluster = make_ceph_cluster(
+            **COUNTS, cephConfig={"osd": {"debug_osd": "2"}}
+        )
     else:
         machines.machines["store-1"].disks.append(Disk("sdz"))
-    world.cache.facts.clear()
+    dependencies.cache.facts.clear()
 
     def fail(_self, variables, **_options):
         failure = Failure(host="store-1", task=task, message=CAUSE)
@@ -33,12 +35,15 @@ def test_the_cause_outlasts_refreshes_until_a_run_succeeds(edit, task, monkeypat
 
     with monkeypatch.context() as patch:
         patch.setattr(type(machines), "apply", fail)
-        assert converge(key, world, NO_WAIT).failed
+        assert converge(key, dependencies, NO_WAIT).failed
 
-    later_command = make_world(world.specs.cluster, machines)
-    later_command.statuses, later_command.identities = world.statuses, world.identities
+    later_command = make_dependencies(dependencies.specs.cluster, machines)
+    later_command.statuses, later_command.identities = (
+        dependencies.statuses,
+        dependencies.identities,
+    )
     for _ in range(2):
         refresh_status(key, later_command)
-        assert world.statuses.status["message"].count(CAUSE) == 1
+        assert dependencies.statuses.status["message"].count(CAUSE) == 1
     assert converge(key, later_command, NO_WAIT).plan.converged
-    assert CAUSE not in str(world.statuses.status)
+    assert CAUSE not in str(dependencies.statuses.status)

@@ -15,7 +15,7 @@ from orchestrator.planning.skipped_steps import change_keys
 from orchestrator.reconcile import planner
 from orchestrator.reconcile.one_round import get_or_gather_facts
 from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
-from tests.fakes.stores import make_world
+from tests.fakes.stores import make_dependencies
 
 OBJECTS = Objects(cluster=make_ceph_cluster(mon={"count": 3}), children=())
 
@@ -25,7 +25,7 @@ def empty_host_facts():
     """Return the facts that are gathered from three empty hosts."""
     ceph_cluster = OBJECTS.cluster
     return get_or_gather_facts(
-        ceph_cluster.key, make_world(ceph_cluster, simulated_hosts(hosts=3)), ceph_cluster
+        ceph_cluster.key, make_dependencies(ceph_cluster, simulated_hosts(hosts=3)), ceph_cluster
     )[0]
 
 

@@ -25,7 +25,7 @@ from orchestrator.reconcile.one_round import (
     refresh_status,
 )
 from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
-from tests.fakes.stores import NOW, make_world
+from tests.fakes.stores import NOW, make_dependencies
 
 KEY = ClusterKey("rook-ceph", "test")
 THREE_MONS_SPEC = {"mon": {"count": 3}, "mgr": {"count": 2}}
@@ -43,25 +43,25 @@ def machines():
 
 
 @pytest.fixture
-def world(machines):
-    """Return a world whose manifest asks for three mons and two mgrs."""
-    return make_world(make_ceph_cluster(**THREE_MONS_SPEC), machines)
+def dependencies(machines):
+    """Return the dependencies of a round whose manifest asks for three mons and two mgrs."""
+    return make_dependencies(make_ceph_cluster(**THREE_MONS_SPEC), machines)
 
 
-def reconcile_times(world, count):
+def reconcile_times(dependencies, count):
     """Call `reconcile` `count` times, and return the results. Each call runs at most one step."""
-    return [reconcile(KEY, world) for _ in range(count)]
+    return [reconcile(KEY, dependencies) for _ in range(count)]
 
 
-def written_phases(the_world):
+def written_phases(dependencies):
     """Return the phase and the message of each status that was written."""
-    return [(status["phase"], status["message"]) for status in the_world.statuses.history]
+    return [(status["phase"], status["message"]) for status in dependencies.statuses.history]
 
 
 @pytest.fixture
 def with_dashboard(machines):
-    """Return a world like `world`, whose manifest also enables the dashboard."""
-    return make_world(make_ceph_cluster(**THREE_MONS_SPEC, **DASHBOARD), machines)
+    """Return `dependencies` with a manifest that also enables the dashboard."""
+    return make_dependencies(make_ceph_cluster(**THREE_MONS_SPEC, **DASHBOARD), machines)
 
 
 def test_a_pass_runs_one_step_and_plans_again(with_dashboard, machines):
@@ -104,17 +104,17 @@ def test_steps_are_announced_before_they_run(with_dashboard, machines):
     assert announcements == [(2, CreationStep, "facts.yml"), (1, MgrStep, "site.yml")]
 
 
-def test_an_identity_is_made_for_a_new_cluster_and_established_by_its_quorum(world):
-    reconcile_times(world, 1)
+def test_an_identity_is_made_for_a_new_cluster_and_established_by_its_quorum(dependencies):
+    reconcile_times(dependencies, 1)
 
-    identities = world.identities
+    identities = dependencies.identities
     assert identities.made == 1
     assert identities.stored.established
 
 
-def test_an_empty_workstation_reads_the_identity_back_from_the_hosts(world, machines):
-    reconcile_times(world, 4)
-    new_workstation = make_world(make_ceph_cluster(**THREE_MONS_SPEC), machines)
+def test_an_empty_workstation_reads_the_identity_back_from_the_hosts(dependencies, machines):
+    reconcile_times(dependencies, 4)
+    new_workstation = make_dependencies(make_ceph_cluster(**THREE_MONS_SPEC), machines)
 
     result = reconcile(KEY, new_workstation)
 
@@ -123,9 +123,9 @@ def test_an_empty_workstation_reads_the_identity_back_from_the_hosts(world, mach
     assert new_workstation.identities.made == 0
 
 
-def test_another_clusters_stored_identity_is_not_written_over(world, machines):
-    reconcile_times(world, 4)
-    new_workstation = make_world(make_ceph_cluster(**THREE_MONS_SPEC), machines)
+def test_another_clusters_stored_identity_is_not_written_over(dependencies, machines):
+    reconcile_times(dependencies, 4)
+    new_workstation = make_dependencies(make_ceph_cluster(**THREE_MONS_SPEC), machines)
     new_workstation.identities.stored = StoredIdentity(fsid="ffffffff", established=False)
 
     result = reconcile(KEY, new_workstation)
@@ -134,34 +134,36 @@ def test_another_clusters_stored_identity_is_not_written_over(world, machines):
     assert new_workstation.identities.stored == StoredIdentity(fsid="ffffffff", established=False)
 
 
-def test_after_a_failed_run_the_status_says_so_and_hosts_are_looked_at_again(world, machines):
+def test_after_a_failed_run_the_status_says_so_and_hosts_are_looked_at_again(
+    dependencies, machines
+):
     machines.cut_after = 2
 
-    (result,) = reconcile_times(world, 1)
+    (result,) = reconcile_times(dependencies, 1)
 
     assert result.failed
-    assert KEY not in world.cache.facts
-    last = world.statuses.status
+    assert KEY not in dependencies.cache.facts
+    last = dependencies.statuses.status
     assert (last["phase"], last["state"]) == ("Progressing", "Error")
     assert last["message"] == "store-1: interrupted"
     assert len(result.plan.steps) == 1
 
-    assert not reconcile_times(world, 1)[0].failed
+    assert not reconcile_times(dependencies, 1)[0].failed
     assert machines.runs == ["facts.yml", "site.yml", "facts.yml", "site.yml"]
     assert len(machines.fsids) == 1
 
 
-def test_ready_survives_a_later_failure(world, machines):
-    reconcile_times(world, 4)
+def test_ready_survives_a_later_failure(dependencies, machines):
+    reconcile_times(dependencies, 4)
     machines.machines["store-1"].units["mgr.a"].active = "failed"
-    world.cache.facts.clear()
+    dependencies.cache.facts.clear()
     machines.cut_after = 0
 
-    reconcile_times(world, 1)
+    reconcile_times(dependencies, 1)
 
     assert [
         (condition["type"], condition["status"])
-        for condition in world.statuses.status["conditions"]
+        for condition in dependencies.statuses.status["conditions"]
     ] == [
         ("Healthy", "True"),
         ("Ready", "True"),
@@ -170,19 +172,19 @@ def test_ready_survives_a_later_failure(world, machines):
     ]
 
 
-def test_a_blocked_pass_runs_nothing(world, machines):
+def test_a_blocked_pass_runs_nothing(dependencies, machines):
     machines.machines["store-2"].reachable = False
 
-    (result,) = reconcile_times(world, 1)
+    (result,) = reconcile_times(dependencies, 1)
 
     assert machines.runs == ["facts.yml"]
     assert [reason.code for reason in result.plan.blocked] == ["ClusterStateUnknown"]
-    assert world.statuses.status["state"] == "Error"
-    assert world.statuses.status["message"].startswith("store-2: cluster state unknown: ")
+    assert dependencies.statuses.status["state"] == "Error"
+    assert dependencies.statuses.status["message"].startswith("store-2: cluster state unknown: ")
 
 
 @pytest.mark.parametrize("canceled", [True, False])
-def test_a_look_without_any_answer_plans_nothing(world, machines, monkeypatch, canceled):
+def test_a_look_without_any_answer_plans_nothing(dependencies, machines, monkeypatch, canceled):
     broken = Outcome(
         ok=False,
         run="1",
@@ -192,37 +194,39 @@ def test_a_look_without_any_answer_plans_nothing(world, machines, monkeypatch, c
     )
     monkeypatch.setattr(type(machines), "observe", lambda *_: broken)
 
-    (result,) = reconcile_times(world, 1)
+    (result,) = reconcile_times(dependencies, 1)
 
     assert result.failed
     assert result.outcome is broken
     assert result.step is None
-    assert world.statuses.status["message"] == ("canceled" if canceled else "localhost: ERROR!")
+    assert dependencies.statuses.status["message"] == (
+        "canceled" if canceled else "localhost: ERROR!"
+    )
 
 
-def test_a_cluster_that_is_gone_needs_nothing(world, machines):
-    assert reconcile(ClusterKey("a", "b"), world) is GONE
+def test_a_cluster_that_is_gone_needs_nothing(dependencies, machines):
+    assert reconcile(ClusterKey("a", "b"), dependencies) is GONE
     assert machines.runs == []
 
 
-def test_a_look_changes_nothing_but_facts_and_status(world, machines):
-    outcome = refresh_status(KEY, world)
+def test_a_look_changes_nothing_but_facts_and_status(dependencies, machines):
+    outcome = refresh_status(KEY, dependencies)
 
     assert outcome.ok
     assert machines.runs == ["facts.yml"]
-    assert world.statuses.status["message"] == "Configuring the Ceph cluster"
-    assert world.identities.made == 0
+    assert dependencies.statuses.status["message"] == "Configuring the Ceph cluster"
+    assert dependencies.identities.made == 0
 
 
-def test_a_look_that_was_cut_short_says_nothing_new(world, machines, monkeypatch):
-    reconcile_times(world, 4)
-    before = world.statuses.status
-    world.cache.facts.clear()
+def test_a_look_that_was_cut_short_says_nothing_new(dependencies, machines, monkeypatch):
+    reconcile_times(dependencies, 4)
+    before = dependencies.statuses.status
+    dependencies.cache.facts.clear()
     canceled_outcome = replace(machines.observe(), ok=False, canceled=True, reports={})
     monkeypatch.setattr(type(machines), "observe", lambda *_: canceled_outcome)
 
-    assert refresh_status(KEY, world) is canceled_outcome
-    assert world.statuses.status is before
+    assert refresh_status(KEY, dependencies) is canceled_outcome
+    assert dependencies.statuses.status is before
 
 
 @pytest.mark.parametrize(
@@ -245,22 +249,24 @@ def test_asked_nobody_is_true_if_no_host_answered_or_refused(values, expected):
     assert failed_before_any_result(Outcome(run="1", playbook="facts.yml", **values)) is expected
 
 
-def test_how_long_a_mon_is_out_is_kept_in_the_status_and_dropped_when_it_is_back(world, machines):
-    reconcile_times(world, 4)
+def test_how_long_a_mon_is_out_is_kept_in_the_status_and_dropped_when_it_is_back(
+    dependencies, machines
+):
+    reconcile_times(dependencies, 4)
     machines.machines["store-3"].reachable = False
     for minute in (0, 0.5, 1, 1.5):
-        world.now = lambda minute=minute: NOW + timedelta(minutes=minute)
-        world.cache.facts.clear()
-        result = reconcile(KEY, world)
-    assert world.statuses.status["mon"]["outOfQuorum"] == [
+        dependencies.now = lambda minute=minute: NOW + timedelta(minutes=minute)
+        dependencies.cache.facts.clear()
+        result = reconcile(KEY, dependencies)
+    assert dependencies.statuses.status["mon"]["outOfQuorum"] == [
         {"name": "c", "since": "2030-01-02T03:04:05Z"}
     ]
     assert result.facts.outages["c"].seconds == 90
 
     machines.machines["store-3"].reachable = True
-    world.cache.facts.clear()
-    assert not reconcile(KEY, world).facts.outages
-    assert "mon" not in world.statuses.status
+    dependencies.cache.facts.clear()
+    assert not reconcile(KEY, dependencies).facts.outages
+    assert "mon" not in dependencies.statuses.status
 
 
 def test_a_rehearsal_checks_each_step_and_remembers_nothing(with_dashboard, machines):
@@ -281,6 +287,6 @@ def test_sizes_of_osds_are_asked_for_only_where_the_manifest_needs_them(machines
     ceph_cluster = make_ceph_cluster(
         **THREE_MONS_SPEC, storage={"useAllNodes": True, "useAllDevices": True, **storage}
     )
-    refresh_status(KEY, make_world(ceph_cluster, machines))
+    refresh_status(KEY, make_dependencies(ceph_cluster, machines))
     # `machines.asked` has the extra variables of the last playbook.
     assert machines.asked == asked

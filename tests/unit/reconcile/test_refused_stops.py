@@ -12,7 +12,7 @@ from orchestrator.reconcile.converge import WaitLimit, converge
 from tests.contract.paths import ROOT
 from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
 from tests.fakes.machines import Disk
-from tests.fakes.stores import make_world
+from tests.fakes.stores import make_dependencies
 
 COUNTS = {"mon": {"count": 3}, "mgr": {"count": 2}}
 NO_WAIT = WaitLimit(seconds=60, sleep=lambda _seconds: pytest.fail("waiting cannot help"))
@@ -22,9 +22,9 @@ NO_WAIT = WaitLimit(seconds=60, sleep=lambda _seconds: pytest.fail("waiting cann
 @pytest.mark.parametrize("kind", ["mon", "mgr", "osd"])
 def test_a_refused_edit_blames_no_host(kind, code, monkeypatch):
     machines = simulated_hosts(hosts=3, disks=1)
-    world = make_world(make_ceph_cluster(**COUNTS), machines)
-    key = world.specs.cluster.key
-    assert converge(key, world, NO_WAIT).plan.converged
+    dependencies = make_dependencies(make_ceph_cluster(**COUNTS), machines)
+    key = dependencies.specs.cluster.key
+    assert converge(key, dependencies, NO_WAIT).plan.converged
     steps, apply = [], type(machines).apply
 
     def refuse_stops(self, variables, **options):
@@ -37,14 +37,14 @@ def test_a_refused_edit_blames_no_host(kind, code, monkeypatch):
         return Outcome(ok=False, run="0", playbook=variables.playbook, failures=failures)
 
     monkeypatch.setattr(type(machines), "apply", refuse_stops)
-    world.on_step = lambda _plan, step: steps.append(step)
-    world.cache.facts.clear()
+    dependencies.on_step = lambda _plan, step: steps.append(step)
+    dependencies.cache.facts.clear()
     too_large = {kind: {"limits": {"memory": "900Gi"}}}
-    world.specs.cluster = make_ceph_cluster(**COUNTS, resources=too_large)
+    dependencies.specs.cluster = make_ceph_cluster(**COUNTS, resources=too_large)
     for machine in machines.machines.values():
         machine.disks.append(Disk("sdz"))
 
-    result = converge(key, world, NO_WAIT)
+    result = converge(key, dependencies, NO_WAIT)
 
     assert not result.failed
     assert len(machines.osds) == 6
@@ -56,9 +56,9 @@ def test_a_refused_edit_blames_no_host(kind, code, monkeypatch):
 def test_a_late_no_of_ok_to_stop_is_a_wait_and_blames_no_host(refusals, monkeypatch):
     """PGs may begin to peer between the plan's check and the one right before the stop."""
     machines = simulated_hosts(hosts=3, disks=1)
-    world = make_world(make_ceph_cluster(**COUNTS), machines)
-    key = world.specs.cluster.key
-    assert converge(key, world, NO_WAIT).plan.converged
+    dependencies = make_dependencies(make_ceph_cluster(**COUNTS), machines)
+    key = dependencies.specs.cluster.key
+    assert converge(key, dependencies, NO_WAIT).plan.converged
     answers, apply = iter(range(refusals)), type(machines).apply
 
     def refuse_at_first(self, variables, **options):
@@ -68,14 +68,14 @@ def test_a_late_no_of_ok_to_stop_is_a_wait_and_blames_no_host(refusals, monkeypa
         return Outcome(ok=False, run="0", playbook=variables.playbook, failures=(failure,))
 
     monkeypatch.setattr(type(machines), "apply", refuse_at_first)
-    world.cache.facts.clear()
+    dependencies.cache.facts.clear()
     for _, unit in machines.units("osd"):
         unit.record = "0000.net"
 
-    result = converge(key, world, WaitLimit(seconds=10, sleep=lambda _seconds: None))
+    result = converge(key, dependencies, WaitLimit(seconds=10, sleep=lambda _seconds: None))
 
     assert not result.failed
-    assert not world.memory.failed_hosts
+    assert not dependencies.memory.failed_hosts
     is_over = refusals == 1
     assert len(machines.restarted) == (3 if is_over else 0)
     assert [reason.code for reason in result.plan.blocked] == ([] if is_over else ["NotOkToStop"])

@@ -2,7 +2,7 @@
 
 `IMAGES_POOL` is a pool with data and three replicas on different hosts; its field `stored` is its
 bytes. POOL_NAME_BY_KIND maps each kind with pools to one of them. A change's `risk` says what can
-be lost afterwards, and `needs_consent` that the user must confirm it.
+be lost afterwards, and `needs_confirmation` that the user must confirm it.
 """
 
 from dataclasses import replace
@@ -75,7 +75,7 @@ def risks_for_settings(*arguments, **view):
 )
 def test_less_safety_is_told_and_not_asked_about(spec, risk):
     assert risks_for_settings(spec) == [risk]
-    assert not any(change.needs_consent for change in changes_for_settings(spec))
+    assert not any(change.needs_confirmation for change in changes_for_settings(spec))
 
 
 @pytest.mark.parametrize("kind", POOL_NAME_BY_KIND)
@@ -85,7 +85,7 @@ def test_one_copy_needs_consent_in_each_kind_with_pools(kind):
     planned = changes_for_settings(
         {"replicated": {"size": 1}}, pool, kind, filesystems=(filesystem,)
     )
-    needing_consent = [change for change in planned if change.needs_consent]
+    needing_consent = [change for change in planned if change.needs_confirmation]
     (change,) = needing_consent
     assert change.warning == f"with the new size of pool {pool.name}, {ONE_COPY}"
     assert change.reason == "1 replica instead of 3"

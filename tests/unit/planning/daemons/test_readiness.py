@@ -9,44 +9,44 @@ from dataclasses import replace
 
 from orchestrator.model.names import ClusterKey
 from orchestrator.reconcile.converge import WaitLimit, converge
-from orchestrator.reconcile.one_round import World, reconcile
+from orchestrator.reconcile.one_round import Dependencies, reconcile
 from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
 from tests.fakes.machines import Machines
 from tests.fakes.plans import plan_for
-from tests.fakes.stores import make_world
+from tests.fakes.stores import make_dependencies
 
 
 def test_a_mgr_that_ceph_does_not_list_yet_is_awaited() -> None:
     machines = simulated_hosts(hosts=3, disks=0)
-    world = make_world(make_ceph_cluster(mgr={"count": 2}), machines)
+    dependencies = make_dependencies(make_ceph_cluster(mgr={"count": 2}), machines)
     machines.unlisted_mgrs = {"b"}
     # Reconcile several times, so that the cluster is created and only the wait remains.
     for _ in range(3):
-        result = reconcile(world.specs.cluster.key, world)  # type: ignore[attr-defined]
+        result = reconcile(dependencies.specs.cluster.key, dependencies)  # type: ignore[attr-defined]
     assert [(reason.code, reason.transient) for reason in result.plan.blocked] == [
         ("MgrStarting", True)
     ]
     assert "mgr.b on store-2" in result.plan.blocked[0].message
     machines.unlisted_mgrs = set()
-    world.cache.facts.clear()
-    result = reconcile(world.specs.cluster.key, world)  # type: ignore[attr-defined]
+    dependencies.cache.facts.clear()
+    result = reconcile(dependencies.specs.cluster.key, dependencies)  # type: ignore[attr-defined]
     assert plan_for(make_ceph_cluster(mgr={"count": 2}).spec, result.facts).converged  # type: ignore[arg-type]
 
 
-def with_an_osd_that_boots() -> tuple[Machines, World, ClusterKey]:
+def with_an_osd_that_boots() -> tuple[Machines, Dependencies, ClusterKey]:
     """Build a converged cluster in which osd.1 is starting again."""
     machines = simulated_hosts(hosts=2, disks=1)
-    world = make_world(make_ceph_cluster(mon={"count": 1}), machines)
-    key = world.specs.cluster.key  # type: ignore[attr-defined]
-    converge(key, world, WaitLimit(seconds=0, sleep=lambda _seconds: None))
+    dependencies = make_dependencies(make_ceph_cluster(mon={"count": 1}), machines)
+    key = dependencies.specs.cluster.key  # type: ignore[attr-defined]
+    converge(key, dependencies, WaitLimit(seconds=0, sleep=lambda _seconds: None))
     machines.osds[1]["up"] = False
-    world.cache.facts.clear()
-    return machines, world, key
+    dependencies.cache.facts.clear()
+    return machines, dependencies, key
 
 
 def test_an_osd_that_is_starting_is_awaited() -> None:
-    _, world, key = with_an_osd_that_boots()
-    result = reconcile(key, world)
+    _, dependencies, key = with_an_osd_that_boots()
+    result = reconcile(key, dependencies)
     assert not result.plan.steps
     assert [(reason.code, reason.transient) for reason in result.plan.blocked] == [
         ("OsdStarting", True)
@@ -57,18 +57,18 @@ def test_an_osd_that_is_starting_is_awaited() -> None:
 
 
 def test_a_run_ends_when_the_osd_is_up() -> None:
-    machines, world, key = with_an_osd_that_boots()
+    machines, dependencies, key = with_an_osd_that_boots()
 
     def boot(_seconds: float) -> None:
         machines.osds[1]["up"] = True
 
-    result = converge(key, world, WaitLimit(seconds=10, sleep=boot))
+    result = converge(key, dependencies, WaitLimit(seconds=10, sleep=boot))
     assert result.plan.converged
 
 
 def test_an_osd_in_maintenance_is_not_said_to_start() -> None:
-    _, world, key = with_an_osd_that_boots()
-    facts = reconcile(key, world).facts
+    _, dependencies, key = with_an_osd_that_boots()
+    facts = reconcile(key, dependencies).facts
     hosts = {}
     for name, host in facts.hosts.items():
         daemons = tuple(replace(daemon, left_alone=True) for daemon in host.daemons)

@@ -18,7 +18,7 @@ from orchestrator.reconcile import one_round, planner
 from orchestrator.reconcile.converge import WaitLimit, converge
 from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
 from tests.fakes.plans import plan_for
-from tests.fakes.stores import make_world
+from tests.fakes.stores import make_dependencies
 
 KEY = ClusterKey("rook-ceph", "test")
 SPEC = {"mon": {"count": 3}, "mgr": {"count": 2}}
@@ -39,9 +39,9 @@ def failed_after(drift, **cluster_view):
 
     One host differed from the manifest, and the repair of that host has failed.
     """
-    the_world = make_world(make_ceph_cluster(**SPEC), simulated_hosts(hosts=4, disks=1))
-    converge(KEY, the_world, WaitLimit(seconds=1, sleep=lambda _: None))
-    cluster_facts, _ = one_round.get_or_gather_facts(KEY, the_world, make_ceph_cluster(**SPEC))
+    dependencies = make_dependencies(make_ceph_cluster(**SPEC), simulated_hosts(hosts=4, disks=1))
+    converge(KEY, dependencies, WaitLimit(seconds=1, sleep=lambda _: None))
+    cluster_facts, _ = one_round.get_or_gather_facts(KEY, dependencies, make_ceph_cluster(**SPEC))
     host = cluster_facts.hosts[ASIDE]
     drifted = replace(
         host,

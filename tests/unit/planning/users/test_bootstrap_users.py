@@ -12,7 +12,7 @@ from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.one_round import reconcile
 from tests.fakes import facts
 from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
-from tests.fakes.stores import make_world
+from tests.fakes.stores import make_dependencies
 
 BOOTSTRAP = "client.bootstrap-osd"
 OUR_USER = "client.ceph-orchestrator-osd"
@@ -31,13 +31,13 @@ WAIT_LIMIT = WaitLimit(seconds=0, sleep=lambda _seconds: None)
 )
 def test_only_users_that_we_have_created_are_removed(users: set[str], left: set[str]) -> None:
     machines = simulated_hosts(hosts=3, disks=1)
-    the_world = make_world(make_ceph_cluster(), machines)
-    key = the_world.specs.cluster.key  # type: ignore[attr-defined]
-    converge(key, the_world, WAIT_LIMIT)
+    dependencies = make_dependencies(make_ceph_cluster(), machines)
+    key = dependencies.specs.cluster.key  # type: ignore[attr-defined]
+    converge(key, dependencies, WAIT_LIMIT)
     machines.users = set(users)
-    the_world.cache.facts.clear()
+    dependencies.cache.facts.clear()
     machines.runs.clear()
-    result = converge(key, the_world, WAIT_LIMIT)
+    result = converge(key, dependencies, WAIT_LIMIT)
     assert result.plan.converged
     assert machines.users == left
     assert machines.runs == (["facts.yml", "config.yml"] if OUR_USER in users else ["facts.yml"])
@@ -63,11 +63,11 @@ def test_a_user_of_somebody_else_gets_its_caps_back_and_the_plan_shows_them() ->
 
 def test_a_step_that_creates_osds_removes_them_itself() -> None:
     machines = simulated_hosts(hosts=3, disks=1)
-    the_world = make_world(make_ceph_cluster(storage={"useAllNodes": True}), machines)
-    key = the_world.specs.cluster.key  # type: ignore[attr-defined]
-    converge(key, the_world, WAIT_LIMIT)
+    dependencies = make_dependencies(make_ceph_cluster(storage={"useAllNodes": True}), machines)
+    key = dependencies.specs.cluster.key  # type: ignore[attr-defined]
+    converge(key, dependencies, WAIT_LIMIT)
     machines.users = {BOOTSTRAP, OUR_USER}
-    the_world.cache.facts.clear()
-    the_world.specs.cluster = make_ceph_cluster()  # type: ignore[attr-defined]
-    reconcile(key, the_world)
+    dependencies.cache.facts.clear()
+    dependencies.specs.cluster = make_ceph_cluster()  # type: ignore[attr-defined]
+    reconcile(key, dependencies)
     assert machines.runs[-1] == "osd.yml"

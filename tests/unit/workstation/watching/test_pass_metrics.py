@@ -16,7 +16,7 @@ def workstation_with(failures=()):
     """Return a mock workstation whose playbook runs end with these failures."""
     workstation = Mock(cluster=make_ceph_cluster())
     workstation.interruption.event.is_set.return_value = False
-    workstation.world.ansible.apply.return_value.failures = failures
+    workstation.dependencies.ansible.apply.return_value.failures = failures
     return workstation
 
 
@@ -32,9 +32,9 @@ def test_a_bad_run_keeps_the_time_of_the_last_good_one():
 
     def values_after_run(second, **outcome):
         """Return the time of the last good run, the interval, and 0 if the backup failed."""
-        workstation.world.now.return_value = datetime.fromtimestamp(second, UTC)
+        workstation.dependencies.now.return_value = datetime.fromtimestamp(second, UTC)
         metrics.store(workstation, result_with_exporter(), **outcome)
-        (variables,) = workstation.world.ansible.apply.call_args.args
+        (variables,) = workstation.dependencies.ansible.apply.call_args.args
         assert variables.targets == ("store-b",)
         lines = variables.extra["metrics_text"].splitlines()
         return [float(line.split()[-1]) for line in lines if not line.startswith("#")]
@@ -47,7 +47,7 @@ def test_a_bad_run_keeps_the_time_of_the_last_good_one():
 def test_without_prometheus_no_playbook_runs():
     workstation, result = workstation_with(), Result(plan=Plan(), facts=facts.healthy_cluster())
     PassMetrics(interval=300).store(workstation, result, converged=True, backup_failed=False)
-    workstation.world.ansible.apply.assert_not_called()
+    workstation.dependencies.ansible.apply.assert_not_called()
 
 
 def test_a_host_that_does_not_take_the_file_gives_a_notice():

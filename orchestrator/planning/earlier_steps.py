@@ -22,7 +22,7 @@ class Setup:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Outlook:
+class EarlierSteps:
     """The effects of all steps that were proposed so far.
 
     - `new_daemons`: the changes that create a daemon on a host, now or in a later plan
@@ -39,15 +39,15 @@ class Outlook:
     restarts_osds: bool = False
     devices: tuple[Decision, ...] = ()
 
-    def after(self, proposal: Proposal) -> "Outlook":
-        """Return this outlook, extended by the effects of one more proposal."""
+    def after(self, proposal: Proposal) -> "EarlierSteps":
+        """Return this summary, extended by the effects of one more proposal."""
         steps = proposal.steps
         changes = [change for step in steps for change in step.changes]
         config_steps = [step for step in steps if isinstance(step, ConfigStep)]
         modules = {name for step in config_steps for name in step.restarts}
         taken_over = {change.subject for change in changes if change.takes_over}
         restarts_osds = any(isinstance(step, OsdStep) and step.stops for step in steps)
-        return Outlook(
+        return EarlierSteps(
             has_steps=self.has_steps or bool(steps),
             changed_hosts=self.changed_hosts | {change.host for change in changes},
             setups=(*self.setups, *_setups(steps)),
