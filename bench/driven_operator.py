@@ -46,7 +46,7 @@ def main(kubeconfig: Path, namespace: str, osd_count: int, home: Path) -> None:
         if phase == "idle":
             time.sleep(IDLE_SECONDS)
         elif phase == "check":
-            dependencies.ask_start_obstacles(
+            dependencies.ask_start_blockers(
                 {f"osd.{osd}": ("labels",) for osd in range(CHECKED_OSDS)}
             )
         else:

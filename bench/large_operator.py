@@ -86,7 +86,7 @@ def create_namespace(kubeconfig: Path) -> LargeNamespace:
     waiting.until(
         lambda: CEPH_CLUSTER in connection.served(CEPH_CLUSTER.api_version),
         "the CRD",
-        seconds=operators.PATIENCE_SECONDS,
+        seconds=operators.TIMEOUT_SECONDS,
         pause=1,
     )
     connection.create(Kind("v1", "Namespace"), {"metadata": {"name": NAMESPACE}})

@@ -25,7 +25,7 @@ from lab.proc import LabError
 
 FOLDER = Path(".lab-bench-kubernetes")
 ROUNDS = 11
-PATIENCE_SECONDS = 900.0
+TIMEOUT_SECONDS = 900.0
 PAUSE = 0.2
 PASS = "ceph_orchestrator_pass_duration_seconds"  # noqa: S105 - the name of a metric
 PROBE = "bench-image-start"
@@ -165,7 +165,7 @@ def parsed(page: str) -> tuple[float, float]:
 
 
 def _wait(done: Callable[[], bool]) -> None:
-    waiting.until(done, "the cluster", seconds=PATIENCE_SECONDS, pause=PAUSE)
+    waiting.until(done, "the cluster", seconds=TIMEOUT_SECONDS, pause=PAUSE)
 
 
 if __name__ == "__main__":

@@ -28,7 +28,7 @@ from lab.proc import LabError
 CRDS = Path(__file__).parents[1] / "deploy" / "crds"
 TEN = 10
 IDLE_SECONDS = 30.0
-PATIENCE_SECONDS = 120.0
+TIMEOUT_SECONDS = 120.0
 PAUSE = 0.02
 HANDS_OFF = {"ceph.rook.io/do-not-reconcile": "true"}
 SPEC = {
@@ -106,7 +106,7 @@ def _apply(kubeconfig: Path, *objects: Mapping[str, Any]) -> bool:
 
 
 def _wait(done: Callable[[], bool]) -> None:
-    waiting.until(done, "the operator", seconds=PATIENCE_SECONDS, pause=PAUSE)
+    waiting.until(done, "the operator", seconds=TIMEOUT_SECONDS, pause=PAUSE)
 
 
 def _logged(state: Path, event: str) -> int:

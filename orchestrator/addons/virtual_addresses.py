@@ -462,9 +462,9 @@ class _Address:
             own=self._keepalived_addresses[host.name],
             peers=self._keepalived_addresses,
             multicast=multicast,
-            # keepalived gives up the address after `patience` checks have not found this folder.
+            # keepalived gives up the address after this many checks have not found this folder.
             sign=runtime_dir,
-            patience=3 if self.is_store else _NFS_TIMEOUT,
+            failed_checks=3 if self.is_store else _NFS_TIMEOUT,
         )
         unit = wanted.render(
             "unit",

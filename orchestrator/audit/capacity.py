@@ -116,12 +116,12 @@ def _lower_ratios(names: Sequence[str], cluster: Cluster) -> list[Remedy]:
         # `nearfull` only raises a warning, and stops nothing.
         is_safe = (has_room or name == "nearfull") and default > lowest_allowed
         lowest_allowed = default if is_safe else cluster.full_ratios[name]
-        obstacle = f"have all PGs clean, and all OSDs under {fill_limit:.0%} in `ceph osd df`"
+        blocker = f"have all PGs clean, and all OSDs under {fill_limit:.0%} in `ceph osd df`"
         suggestions.append(
             Remedy(
                 goal=f"a lower ratio {name}",
                 commands=(remedies.ceph_command("osd", f"set-{name}-ratio", default),),
-                obstacle="" if is_safe else obstacle,
+                blocker="" if is_safe else blocker,
             )
         )
     return suggestions
@@ -172,14 +172,14 @@ def _balance(name: str, effect: str, cluster: Cluster) -> Remedy:
         commands.append("ceph config set mgr mgr/balancer/upmap_max_deviation 1")
     else:
         commands.append("ceph balancer on")
-    obstacle = remedies.broken_pgs_obstacle(cluster)
+    blocker = remedies.broken_pgs_blocker(cluster)
     # Release names sort alphabetically.
     if details.oldest_client == "unknown" or "" < details.oldest_client < "luminous":
-        obstacle = (
+        blocker = (
             f"the cluster admits clients as old as {details.oldest_client}, which do not know "
             "upmaps. If `ceph features` lists none, raise require_min_compat_client to luminous"
         )
-    return Remedy(goal=goal, commands=tuple(commands), obstacle=obstacle, effect=effect)
+    return Remedy(goal=goal, commands=tuple(commands), blocker=blocker, effect=effect)
 
 
 def unequal_domains(inputs: CheckInputs) -> Iterator[Problem]:

@@ -52,7 +52,7 @@ def old_tunables(inputs: CheckInputs) -> Iterator[Problem]:
         remedy = Remedy(
             goal=f"the flag {_HARD_LIMIT}",
             commands=(remedies.ceph_command("osd", "set", _HARD_LIMIT),),
-            obstacle=(
+            blocker=(
                 ""
                 if all_support_flag and not state.down_osds(inputs.cluster)
                 else "have all OSDs up, with Ceph 13.2.5 or later"
@@ -72,7 +72,7 @@ def leftover_reweights(inputs: CheckInputs) -> Iterator[Problem]:
             commands=tuple(remedies.ceph_command("osd", "reweight", osd, 1) for osd in osds),
             # From `edits`, the audit predicts whether the data fits after these commands.
             edits=tuple({"osd": osd, "reweight": 1.0} for osd in osds),
-            obstacle=remedies.broken_pgs_obstacle(inputs.cluster),
+            blocker=remedies.broken_pgs_blocker(inputs.cluster),
         )
         evidence = f"{text}: {join_limited(values, state.MAX_NAMES)}"
         yield Problem(Severity.HINT, evidence, [remedy], state.osd_names(osds))

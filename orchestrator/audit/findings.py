@@ -42,7 +42,7 @@ class Remedy:
     """Commands that are printed only if they are safe in this cluster.
 
     - `goal`: names the remedy, such as `more PGs for pool images`
-    - `obstacle`: what must be done first; empty if nothing is known
+    - `blocker`: what must be done first; empty if nothing is known
     - `edits`: the changes of Ceph's maps, for the forecast
     - `added_pg_replicas`: what counts towards `mon_max_pg_per_osd`
     - `effect`: what the user should know besides the forecast
@@ -50,7 +50,7 @@ class Remedy:
 
     goal: str
     commands: tuple[str, ...]
-    obstacle: str = ""
+    blocker: str = ""
     edits: tuple[Edit, ...] = ()
     added_pg_replicas: int = 0
     effect: str = ""

@@ -1,7 +1,7 @@
 """Builds the remedies that change a pool, each with what must come first in this cluster.
 
 This file knows what Ceph refuses, and what stops clients at once. It gives such a reason as the
-`obstacle` of a remedy, whose commands are then not shown. A remedy's `edits` describe its changes
+`blocker` of a remedy, whose commands are then not shown. A remedy's `edits` describe its changes
 of Ceph's maps, from which `remedy_review.py` predicts whether the data fits.
 
 `pool.data_chunks` is `k` of an erasure-coded pool, and 0 for a replicated one.
@@ -45,7 +45,7 @@ def is_autoscaled(pool: Pool) -> bool:
     return pool.parameters.get("pg_autoscale_mode") == "on"
 
 
-def broken_pgs_obstacle(cluster: Cluster) -> str:
+def broken_pgs_blocker(cluster: Cluster) -> str:
     """Return what must be repaired before more data is moved, or ""."""
     if down := state.down_osds(cluster):
         return f"bring back or remove {state.list_osds(down)}"
@@ -53,17 +53,17 @@ def broken_pgs_obstacle(cluster: Cluster) -> str:
     return "have all PGs active" if is_broken else ""
 
 
-def _flag_obstacle(pool: Pool, flag: str) -> str:
+def _flag_blocker(pool: Pool, flag: str) -> str:
     is_set = pool.parameters.get(flag) == "1"
     return f"unset the pool's flag {flag}, or Ceph refuses the change" if is_set else ""
 
 
-def _stretch_obstacle(cluster: Cluster) -> str:
+def _stretch_blocker(cluster: Cluster) -> str:
     return "leave stretch mode, in which the mons set this" if cluster.tiebreaker else ""
 
 
-def _rule_pg_limit_obstacle(pool: Pool, added_replicas: int, inputs: CheckInputs) -> str:
-    """Return the obstacle if the OSDs of the pool's rule would pass `mon_max_pg_per_osd`.
+def _rule_pg_limit_blocker(pool: Pool, added_replicas: int, inputs: CheckInputs) -> str:
+    """Return the blocker if the OSDs of the pool's rule would pass `mon_max_pg_per_osd`.
 
     These may be only a few of the cluster's OSDs, such as its SSDs.
     """
@@ -77,7 +77,7 @@ def _rule_pg_limit_obstacle(pool: Pool, added_replicas: int, inputs: CheckInputs
     return pg_counts.why_too_many(cluster_of_rule, "that", added_replicas)
 
 
-def _min_size_obstacle(pool: Pool, min_size: int, cluster: Cluster) -> str:
+def _min_size_blocker(pool: Pool, min_size: int, cluster: Cluster) -> str:
     """Return what must come first if some PG may have fewer whole replicas than `min_size` now."""
     if min_size <= pool.min_size:
         return ""
@@ -121,11 +121,11 @@ def more_copies(pool: Pool, inputs: CheckInputs) -> Iterator[Remedy]:
         edits=({"pool": pool.name, "copies": size},),
         added_pg_replicas=added_replicas,
         effect="" if size == COPIES else next_step_text,
-        obstacle=_flag_obstacle(pool, "nosizechange")
-        or _stretch_obstacle(cluster)
-        or broken_pgs_obstacle(cluster)
-        or _rule_pg_limit_obstacle(pool, added_replicas, inputs)
-        or (_min_size_obstacle(pool, min_size, cluster) if pool.size > 1 else ""),
+        blocker=_flag_blocker(pool, "nosizechange")
+        or _stretch_blocker(cluster)
+        or broken_pgs_blocker(cluster)
+        or _rule_pg_limit_blocker(pool, added_replicas, inputs)
+        or (_min_size_blocker(pool, min_size, cluster) if pool.size > 1 else ""),
     )
 
 
@@ -133,9 +133,9 @@ def set_min_size(pool: Pool, min_size: int, cluster: Cluster) -> Remedy:
     return Remedy(
         goal=f"another min_size for pool {pool.name}",
         commands=(pool_set_command(pool, "min_size", min_size),),
-        obstacle=_flag_obstacle(pool, "nosizechange")
-        or _stretch_obstacle(cluster)
-        or _min_size_obstacle(pool, min_size, cluster),
+        blocker=_flag_blocker(pool, "nosizechange")
+        or _stretch_blocker(cluster)
+        or _min_size_blocker(pool, min_size, cluster),
     )
 
 
@@ -151,7 +151,7 @@ def new_profile(pool: Pool, inputs: CheckInputs) -> Remedy:
     # from `take` to `emit`, and their `levels` are the `choose` steps, such as (3, "host").
     takes = next(group.takes for group in inputs.evaluator.rules.alike if pool in group.pools)
     if not takes:
-        return Remedy(goal=goal, commands=(), obstacle="find out where its CRUSH rule places data")
+        return Remedy(goal=goal, commands=(), blocker="find out where its CRUSH rule places data")
     take = takes[0]
     _, level = take.levels[0]
     osds = [osd for osd in rule_places.weighted_osds(cluster) if take.reaches(osd)]
@@ -159,11 +159,11 @@ def new_profile(pool: Pool, inputs: CheckInputs) -> Remedy:
     data_chunks = min(pool.data_chunks, domains - _CODING_CHUNKS)
     if data_chunks < _LEAST_DATA_CHUNKS:
         needed = _LEAST_DATA_CHUNKS + _CODING_CHUNKS
-        obstacle = (
+        blocker = (
             f"have {needed} failure domains of the type {level}, where its rule has {domains}; "
             "or copy the data to a replicated pool"
         )
-        return Remedy(goal=goal, commands=(), obstacle=obstacle)
+        return Remedy(goal=goal, commands=(), blocker=blocker)
     place = {"root": take.root, "failure-domain": level, "device-class": take.device_class}
     changed = {key: value for key, value in place.items() if value != _DEFAULT_PLACE[key]}
     wanted_name = "_".join((f"k{data_chunks}m{_CODING_CHUNKS}", *changed.values()))
@@ -225,7 +225,7 @@ def spread(pool: Pool, level: str, inputs: CheckInputs) -> Iterator[Remedy]:
             pool_set_command(pool, "crush_rule", name),
         ),
         edits=({"pool": pool.name, "rule": name, "steps": _rule_steps(pool, rule, level)},),
-        obstacle=_stretch_obstacle(cluster) or broken_pgs_obstacle(cluster),
+        blocker=_stretch_blocker(cluster) or broken_pgs_blocker(cluster),
     )
 
 
@@ -265,7 +265,7 @@ def remedies_to_survive_a_loss(pool: Pool, inputs: CheckInputs) -> Iterator[Reme
         yield set_min_size(pool, pool.size - 1, inputs.cluster)
 
 
-def pg_log_obstacle(cluster: Cluster) -> str:
+def pg_log_blocker(cluster: Cluster) -> str:
     """Return the upgrade that must come before any PG splits or merges, or "".
 
     In the versions of `PG_LOG_DUPS`, a split or merge can run OSDs out of memory.
@@ -279,13 +279,11 @@ def pg_log_obstacle(cluster: Cluster) -> str:
     return ""
 
 
-def _pg_num_obstacle(pool: Pool, cluster: Cluster) -> str:
+def _pg_num_blocker(pool: Pool, cluster: Cluster) -> str:
     if any(details.cache_of for details in cluster.details.pools if details.name == pool.name):
         return "remove the cache tier, whose PGs Ceph splits only by force"
     return (
-        pg_log_obstacle(cluster)
-        or _flag_obstacle(pool, "nopgchange")
-        or broken_pgs_obstacle(cluster)
+        pg_log_blocker(cluster) or _flag_blocker(pool, "nopgchange") or broken_pgs_blocker(cluster)
     )
 
 
@@ -299,8 +297,8 @@ def more_pgs(pool: Pool, pg_num: int, inputs: CheckInputs) -> Remedy:
         commands=(pool_set_command(pool, "pg_num", pg_num),),
         edits=({"pool": pool.name, "pg_num": pg_num},),
         added_pg_replicas=added_replicas,
-        obstacle=_pg_num_obstacle(pool, inputs.cluster)
-        or _rule_pg_limit_obstacle(pool, added_replicas, inputs)
+        blocker=_pg_num_blocker(pool, inputs.cluster)
+        or _rule_pg_limit_blocker(pool, added_replicas, inputs)
         or (f"raise the pool's pg_num_max, which is {limit}" if is_limited else ""),
     )
 
@@ -311,5 +309,5 @@ def autoscale(pool: Pool, cluster: Cluster) -> Remedy:
         commands=(pool_set_command(pool, "pg_autoscale_mode", "on"),),
         effect="how much data moves depends on the autoscaler's choice, which "
         "`ceph osd pool autoscale-status` shows",
-        obstacle=_pg_num_obstacle(pool, cluster),
+        blocker=_pg_num_blocker(pool, cluster),
     )

@@ -1,6 +1,6 @@
 """Decides which remedies may be printed, with the same forecast and PG limit as a plan.
 
-A remedy's `goal` is its name, and its `obstacle` says what must be done before it is safe. It has
+A remedy's `goal` is its name, and its `blocker` says what must be done before it is safe. It has
 `edits`, changes of Ceph's maps, if it moves data. `ask` returns a forecast of where the data would
 be after such edits. The forecast's `harms` say, by goal, why a remedy should not be applied.
 """
@@ -42,18 +42,16 @@ class RemedyReview:
     def advise(self, suggestions: Sequence[str | Remedy]) -> Advice:
         """Return the advice for one finding. A plain string is a command that is always safe."""
         remedies = {item.goal: item for item in suggestions if isinstance(item, Remedy)}
-        obstacles = {goal: remedy.obstacle for goal, remedy in remedies.items() if remedy.obstacle}
-        obstacles |= self._pg_limit_obstacles(_without_obstacle(remedies, obstacles))
-        obstacles |= self._forecast_obstacles(_without_obstacle(remedies, obstacles))
-        safe = _without_obstacle(remedies, obstacles)
+        blockers = {goal: remedy.blocker for goal, remedy in remedies.items() if remedy.blocker}
+        blockers |= self._pg_limit_blockers(_without_blocker(remedies, blockers))
+        blockers |= self._forecast_blockers(_without_blocker(remedies, blockers))
+        safe = _without_blocker(remedies, blockers)
         self._approved |= {remedy.goal: remedy for remedy in safe if remedy.edits}
-        advice = Advice(
-            prerequisites=[f"before {goal}: {text}" for goal, text in obstacles.items()]
-        )
+        advice = Advice(prerequisites=[f"before {goal}: {text}" for goal, text in blockers.items()])
         for item in suggestions:
             if isinstance(item, str):
                 advice.commands.append(item)
-            elif item.goal not in obstacles:
+            elif item.goal not in blockers:
                 advice.commands += item.commands
         advice.commands = [*filter(self._is_available, dict.fromkeys(advice.commands))]
         notes = (remedy.effect for remedy in safe if remedy.effect)
@@ -63,8 +61,8 @@ class RemedyReview:
     def _is_available(self, command: str) -> bool:
         return self._allows_cephadm or not command.startswith("ceph orch ")
 
-    def _pg_limit_obstacles(self, remedies: Sequence[Remedy]) -> dict[str, str]:
-        obstacles = {}
+    def _pg_limit_blockers(self, remedies: Sequence[Remedy]) -> dict[str, str]:
+        blockers = {}
         added = sum(remedy.added_pg_replicas for remedy in self._approved.values())
         for remedy in remedies:
             if remedy.goal in self._approved or not remedy.added_pg_replicas:
@@ -72,31 +70,31 @@ class RemedyReview:
             if why := pg_counts.why_too_many(
                 self._cluster, "that", remedy.added_pg_replicas, added
             ):
-                obstacles[remedy.goal] = why
+                blockers[remedy.goal] = why
             else:
                 added += remedy.added_pg_replicas
-        return obstacles
+        return blockers
 
-    def _forecast_obstacles(self, remedies: Sequence[Remedy]) -> dict[str, str]:
+    def _forecast_blockers(self, remedies: Sequence[Remedy]) -> dict[str, str]:
         moving = {remedy.goal: remedy for remedy in remedies if remedy.edits}
         if not moving:
             return {}
         alone = self._forecast([*moving.values()])
         if alone.error:
             return dict.fromkeys(moving, f"find out whether the data fits ({alone.error})")
-        obstacles = {goal: f"add disks, or {harm}" for goal, harm in alone.harms.items()}
+        blockers = {goal: f"add disks, or {harm}" for goal, harm in alone.harms.items()}
         together = self._approved | {
-            remedy.goal: remedy for remedy in _without_obstacle(moving, obstacles)
+            remedy.goal: remedy for remedy in _without_blocker(moving, blockers)
         }
         has_other_approved = bool(self._approved.keys() - moving.keys())
         has_new_remedy_passed = bool(together.keys() - self._approved.keys())
         if has_other_approved and has_new_remedy_passed:  # they must also be safe together
-            obstacles |= {
+            blockers |= {
                 goal: f"add disks, or with the other findings' commands {harm}"
                 for goal, harm in self._forecast([*together.values()]).harms.items()
                 if goal not in self._approved
             }
-        return obstacles
+        return blockers
 
     def _forecast(self, remedies: Sequence[Remedy]) -> Forecast:
         goals = tuple(remedy.goal for remedy in remedies)
@@ -121,5 +119,5 @@ class RemedyReview:
                 yield f"moves {moved}; how full the OSDs get is not known"
 
 
-def _without_obstacle(remedies: dict[str, Remedy], obstacles: dict[str, str]) -> list[Remedy]:
-    return [remedy for goal, remedy in remedies.items() if goal not in obstacles]
+def _without_blocker(remedies: dict[str, Remedy], blockers: dict[str, str]) -> list[Remedy]:
+    return [remedy for goal, remedy in remedies.items() if goal not in blockers]

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from orchestrator.audit import state, upgrades
 from orchestrator.audit.findings import CheckInputs, Problem, Remedy, Severity
-from orchestrator.audit.remedies import ceph_command, pg_log_obstacle, pool_set_command
+from orchestrator.audit.remedies import ceph_command, pg_log_blocker, pool_set_command
 from orchestrator.model.applications import redundancy
 from orchestrator.model.disks import decommissioning, rule_places
 from orchestrator.model.facts import Cluster
@@ -100,14 +100,14 @@ def _unset(flag: str, who: str, cluster: Cluster) -> Remedy:
         commands=("ceph osd pool unset noautoscale" if flag == "noautoscale" else command,),
         # From `edits`, the audit predicts whether the data fits once these OSDs are out.
         edits=tuple({"osd": leaf.id, "reweight": 0} for leaf in kept_in_by_flag),
-        obstacle=_autoscaler_obstacle(cluster) if flag == "noautoscale" else "",
+        blocker=_autoscaler_blocker(cluster) if flag == "noautoscale" else "",
     )
 
 
-def _autoscaler_obstacle(cluster: Cluster) -> str:
+def _autoscaler_blocker(cluster: Cluster) -> str:
     if len(upgrades.running_versions(cluster)) > 1:  # cephadm and we set the flag for an upgrade
         return "finish the upgrade, during which PGs should not be split or merged"
-    return pg_log_obstacle(cluster)
+    return pg_log_blocker(cluster)
 
 
 def memory(inputs: CheckInputs) -> Iterator[Problem]:
@@ -181,11 +181,11 @@ def _insecure_options(inputs: CheckInputs) -> Iterator[Problem]:
 def _secure(name: str, command: str, raised: Collection[str]) -> Remedy:
     """Return the remedy for an option or a health check, unless it would lock somebody out."""
     goal = f"securing {name}"
-    obstacle = ""
+    blocker = ""
     if name in {_RECLAIM, _RECLAIM_ALLOWED} and _RECLAIM_USED in raised:
-        obstacle = "upgrade the clients that `ceph health detail` lists, or they are locked out"
+        blocker = "upgrade the clients that `ceph health detail` lists, or they are locked out"
     elif name == insecure_keys.TICKETS and insecure_keys.KEYS in raised:
-        obstacle = f"give all daemons keys of the type {insecure_keys.SECURE}"
+        blocker = f"give all daemons keys of the type {insecure_keys.SECURE}"
     elif name.endswith("_required"):
-        obstacle = "give each daemon and client a key, and plan a restart of the whole cluster"
-    return Remedy(goal=goal, commands=(command,), obstacle=obstacle)
+        blocker = "give each daemon and client a key, and plan a restart of the whole cluster"
+    return Remedy(goal=goal, commands=(command,), blocker=blocker)

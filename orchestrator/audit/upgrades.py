@@ -31,7 +31,7 @@ def upgrade(cluster: Cluster) -> Remedy:
     return Remedy(
         goal=f"the upgrade to {name}",
         commands=(f"ceph orch upgrade start --ceph-version {name}",) if has_cephadm else (),
-        obstacle="; ".join(_obstacles(target, cluster)),
+        blocker="; ".join(_blockers(target, cluster)),
         effect=f"the next version to take is {name}; an upgrade moves no data",
     )
 
@@ -67,7 +67,7 @@ def _filestore_osds(cluster: Cluster) -> list[int]:
     return [osd.id for osd in cluster.details.osds if osd.store == "filestore"]
 
 
-def _obstacles(target: Version, cluster: Cluster) -> Iterator[str]:
+def _blockers(target: Version, cluster: Cluster) -> Iterator[str]:
     """Yield all that must be done before the upgrade."""
     if target[0] > known_versions.LAST_WITH_FILESTORE and (osds := _filestore_osds(cluster)):
         yield f"create {state.list_osds(osds)} again with BlueStore"

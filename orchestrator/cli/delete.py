@@ -33,7 +33,7 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
     yes: bool,  # noqa: FBT001 - click gives it
     check: bool,  # noqa: FBT001
     output: str,
-    patience: float,
+    timeout_seconds: float,
     lock_seconds: float,
     asked: passwords.PasswordOptions,
 ) -> NoReturn:
@@ -84,11 +84,11 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
         echo(consequences, err=output == "json")
         _confirm_deletion(target_text, yes=yes)
     elif not yes:
-        # `patience` is --timeout. The user has confirmed nothing, so the run must not wait: after a
-        # wait, it could find steps that delete something.
-        patience = 0
+        # The user has confirmed nothing, so the run must not wait: after a wait,
+        # it could find steps that delete something.
+        timeout_seconds = 0
     with view.showing():
-        result = workstation.run(patience_seconds=patience, lock_seconds=lock_seconds)
+        result = workstation.run(timeout_seconds=timeout_seconds, lock_seconds=lock_seconds)
     if output == "json":
         echo(documents.dumps_line("result", documents.result_document(result)))
     ending.finish(workstation, result)

@@ -29,7 +29,7 @@ def release(  # noqa: PLR0913 - one for each option
     inventories: tuple[Path, ...],
     check: bool,
     output: str,
-    patience: float,
+    timeout_seconds: float,
     lock_seconds: float,
     asked: passwords.PasswordOptions,
 ) -> NoReturn:
@@ -68,8 +68,7 @@ def release(  # noqa: PLR0913 - one for each option
         echo(as_json if output == "json" else plans.plan_text(parsed_manifest.cluster.key, plan))
         sys.exit(ending.plan_exit_code(plan))
     with view.showing():
-        # `patience` is the value of --timeout.
-        result = workstation.run(patience_seconds=patience, lock_seconds=lock_seconds)
+        result = workstation.run(timeout_seconds=timeout_seconds, lock_seconds=lock_seconds)
     if output == "json":
         echo(documents.dumps_line("result", documents.result_document(result)))
     ending.finish(workstation, result)

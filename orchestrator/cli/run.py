@@ -62,7 +62,7 @@ if TYPE_CHECKING:
 def run(  # noqa: PLR0913 - one for each option
     target: options.Target,
     output: str,
-    patience: float,
+    timeout_seconds: float,
     lock_seconds: float,
     *,
     thorough: bool,
@@ -89,7 +89,7 @@ def run(  # noqa: PLR0913 - one for each option
     def reconcile(workstation: on_hosts.Workstation) -> Result:
         def once() -> Result:
             with view.showing():
-                return workstation.run(patience_seconds=patience, lock_seconds=lock_seconds)
+                return workstation.run(timeout_seconds=timeout_seconds, lock_seconds=lock_seconds)
 
         workstation.dependencies.thorough = thorough
         if can_prompt and watching:

@@ -96,8 +96,8 @@ def _pg_counts_text(counts: Mapping[str, int]) -> str:
 def _healing(answer: LossResult, healing: Healing, pace: float) -> str:
     if not answer.has_quorum or answer.damage.lost_pgs:
         return "no, not until what is lost comes back"
-    if obstacles := "; ".join(_healing_obstacles(answer, healing)):
-        return f"no: {obstacles}" if healing.short_pgs else obstacles
+    if blockers := "; ".join(_healing_blockers(answer, healing)):
+        return f"no: {blockers}" if healing.short_pgs else blockers
     if not answer.can_heal:
         return f"not known: {healing.unknown or 'data may be lost'}"
     time = time_text(healing.recovered_bytes, pace)
@@ -107,7 +107,7 @@ def _healing(answer: LossResult, healing: Healing, pace: float) -> str:
     )
 
 
-def _healing_obstacles(answer: LossResult, healing: Healing) -> Iterator[str]:
+def _healing_blockers(answer: LossResult, healing: Healing) -> Iterator[str]:
     """Yield each reason why some replicas would stay missing."""
     short_pgs, pools = healing.short_pgs, answer.pools_without_domains
     if without_domains := {pool: short_pgs[pool] for pool in short_pgs.keys() & pools}:

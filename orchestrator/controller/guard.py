@@ -12,7 +12,7 @@ from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.results import facts as fact_results
 from orchestrator.ansible.results.facts import Member
 from orchestrator.controller.tokens import Cancellation
-from orchestrator.model.facts import USUAL_QUERY, Facts, FactsQuery, StartObstacle
+from orchestrator.model.facts import USUAL_QUERY, Facts, FactsQuery, StartBlocker
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Outcome
 from orchestrator.reconcile.one_round import Ansible
@@ -63,7 +63,7 @@ class ClusterAnsible(Ansible, Protocol):
     def pulse(self) -> Mapping[str, Any] | None:
         """Like `health`, with only `osds`, `pgmap` and `hosts`. It is cheap enough to poll."""
 
-    def start_obstacles(self, question: Question) -> Mapping[str, StartObstacle]:
+    def start_blockers(self, question: Question) -> Mapping[str, StartBlocker]:
         """Return for each of these daemons whose next pod could not start, why not."""
 
     def upgrade_image_error(self, image: str) -> str:

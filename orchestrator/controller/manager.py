@@ -254,7 +254,7 @@ class Manager:
             snapshots.wake()
         upgrade = pass_result.result.plan.upgrade if pass_result.result else None
         # `current` is the daemon type whose turn it is.
-        if upgrade and not upgrade.obstacles and not upgrade.current.traits.belongs_to_cluster:
+        if upgrade and not upgrade.blockers and not upgrade.current.traits.belongs_to_cluster:
             self._wake_child_reconcilers(managed.key.namespace)
         return pass_result
 

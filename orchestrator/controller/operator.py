@@ -184,7 +184,7 @@ def manager_inputs(
         run_cluster_pass=Passes(
             connection=connection, write_event=event_writer(connection), profiles=csi_profiles
         ).run,
-        run_resource_pass=replace(child_passes, list_timeout=tenant_reads.PATIENCE_SECONDS).run,
+        run_resource_pass=replace(child_passes, list_timeout=tenant_reads.TIMEOUT_SECONDS).run,
         make_budget_loop=lambda managed: BudgetLoop(
             managed=managed, write_event=event_writer(connection)
         ),
@@ -315,7 +315,7 @@ class ManagedClusterFactory:
             on_step=on_step,
             pause=cancellation.sleep,
             at_work=ansible.at_work,
-            ask_start_obstacles=ansible.start_obstacles,
+            ask_start_blockers=ansible.start_blockers,
             keeps_records=True,
         )
         return ManagedCluster(

@@ -77,7 +77,7 @@ DAEMONS_REMOVED = (
 class Passes:
     """Reconciles CephClusters. The state of each cluster is in its ManagedCluster.
 
-    `patience_seconds` is how long `converge` may wait for a blocker.
+    `timeout_seconds` is how long `converge` may wait for a blocker.
 
     In the methods, `raw` is the CephCluster as the API server returned it. `managed.source` reads
     and changes that object, and `managed.dependencies` has the stores, caches and clock for
@@ -87,7 +87,7 @@ class Passes:
     connection: Connection
     write_event: EventWriter
     profiles: ClientProfiles
-    patience_seconds: float = 0.0
+    timeout_seconds: float = 0.0
 
     def run(self, managed: ManagedCluster, token: Token) -> PassResult:
         """Run one reconcile pass for a CephCluster.
@@ -332,7 +332,7 @@ class Passes:
         result = converge(
             managed.key,
             managed.dependencies,
-            WaitLimit(seconds=self.patience_seconds, sleep=token.sleep),
+            WaitLimit(seconds=self.timeout_seconds, sleep=token.sleep),
         )
         token.check()
         pass_result = next_pass.from_result(result)

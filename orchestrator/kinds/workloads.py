@@ -39,7 +39,6 @@ def plan_each(
     active = [child for child in children if not child.deleting]
     if not facts.platform.places_daemons:  # not in Kubernetes
         return ObjectPlan(notices=tuple(_no_equivalent(child, alternative) for child in active))
-    # `about` marks the plan's changes and reasons as belonging to this resource.
     plans = [plan_one(child).assigned_to(child.key) for child in active]
     entries: list[Entry] = []
     for child_plan in plans:

@@ -22,7 +22,7 @@ from orchestrator.model.facts import (
     Facts,
     Host,
     Restarts,
-    StartObstacle,
+    StartBlocker,
     StopAnswer,
 )
 from orchestrator.model.names import HostName, OsdId
@@ -469,26 +469,26 @@ def _without_waiting_edits(
 
 def start_blocker(facts: Facts, name: str) -> Reason | None:
     """Return why this running daemon could not start again, or None if no cause is known."""
-    obstacle = (
-        facts.start_obstacles.get(name)
-        or _obstacles_on_hosts(facts).get(name)
+    cause = (
+        facts.start_blockers.get(name)
+        or _blockers_on_hosts(facts).get(name)
         or _unusable_certificates(facts).get(name)
     )
-    if not obstacle:
+    if not cause:
         return None
-    why = f"it could not start again: {obstacle.message}"
-    return Reason(code=obstacle.code, message=why, transient=obstacle.transient)
+    why = f"it could not start again: {cause.message}"
+    return Reason(code=cause.code, message=why, transient=cause.transient)
 
 
 @derived
-def _obstacles_on_hosts(facts: Facts) -> Mapping[str, StartObstacle]:
+def _blockers_on_hosts(facts: Facts) -> Mapping[str, StartBlocker]:
     """Return why daemons on hosts could not start again, by the daemon's name.
 
     A daemon with a changed or missing config file (`drifted`) is left out, because the repair of
-    that file may remove the obstacle.
+    that file may remove the blocker.
     """
     return {
-        daemon.name: StartObstacle(message=daemon.cannot_start)
+        daemon.name: StartBlocker(message=daemon.cannot_start)
         for host in facts.hosts.values()
         for daemon in host.daemons
         if daemon.cannot_start and not daemon.drifted
@@ -496,19 +496,19 @@ def _obstacles_on_hosts(facts: Facts) -> Mapping[str, StartObstacle]:
 
 
 @derived
-def _unusable_certificates(facts: Facts) -> Mapping[str, StartObstacle]:
+def _unusable_certificates(facts: Facts) -> Mapping[str, StartBlocker]:
     """Return the RGWs in Kubernetes whose certificate's Secret has become invalid, by name.
 
     Their running pods keep the old certificate. New pods would get ready, but serve no HTTPS.
     """
     by_secret = certificates.by_secret(facts)
-    obstacles: dict[str, StartObstacle] = {}
+    causes: dict[str, StartBlocker] = {}
     for _, gateway in facts.daemons(DaemonType.RGW):
         certificate = by_secret.get(gateway.served_secret)
         if certificate and certificate.problem:
             message = f"the Secret {gateway.served_secret} {certificate.problem}; replace it"
-            obstacles[gateway.name] = StartObstacle(message=message)
-    return obstacles
+            causes[gateway.name] = StartBlocker(message=message)
+    return causes
 
 
 def delay_reason(names: Sequence[str], blocker: Reason) -> Reason:

@@ -102,9 +102,9 @@ def _host_operations(state: _State) -> Iterator[Operation]:
 
 def _power_off_advice(host: HostName, state: _State) -> str:
     """Say whether a host in maintenance may still be switched off."""
-    obstacle = next(power_off.dependents(state.view, state.cluster, host), "")
-    obstacle = obstacle or budgets.missing_guard(state.spec, state.view, host)
-    return f"keep it on for now: {obstacle}" if obstacle else "it may be switched off"
+    blocker = next(power_off.dependents(state.view, state.cluster, host), "")
+    blocker = blocker or budgets.missing_guard(state.spec, state.view, host)
+    return f"keep it on for now: {blocker}" if blocker else "it may be switched off"
 
 
 def _osd_operations(state: _State) -> Iterator[Operation]:

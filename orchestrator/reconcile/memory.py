@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 
 from orchestrator.model.descriptions import Applied
-from orchestrator.model.facts import StartObstacle, StoredIdentity
+from orchestrator.model.facts import StartBlocker, StoredIdentity
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Children
 from orchestrator.model.outcome import Failure
@@ -73,7 +73,7 @@ class Memory:
     mode: Adoption | ObjectDeletion | Release | Resources | Restarts | Validation | None = None
     failed_hosts: dict[HostName, Failure] = field(default_factory=dict)
     failed_changes: dict[ChangeKey, str] = field(default_factory=dict)
-    refused_stops: dict[str, StartObstacle] = field(default_factory=dict)
+    refused_stops: dict[str, StartBlocker] = field(default_factory=dict)
     wiped_identity: StoredIdentity | None = None
     is_new_cluster: bool = False
     now: datetime | None = None

@@ -103,7 +103,7 @@ class Dependencies:
     - `owner`: who we are as the holder of the cluster lock, and for how many seconds it is valid
     - `at_work`: returns a context manager. While it is open, rounds reuse what
       Ansible has prepared, such as pods.
-    - `ask_start_obstacles`: asks Kubernetes whether the next pods of daemons will start
+    - `ask_start_blockers`: asks Kubernetes whether the next pods of daemons will start
     - `review`: may hold back steps of each plan, for example until the user has confirmed them
     - `keeps_records`: whether the mons get the entries of `records.py`
     - `remember_seen`: stores `memory.seen_descriptions` for the next run
@@ -123,7 +123,7 @@ class Dependencies:
     on_wait: Callable[[Reason], None] = lambda _reason: None
     pause: Callable[[float], None] = lambda _seconds: None
     at_work: Callable[[], AbstractContextManager[None]] = nullcontext
-    ask_start_obstacles: start_checks.Ask = lambda _question: {}
+    ask_start_blockers: start_checks.Ask = lambda _question: {}
     review: Callable[[Plan], Plan] = lambda plan: plan
     keeps_records: bool = False
     remember_seen: Callable[[Mapping[str, Applied]], None] = lambda _seen: None
@@ -287,7 +287,7 @@ def compute_plan(
             plan = _plan(cluster, dependencies, facts)
     plan_again = partial(_plan, cluster, dependencies)
     return start_checks.plan_with_answers(
-        facts, plan, plan_again, dependencies.ask_start_obstacles, all_steps=all_steps
+        facts, plan, plan_again, dependencies.ask_start_blockers, all_steps=all_steps
     )
 
 
@@ -533,7 +533,7 @@ def _complete_and_cache_facts(key: ClusterKey, dependencies: Dependencies, facts
         facts,
         identity=dependencies.identities.remembered(key),
         owner=dependencies.owner.id,
-        start_obstacles={},
+        start_blockers={},
         namespace=key.namespace,
         cephx_status=previous.get("cephx") or {},
         pace=pace.average_recovery_rate(facts.cluster, previous),

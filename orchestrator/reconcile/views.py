@@ -41,7 +41,7 @@ def build_view(objects: Objects, facts: Facts, memory: Memory) -> View:
         # Wiping erases the cluster's identity from the hosts, so use the one that we remember.
         view = replace(view, identity=memory.wiped_identity)
     if memory.refused_stops:
-        view = replace(view, start_obstacles={**view.start_obstacles, **memory.refused_stops})
+        view = replace(view, start_blockers={**view.start_blockers, **memory.refused_stops})
     failed = memory.failed_hosts
     return view.with_predicted_hosts(
         {

@@ -91,9 +91,9 @@ class Workstation:
     recorder: Recorder
     secrets: Secrets | None = None
 
-    def run(self, *, patience_seconds: float, lock_seconds: float) -> one_round.Result:
+    def run(self, *, timeout_seconds: float, lock_seconds: float) -> one_round.Result:
         """Change the cluster to match the manifest. Only one run at a time may do this."""
-        timeout = WaitLimit(seconds=patience_seconds, sleep=self.interruption.sleep)
+        timeout = WaitLimit(seconds=timeout_seconds, sleep=self.interruption.sleep)
         with files.FileLock(self.home).hold(self.cluster.key), self.interruption.catch_signals():
             self._clear_deleting_status()
             files.store_generation(self.home, self.cluster)

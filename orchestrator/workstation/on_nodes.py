@@ -140,10 +140,10 @@ class KubernetesWorkstation(Workstation):
     passes: Passes
     object_passes: ObjectPasses
 
-    def run(self, *, patience_seconds: float, lock_seconds: float) -> Result:
+    def run(self, *, timeout_seconds: float, lock_seconds: float) -> Result:
         """Change the cluster to match its CephCluster, as the operator does."""
         del lock_seconds  # the Lease is renewed in fixed intervals
-        passes = replace(self.passes, patience_seconds=patience_seconds)
+        passes = replace(self.passes, timeout_seconds=timeout_seconds)
         # `_reconcile_children` reconciles them later.
         self.dependencies.children = lambda _cluster: ()
         token = self.managed.cancellation.token
@@ -152,7 +152,7 @@ class KubernetesWorkstation(Workstation):
             try:
                 pass_result = passes.run(self.managed, token)
                 unready = (
-                    self._reconcile_children(patience_seconds)
+                    self._reconcile_children(timeout_seconds)
                     if pass_result.ending is Ending.CONVERGED
                     else ()
                 )
@@ -163,13 +163,13 @@ class KubernetesWorkstation(Workstation):
             blocked = (*result.plan.blocked, *unready)
             return self.recorder.end(replace(result, plan=replace(result.plan, blocked=blocked)))
 
-    def _reconcile_children(self, patience_seconds: float) -> tuple[Reason, ...]:
+    def _reconcile_children(self, timeout_seconds: float) -> tuple[Reason, ...]:
         """Reconcile the child resources, such as CephBlockPools.
 
         One pass restarts only one daemon of each resource, and new pods take time to become ready,
         so the pass is repeated. Returns a Reason for each resource that is still not ready.
         """
-        deadline = time.monotonic() + patience_seconds
+        deadline = time.monotonic() + timeout_seconds
         while True:
             # A pass returns the seconds until the next one. NEXT_PART_SECONDS means that it has
             # finished one stage of work, and that more follow.

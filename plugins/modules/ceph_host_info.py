@@ -190,7 +190,7 @@ host:
         - C(services) has cephadm's service of each container. C(made_here) are those with our
           script, and C(others) has the units and states of those that are left alone.
         - For a takeover from cephadm, C(own_confs) says whether containers have their own
-          ceph.conf, C(obstacles) lists the blockers, and C(scraped_mgrs) lists the mgrs that
+          ceph.conf, C(blockers) lists the blockers, and C(scraped_mgrs) lists the mgrs that
           cephadm's Prometheus scrapes.
       type: dict
       sample: {}

@@ -268,9 +268,9 @@ class DaemonReconciler:
 
     def _await_volume(self, claim: str) -> None:
         """Fail early if a mon's PVC gets no volume. A quorum timeout is slower and less clear."""
-        obstacle = partial(kubernetes_mon_claims.why_no_volume, self._api, claim)
-        kubernetes_api.wait_until(lambda: not obstacle(), min(self._wait, _VOLUME_SECONDS))
-        if self._wait and (why := obstacle()):
+        blocker = partial(kubernetes_mon_claims.why_no_volume, self._api, claim)
+        kubernetes_api.wait_until(lambda: not blocker(), min(self._wait, _VOLUME_SECONDS))
+        if self._wait and (why := blocker()):
             raise managed_file.HostError(why)
 
     def _await_nodes_of_new_osds(self) -> None:

@@ -12,17 +12,17 @@ from tests.waiting import eventually
 
 
 @contextmanager
-def background_writes(login, patience=60.0):
+def background_writes(login, timeout_seconds=60.0):
     """Write during the block. Yield two growing lists: times of successful writes, and errors.
 
-    `login` is the JSON of `orchestrator credentials`. `patience` is the timeout in seconds.
+    `login` is the JSON of `orchestrator credentials`.
     After the block, more than 20 further writes must succeed.
     """
     no_retries = Config(
         proxies={},
         retries={"total_max_attempts": 1},
-        connect_timeout=patience,
-        read_timeout=patience,
+        connect_timeout=timeout_seconds,
+        read_timeout=timeout_seconds,
         request_checksum_calculation="when_required",
     )
     keys = {"aws_access_key_id": login["access_key"], "aws_secret_access_key": login["secret_key"]}

@@ -17,7 +17,7 @@ from tests.waiting import eventually
 
 POOL = "witness"
 CLIENT = Path(__file__).with_name("witness_client.py")
-PATIENCE_SECONDS = 300
+TIMEOUT_SECONDS = 300
 
 
 @dataclass
@@ -36,12 +36,12 @@ class Witness:
 
     def wait_for_a_write(self) -> None:
         before = self.wait_for_file("acknowledged")
-        eventually(lambda: self.wait_for_file("acknowledged") != before, PATIENCE_SECONDS, pause=1)
+        eventually(lambda: self.wait_for_file("acknowledged") != before, TIMEOUT_SECONDS, pause=1)
 
     def wait_for_file(self, name: str) -> str:
         """Wait for a file in the client's folder, and return its text. Fail if it has crashed."""
         script = f"cd {self.folder}; ! grep -A30 Traceback log && (cat {name} 2>/dev/null || true)"
-        return eventually(lambda: self.shell(script), PATIENCE_SECONDS, pause=1)
+        return eventually(lambda: self.shell(script), TIMEOUT_SECONDS, pause=1)
 
 
 def create_pool(shell: Shell) -> None:

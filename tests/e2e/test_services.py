@@ -22,7 +22,7 @@ TIMER = "ceph-orchestrator-logrotate.timer"
 LIMITS = {"mgr": {"limits": {"memory": "3Gi", "cpu": "1500m"}}}
 LOGS = {"enabled": True, "periodicity": "hourly", "maxLogSize": "10M"}
 ROUNDS, SECONDS = 5, 60.0
-PATIENCE_SECONDS = 180.0
+TIMEOUT_SECONDS = 180.0
 
 
 def handed_in(site: Site, host: str, entity: str) -> list[Any]:
@@ -106,7 +106,7 @@ def test_crashes_are_kept_for_the_wanted_days(site: Site) -> None:
         }
 
     site.ssh("ceph-1", "ceph", "mgr", "fail", site.ceph("mgr", "dump")["active_name"])
-    eventually(kept, PATIENCE_SECONDS, until=lambda ages: ages == {"1"}, pause=1)
+    eventually(kept, TIMEOUT_SECONDS, until=lambda ages: ages == {"1"}, pause=1)
     site.ssh("ceph-1", "ceph", "crash", "archive-all")
 
 

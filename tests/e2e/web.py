@@ -10,7 +10,7 @@ import urllib.request
 from tests.e2e.site import Site
 from tests.waiting import eventually
 
-PATIENCE_SECONDS = 180.0
+TIMEOUT_SECONDS = 180.0
 
 
 def wait_for_response(url: str, data: dict[str, str] | None = None) -> str:
@@ -22,7 +22,7 @@ def wait_for_response(url: str, data: dict[str, str] | None = None) -> str:
     request = urllib.request.Request(  # noqa: S310 - http and https of the lab
         url, json.dumps(data).encode() if data else None, headers if data else {}
     )
-    deadline = time.monotonic() + PATIENCE_SECONDS
+    deadline = time.monotonic() + TIMEOUT_SECONDS
     while True:
         try:
             with urllib.request.urlopen(request, timeout=20, context=context) as response:  # noqa: S310
@@ -37,7 +37,7 @@ def wait_for_mgr_service_url(site: Site, name: str, pattern: str) -> str:
     """Wait until `ceph mgr services` has the right URL of a module, and return it."""
     return eventually(
         lambda: str(site.ceph("mgr", "services").get(name, "")),
-        PATIENCE_SECONDS,
+        TIMEOUT_SECONDS,
         until=lambda url: re.fullmatch(pattern, url),
         describe=lambda url: f"{name} is at {url or 'no place'}",
         pause=1,

@@ -72,7 +72,7 @@ class ScriptedRunner:
             self._create_once(CONFIG_MAP, ENDPOINTS)
         return outcome
 
-    def start_obstacles(self, _question: object) -> dict[str, Any]:
+    def start_blockers(self, _question: object) -> dict[str, Any]:
         return {}
 
     def gather_without_disks(

@@ -50,7 +50,6 @@ def ceph_site(site: Site) -> Iterator[Site]:
     demo.build(site.kubeconfig)
     site.kubectl("apply", "--filename", str(MANIFESTS_DIR / "toolbox.yaml"))
     site.kubectl("rollout", "status", TOOLBOX, "--timeout=360s", timeout=400)
-    # After each test file, `assert_sound` checks that the cluster is still usable.
     with sharing.checked_after_each_file(
         "the cluster in Kubernetes", site.assert_healthy_and_converged
     ):

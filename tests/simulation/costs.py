@@ -33,12 +33,12 @@ class LargeLife(Simulation):
         self._station = 0
         self.unchanged()
 
-    def _patience(self):
+    def _wait_limit(self):
         return WaitLimit(seconds=self.timeout, sleep=self.ceph.wait, clock=self.ceph.time)
 
     def run(self, _number=0):
         dependencies = self.dependencies()
-        return converge(dependencies.specs.cluster.key, dependencies, self._patience())
+        return converge(dependencies.specs.cluster.key, dependencies, self._wait_limit())
 
     def unchanged(self):
         result = self.run()

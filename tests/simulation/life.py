@@ -40,7 +40,7 @@ from tests.fakes.machines.placement import SIZE
 from tests.fakes.machines.pools import REPLICATED
 from tests.simulation import borrowing, promises
 
-PATIENCE_SECONDS = 60
+TIMEOUT_SECONDS = 60
 PAUSE_SECONDS = 20
 NEW_VERSION = "20.2.5"
 _MOST_HOSTS = 6
@@ -110,7 +110,7 @@ class Simulation:
         """Make one pass, as `orchestrator run` does, and check what it leaves set in Ceph."""
         dependencies = self.dependencies()
         meets_fault = bool(self.ceph.meanwhile)
-        result = converge(dependencies.specs.cluster.key, dependencies, self._patience())
+        result = converge(dependencies.specs.cluster.key, dependencies, self._wait_limit())
         if result.failed or meets_fault:
             self._ledger.excuse()
         self._ledger.check_used()
@@ -118,10 +118,10 @@ class Simulation:
             self._ledger.check_rest()
         return result
 
-    def _patience(self):
+    def _wait_limit(self):
         """Return a limit for waiting that uses the simulated clock."""
         return WaitLimit(
-            seconds=PATIENCE_SECONDS,
+            seconds=TIMEOUT_SECONDS,
             sleep=lambda _seconds: self.ceph.wait(PAUSE_SECONDS),
             clock=self.ceph.time,
         )
@@ -247,7 +247,7 @@ class Simulation:
         arguments = RebootOptions(
             names=names, before=None, after=None, if_needed=False, force=False
         )
-        return Reboot(self.workstation(), arguments, self._patience(), say=self.ceph.acts.append)
+        return Reboot(self.workstation(), arguments, self._wait_limit(), say=self.ceph.acts.append)
 
     def _reboot(self, *names):
         with suppress(BlockedError, FailedError, RefusedError):

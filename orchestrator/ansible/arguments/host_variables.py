@@ -158,7 +158,7 @@ def _removal_entry(daemon: RemovedDaemon) -> tuple[str, RemovedId]:
     removal: DaemonRemoval = {
         **entry,
         "type": str(daemon.type),
-        "data_dir": daemon.type.traits.folder(daemon.id),  # `about` describes the daemon type
+        "data_dir": daemon.type.traits.folder(daemon.id),
         "state": "absent",
     }
     return "daemon_removed", removal

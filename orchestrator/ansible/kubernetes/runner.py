@@ -54,7 +54,7 @@ from orchestrator.ansible.run import (
     fork_count,
     silent_callbacks,
 )
-from orchestrator.model.facts import USUAL_QUERY, FactsQuery, StartObstacle
+from orchestrator.model.facts import USUAL_QUERY, FactsQuery, StartBlocker
 from orchestrator.model.formats.raw import Raw, mapping_at, text_at, value_at
 from orchestrator.model.mons import mon_objects
 from orchestrator.model.names import HostName
@@ -286,19 +286,19 @@ class ClusterRunner:
         """
         return self._disks.keeping_pods()
 
-    def start_obstacles(self, question: Mapping[str, Sequence[str]]) -> dict[str, StartObstacle]:
+    def start_blockers(self, question: Mapping[str, Sequence[str]]) -> dict[str, StartBlocker]:
         """Return, by daemon, why a new pod of that daemon could not start.
 
         `question` maps each daemon to check to the names of its edited settings. If Kubernetes
-        cannot be asked, that error is the obstacle of every daemon.
+        cannot be asked, that error is the blocker of every daemon.
         """
         parameters = {"module": NEXT_PODS, "cluster": self._cluster_object(), "daemons": question}
         try:
             answers_by_daemon = self._looker.look(parameters)["obstacles"]
         except OSError as error:
-            unknown = StartObstacle(message=f"Kubernetes could not be asked: {error}")
+            unknown = StartBlocker(message=f"Kubernetes could not be asked: {error}")
             return dict.fromkeys(question, unknown)
-        return {name: StartObstacle(**answer) for name, answer in answers_by_daemon.items()}
+        return {name: StartBlocker(**answer) for name, answer in answers_by_daemon.items()}
 
     def upgrade_image_error(self, image: str) -> str:
         """Return why `image` cannot replace the current image, or "" if it can."""

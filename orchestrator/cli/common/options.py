@@ -117,7 +117,7 @@ def output_format_option(human_format: str) -> Decorator:
 
 timeout_option = click.option(
     "--timeout",
-    "patience",
+    "timeout_seconds",
     type=click.FloatRange(min=0),
     default=120.0,
     show_default=True,

@@ -203,9 +203,7 @@ class _Session:
         # In Kubernetes, a run from here needs librados. Without it, only the operator reconciles.
         if not self._call.target.kubeconfig or find_spec("rados"):
             with suppress(BusyError), self._view.showing():
-                return self.workstation.run(
-                    patience_seconds=0, lock_seconds=self._call.lock_seconds
-                )
+                return self.workstation.run(timeout_seconds=0, lock_seconds=self._call.lock_seconds)
         plan, facts = self._plan_and_facts()
         return Result(plan=plan, facts=facts)
 

@@ -40,7 +40,7 @@ def restart(  # noqa: PLR0913 - one for each option
     check: bool,
     cancel: bool,
     output: str,
-    patience: float,
+    timeout_seconds: float,
     lock_seconds: float,
 ) -> NoReturn:
     """Restart daemons in turn, each only while the cluster can do without it.
@@ -86,7 +86,7 @@ def restart(  # noqa: PLR0913 - one for each option
         "and `orchestrator restart --cancel` takes them back"
     )
     with view.showing():
-        wait_limit = WaitLimit(seconds=patience, sleep=time.sleep)
+        wait_limit = WaitLimit(seconds=timeout_seconds, sleep=time.sleep)
         # Without an inventory the cluster is in Kubernetes. None then means that we take no lock,
         # and only wait while the operator restarts the daemons.
         own_lock_seconds = lock_seconds if target.inventories else None

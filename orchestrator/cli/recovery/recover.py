@@ -34,7 +34,7 @@ def recover(  # noqa: PLR0913 - one for each option
     lost: tuple[str, ...],
     check: bool,
     yes: bool,
-    patience: float,
+    timeout_seconds: float,
     lock_seconds: float,
 ) -> NoReturn:
     """Bring back a cluster whose mons have lost their quorum, their stores or their addresses.
@@ -49,7 +49,6 @@ def recover(  # noqa: PLR0913 - one for each option
     from orchestrator.cli.common import kubernetes
     from orchestrator.cli.recovery import recover_hosts
 
-    timeout_seconds = patience
     if (file is None) != (identity is None):
         raise click.UsageError("name the backup with --from, and its private key with --identity")
     try:
@@ -60,7 +59,7 @@ def recover(  # noqa: PLR0913 - one for each option
 
             # This call ends the process, so the code after it runs only for a cluster on hosts.
             recover_kubernetes.recover(
-                target, backup, check=check, yes=yes, lost=lost, patience=timeout_seconds
+                target, backup, check=check, yes=yes, lost=lost, timeout_seconds=timeout_seconds
             )
         command = recover_hosts.Command(target, backup, lost, timeout_seconds, lock_seconds)
         command.recover(check=check, yes=yes)

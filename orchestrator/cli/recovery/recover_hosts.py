@@ -54,7 +54,7 @@ class Command:
             workstation.dependencies.review = confirmation.block_unconfirmed_steps
             with view.showing():
                 result = workstation.run(
-                    patience_seconds=self.timeout_seconds, lock_seconds=self.lock_seconds
+                    timeout_seconds=self.timeout_seconds, lock_seconds=self.lock_seconds
                 )
             ending.finish(workstation, procedure.end(plan, result))
         except RefusedError as error:

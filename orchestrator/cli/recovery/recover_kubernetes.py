@@ -41,11 +41,11 @@ def recover(  # noqa: PLR0913 - one for each option
     check: bool,
     yes: bool,
     lost: Sequence[str],
-    patience: float,
+    timeout_seconds: float,
 ) -> NoReturn:
     """Prepare the mons for their start, wait until the operator has done the rest, and exit.
 
-    `lost` names what is gone for good, and `patience` is --timeout in seconds. With `check`, this
+    `lost` names what is gone for good. With `check`, this
     only shows what would be done.
     """
     kubernetes.refuse_options_for_hosts(target)
@@ -78,7 +78,9 @@ def recover(  # noqa: PLR0913 - one for each option
         sys.exit(ending.CONVERGED)
     key = key_of(cluster)
     _await_operator(
-        replace(target, manifest=None, namespace=key.namespace, name=key.name), backup, patience
+        replace(target, manifest=None, namespace=key.namespace, name=key.name),
+        backup,
+        timeout_seconds,
     )
 
 
@@ -114,7 +116,6 @@ def _build_runner(target: options.Target, backup: Backup | None) -> NodeRecovery
     return NodeRecoveryRunner(
         api=VisitorApi(connection, key_of(cluster).namespace, visit),
         kubeconfig=target.kubeconfig,
-        # `told` has the operator's non-default settings, for the code that builds the pods.
         cluster={**cluster, "operator": settings.non_default_fields},
         settings=settings,
         backup_objects=json.loads(backup.files["kubernetes.json"])["items"] if backup else (),

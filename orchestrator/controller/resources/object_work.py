@@ -207,7 +207,7 @@ def make_plan(
     # Ask Kubernetes whether the daemons that the plan stops could start again. If one could not,
     # plan again with that answer. The result is a pair of facts and plan.
     plan_again = partial(planner.plan, wanted, memory=memory)
-    ask = managed.dependencies.ask_start_obstacles
+    ask = managed.dependencies.ask_start_blockers
     return start_checks.plan_with_answers(facts, plan, plan_again, ask, all_steps=True)[1]
 
 

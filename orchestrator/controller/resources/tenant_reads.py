@@ -15,7 +15,7 @@ from typing import Generic, TypeVar
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.objects import Listed
 
-PATIENCE_SECONDS = 15.0
+TIMEOUT_SECONDS = 15.0
 """How long the operator's pass waits for the tenants' resources before it goes on without them."""
 
 FRESH_SECONDS = 120.0

@@ -60,7 +60,7 @@ def _check_secret_name(spec: ClientSpec) -> Iterator[Finding]:
         yield Finding(("secretName",), message, "use another name", name)
 
 
-REFUSALS: tuple[Rule[Any], ...] = (
+ERROR_RULES: tuple[Rule[Any], ...] = (
     Rule(_check_name, ("name",)),
     Rule(_check_caps, ("caps.**",)),
     Rule(_check_secret_name, ("secretName",)),

@@ -57,4 +57,4 @@ def _check_single_pinning(spec: GroupSpec) -> Iterator[Finding]:
         yield Finding(("pinning",), message, "keep one of them")
 
 
-REFUSALS: tuple[Rule[GroupSpec], ...] = (Rule(_check_single_pinning, ("pinning.**",)),)
+ERROR_RULES: tuple[Rule[GroupSpec], ...] = (Rule(_check_single_pinning, ("pinning.**",)),)

@@ -29,7 +29,7 @@ def _pools_with_paths(spec: FilesystemSpec) -> Iterator[tuple[Path, NamedPool]]:
 
 
 def _check_pools(spec: FilesystemSpec) -> Iterator[Finding]:
-    return pools.check_nested(_pools_with_paths(spec), pools.POOL_REFUSALS)
+    return pools.check_nested(_pools_with_paths(spec), pools.POOL_ERROR_RULES)
 
 
 def _check_replicated_pools(spec: FilesystemSpec) -> Iterator[Finding]:
@@ -108,7 +108,7 @@ def _warn_mirroring(spec: FilesystemSpec) -> Iterator[Finding]:
 _POOL_FIELDS = ("metadataPool.**", "dataPools.**")
 # The second argument of a Rule names the fields that its check reads; `**` covers all nested ones.
 # The check is skipped if one of these fields is invalid.
-REFUSALS: tuple[Rule[FilesystemSpec], ...] = (
+ERROR_RULES: tuple[Rule[FilesystemSpec], ...] = (
     Rule(_check_pools, _POOL_FIELDS),
     Rule(_check_replicated_pools, _POOL_FIELDS),
     Rule(_check_resources, ("metadataServer.resources.**",)),

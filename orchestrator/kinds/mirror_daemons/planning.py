@@ -43,7 +43,6 @@ def plan(kind: DaemonType, wanted: Objects, view: View) -> ObjectPlan:
     else:
         set_plan = daemons.plan_hosts(kind, child, wanted.cluster.spec, view)
     wanted_ids = daemons.daemon_ids(kind, child.spec.daemons)
-    # `about` marks changes and reasons as belonging to this resource.
     object_plan = _object_plan(kind, set_plan, wanted_ids).assigned_to(child.key)
     peer_errors = daemon_reasons(child, wanted, view) if kind is DaemonType.RBD_MIRROR else ()
     blocked = (*refused, *object_plan.blocked, *assign_to(child.key, peer_errors))

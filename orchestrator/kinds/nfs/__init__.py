@@ -28,7 +28,7 @@ NFS = Kind(
             "server.resources",
         }
     ),
-    error_rules=rules.REFUSALS,  # the validation rules of the spec
+    error_rules=rules.ERROR_RULES,  # the validation rules of the spec
     supported_fields=effects.NFS,  # the spec fields that have an effect; any other causes a warning
     # Default status fields, which are added when a CephNFS is ready.
     default_status={"cephx": {"daemon": {"keyGeneration": 1}}},

@@ -101,7 +101,7 @@ def _check_volume_sources(spec: NfsSpec) -> Iterator[Finding]:
             yield Finding((*path, "volumeSource"), "must name exactly one source", remedy)
 
 
-REFUSALS: tuple[Rule[NfsSpec], ...] = (
+ERROR_RULES: tuple[Rule[NfsSpec], ...] = (
     Rule(_check_resources, ("server.resources.**",)),
     Rule(_check_paths, ("exports.**",)),
     Rule(_check_clients, ("exports.**",)),

@@ -57,7 +57,7 @@ TOPIC = Kind(
     "Kafka.",
     spec=TopicSpec,
     status=TopicStatus,
-    error_rules=rules.TOPIC_REFUSALS,
+    error_rules=rules.TOPIC_ERROR_RULES,
     supported_fields=FieldEffects(
         everywhere=(
             *("objectStoreName", "objectStoreNamespace", "opaqueData", "persistent"),
@@ -86,7 +86,7 @@ NOTIFICATION = Kind(
     about="Says which events of buckets go to a topic. An ObjectBucketClaim joins with a label.",
     spec=NotificationSpec,
     status=NotificationStatus,
-    error_rules=rules.REFUSALS,
+    error_rules=rules.ERROR_RULES,
     warnings=rules.WARNINGS,
     supported_fields=FieldEffects(
         everywhere=(

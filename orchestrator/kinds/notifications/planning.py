@@ -4,9 +4,8 @@ An ObjectBucketClaim (OBC) selects a notification with a label. Both must be in 
 `records` reads our entries in the mons' config-key store, which say what we have set up so far.
 
 A "claim" is an OBC. Its `Binding` names its store, bucket and S3 user; `granted` means that it only
-has access to another owner's bucket. `about` attributes notices to their resource. `contents` has
-the buckets and notifications that fact gathering found in RGW. `@derived` caches a function's
-result.
+has access to another owner's bucket. `contents` has the buckets and notifications that fact
+gathering found in RGW.
 """
 
 from collections.abc import Iterator, Mapping, Sequence

@@ -115,12 +115,12 @@ def _warn_metadata_names(spec: NotificationSpec) -> Iterator[Finding]:
             yield Finding(path, "matches no object", remedy, metadata_filter.name)
 
 
-TOPIC_REFUSALS: tuple[Rule[TopicSpec], ...] = (
+TOPIC_ERROR_RULES: tuple[Rule[TopicSpec], ...] = (
     Rule(_check_endpoint, ("endpoint.**",)),
     Rule(_check_exchange, ("endpoint.**",)),
     Rule(_check_secret_names, ("endpoint.**",)),
 )
-REFUSALS: tuple[Rule[NotificationSpec], ...] = (
+ERROR_RULES: tuple[Rule[NotificationSpec], ...] = (
     Rule(_check_repeated_filters, ("filter.**",)),
     Rule(_check_regex, ("filter.**",)),
 )

@@ -20,7 +20,7 @@ NVMEOF_GATEWAY = Kind(
     about="Gateways that serve block devices (RBD images) with the protocol NVMe over TCP.",
     spec=NvmeofGatewaySpec,
     status=NvmeofGatewayStatus,
-    error_rules=rules.REFUSALS,
+    error_rules=rules.ERROR_RULES,
     warnings=rules.WARNINGS,
     # The fields work only in Kubernetes (`in_pods`). On hosts, the general warning that a field has
     # no effect is left out, because the planner reports that itself (`in_plan`).

@@ -55,7 +55,7 @@ def _warn_unused_options(spec: NvmeofGatewaySpec) -> Iterator[Finding]:
         yield Finding(("nvmeofConfig",), "has no effect beside configMapRef", remedy)
 
 
-REFUSALS: tuple[Rule[NvmeofGatewaySpec], ...] = (
+ERROR_RULES: tuple[Rule[NvmeofGatewaySpec], ...] = (
     Rule(_check_names_and_count, ("group", "instances", "pool")),
     Rule(_check_ports, ("ports.**",)),
     Rule(_check_options, ("nvmeofConfig.**",)),

@@ -73,7 +73,7 @@ OBJECT_STORE = Kind(
             "security.s3.connectionDetails",
         }
     ),
-    error_rules=rules.REFUSALS,
+    error_rules=rules.ERROR_RULES,
     warnings=rules.WARNINGS,
     check_against_cluster=rules.check_against_cluster,
     supported_fields=field_effects.OBJECT_STORE,
@@ -103,7 +103,7 @@ OBJECT_STORE_USER = Kind(
     status=ObjectStoreUserStatus,
     supported_fields=field_effects.OBJECT_STORE_USER,
     phase_names=RECONCILE_PHASES,
-    error_rules=users.REFUSALS,
+    error_rules=users.ERROR_RULES,
     cluster_namespace=user_context.cluster_namespace,
     read_context=user_context.read,
     poll_seconds=lambda user: (

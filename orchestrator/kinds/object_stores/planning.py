@@ -2,8 +2,7 @@
 
 A `ComparedStore` holds the comparison of one store with the cluster. Its `entry` is the input for
 the role `object_stores`, which creates realm and zone. A store with adopted gateways, which another
-tool created, keeps its zone. `about` assigns changes, reasons or a plan to the resource with the
-given key.
+tool created, keeps its zone.
 """
 
 from collections.abc import Iterator, Mapping

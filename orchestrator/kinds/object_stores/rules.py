@@ -2,7 +2,7 @@
 
 Rook refuses such manifests too.
 
-Each check yields `Finding(path of the field, message, remedy, offending value)`. `REFUSALS` make
+Each check yields `Finding(path of the field, message, remedy, offending value)`. `ERROR_RULES` make
 the manifest invalid, and `WARNINGS` do not. The second argument of a `Rule` lists the fields that
 its check reads, with `**` for all nested fields. The check is skipped if one of them is invalid.
 `WithPools` is the spec of a CephObjectStore or a CephObjectZone.
@@ -35,7 +35,7 @@ def _pools_with_paths(spec: WithPools) -> Iterator[tuple[Path, PoolSpec]]:
 
 
 def _check_pools(spec: WithPools) -> Iterator[Finding]:
-    return pools.check_nested(_pools_with_paths(spec), pools.POOL_REFUSALS)
+    return pools.check_nested(_pools_with_paths(spec), pools.POOL_ERROR_RULES)
 
 
 def _check_metadata_pool(spec: WithPools) -> Iterator[Finding]:
@@ -243,15 +243,15 @@ def _warn_pools_in_zone(spec: ObjectStoreSpec) -> Iterator[Finding]:
         yield Finding((name,), message, "move it to the CephObjectZone")
 
 
-POOL_REFUSALS: tuple[Rule[Any], ...] = (
+POOL_ERROR_RULES: tuple[Rule[Any], ...] = (
     Rule(_check_pools, ("metadataPool.**", "dataPool.**")),
     Rule(_check_metadata_pool, ("metadataPool.**",)),
     Rule(_check_shared_names, ("sharedPools.**",)),
     Rule(_check_placements, ("sharedPools.**",)),
 )
 POOL_WARNINGS: tuple[Rule[Any], ...] = (Rule(_pool_warnings), Rule(_warn_unused_pools))
-REFUSALS: tuple[Rule[ObjectStoreSpec], ...] = (
-    *POOL_REFUSALS,
+ERROR_RULES: tuple[Rule[ObjectStoreSpec], ...] = (
+    *POOL_ERROR_RULES,
     Rule(_check_ports, ("gateway.**",)),
     Rule(_check_vault, ("security.**",)),
     Rule(_check_tls, ("security.**",)),

@@ -63,7 +63,7 @@ def _warn_schedules(spec: NamespaceSpec) -> Iterator[Finding]:
     return rules.warn_rbd_schedules((spec.mirroring or Mirroring()).snapshot_schedules)
 
 
-REFUSALS: tuple[Rule[Any], ...] = (
+ERROR_RULES: tuple[Rule[Any], ...] = (
     Rule(_check_name, ("name",)),
     Rule(_check_mirroring, ("mirroring.**",)),
 )

@@ -43,7 +43,6 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         return ObjectPlan()
     if facts.cluster and None in (facts.cluster.creation_markers, facts.cluster.pools):
         return ObjectPlan(blocked=(UNKNOWN,))
-    # `about` marks each reason as belonging to this resource.
     blocked = {
         child.key: assign_to(child.key, _blocking_reasons(child, wanted, facts))
         for child in children

@@ -257,7 +257,7 @@ def check_nested_against_cluster(
     return check_nested(pools, (Rule(lambda pool: check_against_cluster(pool, cluster)),))
 
 
-POOL_REFUSALS: tuple[Rule[PoolSpec], ...] = (
+POOL_ERROR_RULES: tuple[Rule[PoolSpec], ...] = (
     Rule(_check_pool_type, ("replicated.**", "erasureCoded.**")),
     Rule(_check_chunk_counts, ("erasureCoded.**",)),
     Rule(_check_crush_field_pair, ("erasureCoded.**",)),
@@ -271,8 +271,8 @@ POOL_REFUSALS: tuple[Rule[PoolSpec], ...] = (
 )
 """The rules for every pool. They also apply to the pools of filesystems and object stores."""
 
-REFUSALS: tuple[Rule[Any], ...] = (
-    *POOL_REFUSALS,
+ERROR_RULES: tuple[Rule[Any], ...] = (
+    *POOL_ERROR_RULES,
     Rule(_check_builtin_pool, ("name", "erasureCoded.**")),
 )
 WARNINGS: tuple[Rule[PoolSpec], ...] = (

@@ -23,7 +23,7 @@ REALM = Kind(
     spec=RealmSpec,
     needs_spec=False,
     status=SiteStatus,
-    error_rules=rules.REALM_REFUSALS,
+    error_rules=rules.REALM_ERROR_RULES,
     supported_fields=FieldEffects(everywhere=("defaultRealm", "pull.endpoint")),
     phase_names=RECONCILE_PHASES,
     plan=realms.plan,
@@ -41,7 +41,7 @@ ZONE_GROUP = Kind(
     about="The zones of a realm that copy their objects to each other.",
     spec=ZoneGroupSpec,
     status=SiteStatus,
-    error_rules=rules.GROUP_REFUSALS,
+    error_rules=rules.GROUP_ERROR_RULES,
     supported_fields=FieldEffects(everywhere=("realm",)),
     phase_names=RECONCILE_PHASES,
     plan=realms.plan_groups,
@@ -63,7 +63,7 @@ ZONE = Kind(
         for pool in ("dataPool", "metadataPool")
         for field in ("parameters", "statusCheck")
     ),
-    error_rules=rules.ZONE_REFUSALS,
+    error_rules=rules.ZONE_ERROR_RULES,
     warnings=rules.ZONE_WARNINGS,
     check_against_cluster=store_rules.check_against_cluster,
     supported_fields=field_effects.OBJECT_ZONE,

@@ -46,11 +46,11 @@ def _check_group(spec: ZoneSpec) -> Iterator[Finding]:
         )
 
 
-GROUP_REFUSALS: tuple[Rule[ZoneGroupSpec], ...] = (Rule(_check_realm, ("realm",)),)
+GROUP_ERROR_RULES: tuple[Rule[ZoneGroupSpec], ...] = (Rule(_check_realm, ("realm",)),)
 ZONE_WARNINGS: tuple[Rule[ZoneSpec], ...] = stores.POOL_WARNINGS
-REALM_REFUSALS: tuple[Rule[RealmSpec], ...] = (Rule(_check_pull, ("pull.**",)),)
-ZONE_REFUSALS: tuple[Rule[ZoneSpec], ...] = (
-    *stores.POOL_REFUSALS,
+REALM_ERROR_RULES: tuple[Rule[RealmSpec], ...] = (Rule(_check_pull, ("pull.**",)),)
+ZONE_ERROR_RULES: tuple[Rule[ZoneSpec], ...] = (
+    *stores.POOL_ERROR_RULES,
     Rule(_check_group, ("zoneGroup",)),
     Rule(_check_endpoints, ("customEndpoints.**",)),
 )

@@ -84,7 +84,7 @@ class Upgrade:
     target: str
     parts: tuple[Part, ...]
     current: DaemonType
-    obstacles: tuple[UpgradeBlocker, ...] = ()
+    blockers: tuple[UpgradeBlocker, ...] = ()
     osd_release: str = ""
     excluded_hosts: tuple[str, ...] = ()
 

@@ -107,7 +107,7 @@ __all__ = [
     "Restarts",
     "Service",
     "Setting",
-    "StartObstacle",
+    "StartBlocker",
     "StopAnswer",
     "Store",
     "StoredIdentity",
@@ -200,7 +200,7 @@ class Outage:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class StartObstacle:
+class StartBlocker:
     """Why a running daemon could not start again. `message` has the cause and the remedy."""
 
     message: str
@@ -218,7 +218,7 @@ class Facts:
     - `namespace`: the cluster's Kubernetes namespace, used in pod selectors
     - `cephx_status`: the previous `status.cephx`; it shows how often Rook has rotated the keys
     - `pace`: the bytes per second that Ceph has recovered lately; 0 if unknown
-    - `start_obstacles`: Kubernetes' answers for the daemons whose stop is due, by name
+    - `start_blockers`: Kubernetes' answers for the daemons whose stop is due, by name
     """
 
     hosts: Mapping[HostName, Host]
@@ -230,7 +230,7 @@ class Facts:
     namespace: str = "rook-ceph"
     cephx_status: Mapping[str, Any] = field(default_factory=dict)
     pace: int = 0
-    start_obstacles: Mapping[str, StartObstacle | None] = field(default_factory=dict)
+    start_blockers: Mapping[str, StartBlocker | None] = field(default_factory=dict)
 
     def merged(self, newer: Mapping[HostName, Host], cluster: Cluster | None) -> "Facts":
         """Return a copy with newer facts about the given hosts and about the cluster."""

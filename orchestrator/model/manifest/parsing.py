@@ -115,7 +115,7 @@ def parse_files(  # noqa: PLR0913 - all but two are optional
         ),
         manifest.cluster,
     )
-    if resources.errors:  # `errors` has the errors, and `told` the warnings
+    if resources.errors:
         raise SpecError(resources.errors)
 
     unused_warnings = _unused_document_warnings(
@@ -249,7 +249,7 @@ def _spec_errors(
     """Yield the schema's errors, unknown fields that seem to limit OSDs, and the rules' errors."""
     yield from spec.errors
     yield from (finding for finding in unknown_fields if misplaced.seems_to_limit_osds(finding))
-    yield from rule.apply(rules.REFUSALS[platform], spec.model, spec.errors)
+    yield from rule.apply(rules.ERROR_RULES[platform], spec.model, spec.errors)
 
 
 def _warnings(

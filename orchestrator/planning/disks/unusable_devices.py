@@ -130,7 +130,7 @@ def _osd_data_problems(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Fi
     """Yield why the device cannot be used because of BlueStore data on it or on its parent.
 
     A label with a negative id belongs to a DB, a WAL or an unfinished OSD. `disk.unfinished` means
-    that we began to prepare this device and were interrupted, so that data is no obstacle.
+    that we began to prepare this device and were interrupted, so that data is no blocker.
     """
     parent = tree.parent(disk)
     osds_with_db_here = tree.db_or_wal_osds(disk)

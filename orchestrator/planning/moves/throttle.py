@@ -56,10 +56,10 @@ def throttle_moves(plan: Plan, inputs: Inputs) -> Plan:
     new_osd_edits = [edit for edit in planned if edit["key"] == edits.NEW and requested_pace]
     move = cluster.move or Move()
     effective_pace = requested_pace or Pace()
-    upmap_obstacle = plan.forecast.no_upmaps if plan.forecast else ""
-    if (drains or new_osd_edits) and upmap_obstacle:
+    upmap_blocker = plan.forecast.no_upmaps if plan.forecast else ""
+    if (drains or new_osd_edits) and upmap_blocker:
         text = (
-            f"backfill cannot be throttled: {upmap_obstacle}. "
+            f"backfill cannot be throttled: {upmap_blocker}. "
             "Or remove the annotations that set a pace"
         )
         plan = replace(plan, blocked=(*plan.blocked, Reason(code="ClientsTooOld", message=text)))
@@ -73,7 +73,7 @@ def throttle_moves(plan: Plan, inputs: Inputs) -> Plan:
             plan, forecast=replace(plan.forecast, pace=facts.pace * effective_pace.part_of_day)
         )
     returning = _edits_of_returning_osds(planned, cluster)
-    if requested_pace and returning and not upmap_obstacle:
+    if requested_pace and returning and not upmap_blocker:
         plan = _without(plan, returning)
         hold = _hold_step(plan.layout, effective_pace, [edit["osd"] for edit in returning])
         return _with_step(plan, replace(hold, phase=Phase.RETURNING_OSDS))

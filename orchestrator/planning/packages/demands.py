@@ -169,7 +169,7 @@ def is_reached_by_upgrade(host: Host, upgrade: Upgrade) -> bool:
         (ORDER.index(daemon.type) for daemon in host.daemons), default=turn_after_mons
     )
     is_excluded = host.daemons and upgrade.is_excluded(host.name, ORDER[earliest_turn])
-    return not (upgrade.obstacles or is_excluded) and earliest_turn <= ORDER.index(upgrade.current)
+    return not (upgrade.blockers or is_excluded) and earliest_turn <= ORDER.index(upgrade.current)
 
 
 def _cannot_wait(demand: Demand, upgrade: Upgrade, view: View) -> bool:
@@ -183,7 +183,7 @@ def _cannot_wait(demand: Demand, upgrade: Upgrade, view: View) -> bool:
     has_mon_out_of_quorum = cluster is not None and len(cluster.quorum_names) < len(cluster.mons)
     if has_mon_out_of_quorum and mons_are_upgraded(view) and MON_PROGRAM in demand.programs:
         return True
-    if any(not blocker.transient for blocker in upgrade.obstacles):
+    if any(not blocker.transient for blocker in upgrade.blockers):
         return False  # the upgrade is paused
     return _may_be_fixed_by_patch(demand.host, releases.parse_version(upgrade.target) or ())
 

@@ -313,7 +313,7 @@ def _may_use(host: Host, pinned: Image | None, view: View) -> bool:
         target_major = view.upgrade.target.partition(".")[0]
         is_patch = source_majors == {target_major}
         may_fix_daemon = is_patch and not all(daemon.running for daemon in host.daemons)
-        paused = not all(blocker.transient for blocker in view.upgrade.obstacles)
+        paused = not all(blocker.transient for blocker in view.upgrade.blockers)
         return demands.is_reached_by_upgrade(host, view.upgrade) or (may_fix_daemon and not paused)
     # No upgrade is planned (no quorum, or daemons not adopted yet), so keep the running version.
     running = host_target.versions(

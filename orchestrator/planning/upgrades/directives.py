@@ -61,13 +61,13 @@ def mark_daemons_for_upgrade(
         part for part in unfinished if part.unseen or part.absent or set(part.waiting) - set(passed)
     )
     current = next(pending, unfinished[0])
-    gateway_blockers = multisite.obstacles(spec, cluster, wanted, lenient_zones)
+    gateway_blockers = multisite.blockers(spec, cluster, wanted, lenient_zones)
     upgrade = Upgrade(
         sources=tuple(map(releases.format_version, sorted(set(_versions(facts)) - {wanted}))),
         target=releases.format_version(wanted),
         parts=tuple(part for part in progress if part.total),
         current=current.type,
-        obstacles=(
+        blockers=(
             *upgrade_blockers.pause_blockers(annotations, cluster, current.type),
             *upgrade_blockers.safety_blockers(
                 spec, facts, cluster, current, begun=bool(progress[0].upgraded)
@@ -79,8 +79,8 @@ def mark_daemons_for_upgrade(
     )
     if terms_blocker := upgrade_blockers.terms_blocker(view, upgrade, current):
         # The admin's terms limit when and where daemons restart. Until they are met, transient
-        # obstacles do not matter.
-        upgrade = replace(upgrade, obstacles=(terms_blocker, *_lasting_blockers(upgrade.obstacles)))
+        # blockers do not matter.
+        upgrade = replace(upgrade, blockers=(terms_blocker, *_lasting_blockers(upgrade.blockers)))
     view = _with_directives(view, lambda host, daemon: _directive(host, daemon, upgrade, wanted))
     return replace(view, upgrade=upgrade)
 
@@ -168,7 +168,7 @@ def _directive(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) ->
     # Bad cluster health does not block the upgrade of a daemon that is already down, because the
     # new version may fix that daemon.
     # Nor does its repair wait for the admin's hours or limit.
-    blockers = upgrade.obstacles
+    blockers = upgrade.blockers
     if is_down:
         blockers = tuple(
             why for why in _lasting_blockers(blockers) if why.code not in _CODES_IGNORED_FOR_REPAIRS

@@ -27,7 +27,7 @@ _REMEDY = (
 )
 
 
-def obstacles(
+def blockers(
     spec: CephClusterSpec, cluster: Cluster, target: Version, lenient_zones: Collection[str]
 ) -> Iterator[UpgradeBlocker]:
     """Yield a blocker while a gateway with peer zones would start without the option.

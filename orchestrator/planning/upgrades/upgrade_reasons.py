@@ -24,7 +24,7 @@ def propose(inputs: Inputs) -> Proposal:
         return NOTHING
     # `views.cluster_hosts` has the facts of this cluster's hosts, and the state of the upgrade.
     spec, view = inputs.spec, inputs.views.cluster_hosts
-    blockers = view.upgrade.obstacles if view.upgrade else ()
+    blockers = view.upgrade.blockers if view.upgrade else ()
     return Proposal(
         # `stops_upgrade` means that a host cannot get its packages, so the upgrade cannot begin.
         upgrade=None if inputs.packages.stops_upgrade else view.upgrade,
@@ -48,7 +48,7 @@ def waiting_reasons(plan: Plan, facts: Facts) -> Iterator[Reason]:
     Otherwise the plan would count as converged while daemons still run another version.
     """
     upgrade = plan.upgrade
-    if upgrade is None or upgrade.obstacles or plan.steps or plan.needs_ok_to_stop:
+    if upgrade is None or upgrade.blockers or plan.steps or plan.needs_ok_to_stop:
         return
     if plan.restarts and plan.restarts.waiting:
         return  # the plan already has Ceph's reason for each waiting OSD

@@ -173,8 +173,7 @@ def _wanted_caps_by_user(facts: Facts) -> dict[str, Mapping[str, str]]:
             continue
         for _, daemon in facts.daemons(kind):
             is_set_up_by_us = bool(daemon.config_hash)
-            # `kept` is true for the daemon types that the CephCluster's own plan sets up. Existing
-            # daemons of these types are taken over.
+            # The CephCluster takes over existing daemons of the types that it sets up itself.
             will_be_taken_over = kind.traits.belongs_to_cluster and (daemon.data or daemon.running)
             if is_set_up_by_us or will_be_taken_over:
                 caps_of_daemons[kind.traits.entity(daemon.id)] = kind.traits.caps

@@ -68,12 +68,12 @@ class Reboot:
         self,
         workstation: Workstation,
         arguments: RebootOptions,
-        patience: WaitLimit,
+        timeout: WaitLimit,
         say: Callable[[str], None],
     ) -> None:
         self._workstation = workstation
         self._arguments = arguments
-        self._timeout = patience
+        self._timeout = timeout
         self._print = say
         self.left_out: list[HostName] = []
         """The hosts that were unreachable when it was their turn."""

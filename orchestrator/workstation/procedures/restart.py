@@ -35,7 +35,7 @@ def checked_restart_order(
     # In Kubernetes, ask whether each daemon's pod could start again, and add the answers to the
     # facts. The question lists each daemon's edited settings, and a plain restart has none.
     facts = start_checks.with_answers(
-        facts, no_edited_settings, workstation.dependencies.ask_start_obstacles
+        facts, no_edited_settings, workstation.dependencies.ask_start_blockers
     )
     # Add what a running upgrade or a maintenance asks of each daemon.
     facts = views.view_with_directives(objects, facts)
@@ -84,7 +84,7 @@ def follow(
     workstation.dependencies.memory.mode = planner.Restarts()
     if lock_seconds is not None:
         with suppress(BusyError):  # another run holds the lock, and will do the restarts
-            result = workstation.run(patience_seconds=wait_limit.seconds, lock_seconds=lock_seconds)
+            result = workstation.run(timeout_seconds=wait_limit.seconds, lock_seconds=lock_seconds)
             if result.failed or result.plan.blocked:
                 return result
     return _wait_for_restarts(workstation, names, wait_limit)

@@ -31,7 +31,7 @@ def collect() -> dict[str, Any]:
     - `others`: the units and states of the containers that we leave alone
     - `made_here`: the containers that have our start script
     - `own_confs`: whether any container has its own copy of ceph.conf
-    - `obstacles`: what blocks a takeover
+    - `blockers`: what blocks a takeover
     """
     saved_images = host_image.read_state_file()
     places = layout.containers()

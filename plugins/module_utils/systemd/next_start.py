@@ -31,7 +31,7 @@ def unrepairable_start_blocker(unit: str, properties: Mapping[str, str]) -> str:
 
     `properties` are the unit's LoadState, UnitFileState and ExecStart, from `systemctl show`.
     """
-    return next(chain(_unit_obstacles(unit, properties), _filesystem_obstacles(unit)), "")
+    return next(chain(_unit_blockers(unit, properties), _filesystem_blockers(unit)), "")
 
 
 def start_blocker(unit: str, properties: Mapping[str, str]) -> str:
@@ -55,7 +55,7 @@ def _daemon_of(unit: str) -> layout.Place | None:
     )
 
 
-def _unit_obstacles(unit: str, properties: Mapping[str, str]) -> Iterator[str]:
+def _unit_blockers(unit: str, properties: Mapping[str, str]) -> Iterator[str]:
     load_state = properties.get("LoadState", "loaded")
     if load_state == "masked" or properties.get("UnitFileState", "").startswith("masked"):
         yield f"{unit} is masked; end that with `systemctl unmask {unit}`"
@@ -66,7 +66,7 @@ def _unit_obstacles(unit: str, properties: Mapping[str, str]) -> Iterator[str]:
             yield f"its program {path} is missing or not executable; install its package again"
 
 
-def _filesystem_obstacles(unit: str) -> Iterator[str]:
+def _filesystem_blockers(unit: str) -> Iterator[str]:
     daemon = _daemon_of(unit)
     if daemon and daemon.is_container:
         yield from _unwritable(Path(_ENGINE_FOLDERS[layout.engine()]), critical_percent=0)

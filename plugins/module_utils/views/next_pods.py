@@ -32,7 +32,7 @@ def answer(parameters: Mapping[str, Any]) -> dict[str, Any]:
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
     next_pods = NextPods(api)
-    obstacles: dict[str, Any] = {}
+    blockers: dict[str, Any] = {}
     for daemon, edited in parameters["daemons"].items():
         if _may_change_scheduling(edited):
             continue  # the edit may fix what keeps the current template from being scheduled
@@ -42,9 +42,9 @@ def answer(parameters: Mapping[str, Any]) -> dict[str, Any]:
             continue
         template = _with_image(deployment, cluster.image) if _IMAGE_SETTING in edited else None
         has_other_edits = any(name != _IMAGE_SETTING for name in edited)
-        if obstacle := next_pods.obstacle(deployment, template, has_unknown_edits=has_other_edits):
-            obstacles[daemon] = obstacle._asdict()
-    return {"obstacles": obstacles}
+        if blocker := next_pods.blocker(deployment, template, has_unknown_edits=has_other_edits):
+            blockers[daemon] = blocker._asdict()
+    return {"obstacles": blockers}
 
 
 def _may_change_scheduling(edited: Sequence[str]) -> bool:

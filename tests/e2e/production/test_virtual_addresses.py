@@ -121,7 +121,7 @@ def test_only_a_peer_can_take_the_address_away(admin, s3_login):
 @pytest.mark.long
 def test_s3_goes_on_after_a_power_cut(admin, s3_login):
     lost = admin.holder(admin.free_address(100))
-    with background_writes(s3_login, patience=1.5) as (times, _):
+    with background_writes(s3_login, timeout_seconds=1.5) as (times, _):
         admin.site.lab("kill", lost)
     print(f"longest pause: {max(b - a for a, b in pairwise(times)):.1f} s")  # noqa: T201
     assert admin.try_command("run --timeout 0").code == EXIT_BLOCKED

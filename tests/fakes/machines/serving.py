@@ -289,11 +289,11 @@ class Serving(Living):
             yield partial(machine.forget, f"{kind}.{entry['id']}", "delete")
             yield partial(self.users.discard, f"{_USER_PREFIXES[kind]}{entry['id']}")
 
-    def _await(self, obstacle):
-        """Wait once if `obstacle()` returns a reason. Fail the task if it still does."""
-        if obstacle():
+    def _await(self, blocker):
+        """Wait once if `blocker()` returns a reason. Fail the task if it still does."""
+        if blocker():
             self.wait(_START_SECONDS)
-        if reason := obstacle():
+        if reason := blocker():
             raise TaskError(reason)
 
     def unit_of(self, user):

@@ -221,7 +221,7 @@ def test_pools_are_served_and_stores_stay_while_a_kind_of_tenants_cannot_be_list
 
     request.addfinalizer(mended.set)
     monkeypatch.setattr(Connection, "list", failing_list)
-    monkeypatch.setattr(tenant_reads, "PATIENCE_SECONDS", 1.0)
+    monkeypatch.setattr(tenant_reads, "TIMEOUT_SECONDS", 1.0)
     monkeypatch.setattr(object_passes, "WAITING_SECONDS", 0.5)
     site = scene.site
     store = "CephObjectStore"

@@ -198,18 +198,18 @@ def test_each_restart_on_a_node_sees_its_present_pods_but_lists_all_pods_only_on
     next_pods, osd = next_pod.NextPinnedPods(kubernetes), kubernetes.get("Deployment", OSD)
     osd["spec"]["template"]["spec"]["containers"][0]["resources"] = {"requests": {"cpu": "40"}}
 
-    def obstacle():
-        return next_pods.obstacle(osd, has_unknown_edits=True)
+    def blocker():
+        return next_pods.blocker(osd, has_unknown_edits=True)
 
-    assert obstacle() is None
+    assert blocker() is None
     greedy = {"name": "web", "image": "web", "resources": {"requests": {"cpu": "40"}}}
     spec = {"nodeName": node_name(0), "containers": [greedy]}
     kubernetes.create({"kind": "Pod", "metadata": {"name": "web"}, "spec": spec})
-    assert "insufficient cpu" in obstacle().message
+    assert "insufficient cpu" in blocker().message
     world.delete(POD, "web")
-    assert obstacle() is None
+    assert blocker() is None
     world.namespace.connection.patch(NODE, "", node_name(0), {"metadata": {"labels": None}})
-    assert obstacle()
+    assert blocker()
 
     everywhere = [url for url, _size in world.answers if "/api/v1/pods" in url]
     assert sum("nodeName" not in url and "continue" not in url for url in everywhere) == 1

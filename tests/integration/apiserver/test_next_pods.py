@@ -126,9 +126,9 @@ class Scene:
         api_kind = Kind(API_VERSIONS.get(kind, "v1"), kind)
         self.connection.delete(api_kind, self.namespace, name, gracePeriodSeconds=0)
 
-    def obstacle(self):
+    def blocker(self):
         """Return the prediction under test: why the next pod cannot start, or None."""
-        return next_pod.NextPods(api.Api(self.namespace)).obstacle(self.deployment)
+        return next_pod.NextPods(api.Api(self.namespace)).blocker(self.deployment)
 
     def is_next_pod_scheduled(self):
         """Replace the pod, as its ReplicaSet would, and return whether the new one gets a node."""
@@ -293,7 +293,7 @@ SIDECAR = {"name": "s", "image": "s", "restartPolicy": "Always"}
 CPU = {"resources": {"requests": {"cpu": "1500m"}}}
 
 CASES = {
-    # name: the daemon's pod, what happens then, and a part of the obstacle's message
+    # name: the daemon's pod, what happens then, and a part of the blocker's message
     "nothing": ({}, lambda _: None, ""),
     "taint": ({}, Scene.taint, "`kubectl taint node n1 maintenance=soon:NoSchedule-`"),
     "evicting taint": ({}, lambda s: s.taint(effect="NoExecute"), "maintenance=soon:NoExecute"),
@@ -428,11 +428,11 @@ CASES = {
 }
 
 
-def assert_obstacle(obstacle, expected):
+def assert_blocker(blocker, expected):
     if expected:
-        assert expected in obstacle.message
+        assert expected in blocker.message
     else:
-        assert obstacle is None
+        assert blocker is None
 
 
 @pytest.mark.parametrize(("pod", "event", "expected"), CASES.values(), ids=CASES)
@@ -441,9 +441,9 @@ def test_the_prediction_is_what_kubernetes_does(scene, pod, event, expected):
     event(scene)
 
     # The API server learns of new policies and limits with a short delay.
-    obstacle = eventually(scene.obstacle, 15) if expected else scene.obstacle()
+    blocker = eventually(scene.blocker, 15) if expected else scene.blocker()
 
-    assert_obstacle(obstacle, expected)
+    assert_blocker(blocker, expected)
     assert scene.is_next_pod_scheduled() == (not expected)
 
 
@@ -518,14 +518,14 @@ WITHOUT_KUBELET = {
 def test_causes_that_only_a_kubelet_or_a_controller_could_confirm(scene, pod, event, expected):
     scene.run_daemon(**pod)
     event(scene)
-    obstacle = eventually(scene.obstacle, 15) if expected else scene.obstacle()
-    assert_obstacle(obstacle, expected)
+    blocker = eventually(scene.blocker, 15) if expected else scene.blocker()
+    assert_blocker(blocker, expected)
 
 
 def test_a_cordon_keeps_its_code_and_the_dry_run_creates_nothing(scene):
     scene.run_daemon()
     scene.edit_node(spec={"unschedulable": True})
-    assert scene.obstacle().code == "NodeCordoned"
+    assert scene.blocker().code == "NodeCordoned"
     assert len(scene.connection.list(POD, scene.namespace)) == 1
 
 
@@ -534,9 +534,9 @@ def test_an_account_that_may_not_create_pods_still_sees_the_scheduling(scene):
     role = Kind(API_VERSIONS["Role"], "Role")
     rules = [{"apiGroups": [""], "resources": ["pods"], "verbs": ["list"]}]
     scene.connection.patch(role, scene.namespace, "rook-ceph-system", {"rules": rules})
-    assert scene.obstacle() is None
+    assert scene.blocker() is None
     scene.taint()
-    assert "has the taint" in scene.obstacle().message
+    assert "has the taint" in scene.blocker().message
 
 
 def test_an_edit_that_tolerates_the_taint_may_replace_the_pod(scene):
@@ -552,25 +552,25 @@ def test_an_edit_that_tolerates_the_taint_may_replace_the_pod(scene):
     next_pod.require_update(client, current, wanted)
 
 
-def obstacles_to_edit(scene, *edited):
-    """Return the obstacles by daemon, if the plan edits these settings of mon.a."""
+def blockers_to_edit(scene, *edited):
+    """Return the blockers by daemon, if the plan edits these settings of mon.a."""
     spec = {"cephVersion": {"image": "ceph:2"}}
     cluster = {"metadata": {"name": "ceph", "namespace": scene.namespace}, "spec": spec}
     return next_pods.answer({"cluster": cluster, "daemons": {"mon.a": edited}})["obstacles"]
 
 
 def test_the_plan_is_not_held_by_what_its_edit_may_cure(scene):
-    """An obstacle does not block an edit that may remove it, such as a new toleration."""
+    """A blocker does not block an edit that may remove it, such as a new toleration."""
     scene.run_daemon()
     add_policy(scene, "object.spec.containers[0].image == 'ceph:1'")
     assert (
         "pods are frozen"
-        in eventually(lambda: obstacles_to_edit(scene, "image.0"), 15)["mon.a"]["message"]
+        in eventually(lambda: blockers_to_edit(scene, "image.0"), 15)["mon.a"]["message"]
     )
-    assert obstacles_to_edit(scene) == obstacles_to_edit(scene, "image.0", "labels.team") == {}
+    assert blockers_to_edit(scene) == blockers_to_edit(scene, "image.0", "labels.team") == {}
     scene.taint()
-    assert "has the taint" in obstacles_to_edit(scene, "labels.team")["mon.a"]["message"]
-    assert obstacles_to_edit(scene, "image.0", "placement.tolerations.0.key") == {}
+    assert "has the taint" in blockers_to_edit(scene, "labels.team")["mon.a"]["message"]
+    assert blockers_to_edit(scene, "image.0", "placement.tolerations.0.key") == {}
 
 
 @pytest.mark.parametrize(
@@ -594,12 +594,12 @@ def test_an_edit_waits_while_a_former_pod_cannot_end(scene, ready, phase, edited
     node["status"]["conditions"] = [{"type": "Ready", "status": ready}]
     scene.connection.replace(NODE, node, subresource="status")
 
-    obstacles = obstacles_to_edit(scene, *edited)
+    blockers = blockers_to_edit(scene, *edited)
 
     if must_wait:
-        assert "delete pod former --force" in str(obstacles)
+        assert "delete pod former --force" in str(blockers)
     else:
-        assert not obstacles
+        assert not blockers
 
 
 def test_a_wait_for_a_pending_pod_ends_with_the_schedulers_reason(scene, monkeypatch):

@@ -96,7 +96,7 @@ def test_the_status_shows_a_pause_that_lies_ahead(
     assert f"upgrades pause before the next {before}; to end that, remove" in result.stdout
 
 
-def test_without_an_upgrade_a_blocked_resource_is_no_obstacle(orchestrator_with_cluster, tmp_path):
+def test_without_an_upgrade_a_blocked_resource_is_no_blocker(orchestrator_with_cluster, tmp_path):
     (path := tmp_path / "user.yaml").write_text(f"{CLUSTER_MANIFEST}\n---\n{USER_WITHOUT_STORE}")
     target = ("-f", str(path), "-i", "I")
     assert "blocked" in orchestrator_with_cluster("plan", *target).stdout

@@ -84,7 +84,7 @@ def test_mons_in_unknown_places_are_not_called_a_quorum():
     ("pools_without_domains", "cause"),
     [({"data"}, "too few failure domains"), (set(), "CRUSH finds no OSD")],
 )
-def test_each_obstacle_of_a_recovery_is_named(pools_without_domains, cause):
+def test_each_blocker_of_a_recovery_is_named(pools_without_domains, cause):
     source = sources._of_answers("-", {"report": fake.synthetic_report(hosts=3, fill=0.1)})
     evaluator = LossEvaluator(source.facts, source.cluster)
     part = evaluator.find("host/h0" if pools_without_domains else "osd.0")

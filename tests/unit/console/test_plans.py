@@ -69,7 +69,7 @@ def test_a_reason_has_its_code_first():
     assert reason_text(NOTE) == "MonSurplus: 3 mons exist"
 
 
-def test_before_a_takeover_the_obstacles_come_first():
+def test_before_a_takeover_the_blockers_come_first():
     step = replace(MON, changes=(replace(MON.changes[0], takes_over=True),))
 
     text = plan_text(KEY, Plan(steps=(step,), blocked=(HOST_UNREACHABLE,)))

@@ -34,7 +34,7 @@ def test_only_new_numbers_change_the_status_and_the_command_line_gets_the_plan()
         key=CLUSTER_KEY,
         dependencies=SimpleNamespace(
             now=lambda: datetime(2030, 1, len(status_history), tzinfo=UTC),
-            ask_start_obstacles=lambda _question: {},
+            ask_start_blockers=lambda _question: {},
             memory=Memory(),
         ),
         statuses=SimpleNamespace(

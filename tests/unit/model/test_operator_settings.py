@@ -1,6 +1,5 @@
 """Test how Rook's operator settings are read.
 
-`told` has the non-default settings that are passed to the code that builds Kubernetes objects.
 `applied(raw)` returns a CephCluster object as the settings change it.
 """
 

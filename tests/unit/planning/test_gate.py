@@ -217,7 +217,7 @@ def test_a_wrong_ceph_conf_waits_until_the_host_is_back(active):
 
 def test_the_mgr_outside_a_maintenance_is_not_removed():
     def removals(cluster_facts):
-        """Return the daemons that a plan for one mgr removes, and the codes of its obstacles."""
+        """Return the daemons that a plan for one mgr removes, and the codes of its blockers."""
         planned = plan_for(facts.make_spec(**{**BASE_SPEC, "mgr": {"count": 1}}), cluster_facts)
         removed = [change.subject for change in planned.changes if change.ends]
         return removed, [reason.code for reason in planned.blocked]

@@ -1,7 +1,7 @@
 """Test the order of the parts of a plan, and what blocks the whole plan.
 
 `facts.healthy_cluster()` has three mons, two mgrs and three OSDs on store-a to store-c.
-`cluster=None` means that the mons did not answer. A `transient` obstacle may end by itself.
+`cluster=None` means that the mons did not answer. A `transient` blocker may end by itself.
 """
 
 from dataclasses import replace

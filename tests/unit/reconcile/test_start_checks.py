@@ -8,13 +8,13 @@ from functools import partial
 
 import pytest
 
-from orchestrator.model.facts import StartObstacle
+from orchestrator.model.facts import StartBlocker
 from orchestrator.reconcile import start_checks
 from tests.fakes import facts
 from tests.fakes import gate_cases as cases
 from tests.fakes.plans import plan_for
 
-TAINT = StartObstacle(message="store-a has a taint; remove it")
+TAINT = StartBlocker(message="store-a has a taint; remove it")
 NEW_KEYS = {
     "security": {"cephx": {"daemon": {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}}}
 }
@@ -30,13 +30,13 @@ def plan_with(edits, refused=(), **fields):
     for edit in edits:
         cluster_facts = edit(cluster_facts)
 
-    def find_obstacles(daemon_names):
+    def find_blockers(daemon_names):
         checked_daemons.extend(daemon_names)
         return {name: TAINT for name in daemon_names if name in refused}
 
     plan_again = partial(plan_for, facts.make_spec(mgr={"count": 2}, **fields))
     _, plan = start_checks.plan_with_answers(
-        cluster_facts, plan_again(cluster_facts), plan_again, find_obstacles, all_steps=True
+        cluster_facts, plan_again(cluster_facts), plan_again, find_blockers, all_steps=True
     )
     return plan, checked_daemons
 

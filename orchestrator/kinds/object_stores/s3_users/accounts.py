@@ -83,7 +83,6 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     """Return the plan for all CephObjectStoreAccounts."""
     usable = planning.usability_by_store(wanted, view)
     children = [account for account in wanted.of(KIND) if not account.deleting]
-    # `about` marks changes and reasons as belonging to this resource.
     blocked = {
         account.key: assign_to(account.key, blocking_reasons(account, usable, view))
         for account in children

@@ -78,5 +78,5 @@ def _check(spec: ObjectStoreUserSpec) -> Iterator[Finding]:
                 yield Finding(("keys", index, field), "must name a Secret", remedy)
 
 
-REFUSALS = (Rule(_check, ("keys.**",)),)
+ERROR_RULES = (Rule(_check, ("keys.**",)),)
 """The validation rules, each with the fields of the spec that it checks."""

@@ -69,8 +69,8 @@ def _check_storage_class(spec: ObjectStoreUserSpec) -> Iterator[Finding]:
         )
 
 
-REFUSALS = (
-    *user_keys.REFUSALS,
+ERROR_RULES = (
+    *user_keys.ERROR_RULES,
     Rule(_check_storage_class, ("defaultPlacement", "defaultStorageClass")),
 )
 

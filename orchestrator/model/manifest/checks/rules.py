@@ -206,7 +206,7 @@ _KUBERNETES_RULES = (
     Rule(_check_reserved_data_dir, ("dataDirHostPath",)),
     Rule(_check_missing_data_dir, ("dataDirHostPath", "storage.useAllNodes")),
 )
-REFUSALS: Mapping[Platform, tuple[Rule[CephClusterSpec], ...]] = {
+ERROR_RULES: Mapping[Platform, tuple[Rule[CephClusterSpec], ...]] = {
     Platform.HOSTS: _COMMON_RULES,
     Platform.KUBERNETES: (*_COMMON_RULES, *_KUBERNETES_RULES),
 }

@@ -17,7 +17,7 @@ from .. import trimming
 from ..api import KubernetesError, merged
 from ..updates import drift
 from . import node_rules, pod_spec, quotas, references
-from .node_rules import Obstacle
+from .node_rules import Blocker
 from .scheduler import Scheduler
 
 if TYPE_CHECKING:
@@ -34,11 +34,11 @@ _LONGEST_NAME_PREFIX = 58  # Kubernetes cuts `generateName` to this length
 class CannotStartError(KubernetesError):
     """A running pod was not stopped, because its successor could not start."""
 
-    def __init__(self, deployment: str, obstacle: Obstacle) -> None:
-        self.code = obstacle.code
+    def __init__(self, deployment: str, blocker: Blocker) -> None:
+        self.code = blocker.code
         super().__init__(
             f"Deployment {deployment} keeps its pod, because the next one could not start: "
-            f"{obstacle.message}"
+            f"{blocker.message}"
         )
 
 
@@ -67,16 +67,16 @@ class NextPods:
         self._namespace_labels = lru_cache(maxsize=None)(self._read_namespace_labels)
 
     def require_start(self, live: Object, template: Object | None = None) -> None:
-        if obstacle := self.obstacle(live, template):
-            raise CannotStartError(live["metadata"]["name"], obstacle)
+        if blocker := self.blocker(live, template):
+            raise CannotStartError(live["metadata"]["name"], blocker)
 
-    def obstacle(
+    def blocker(
         self,
         live: Object,
         template: Object | None = None,
         *,
         has_unknown_edits: bool = False,
-    ) -> Obstacle | None:
+    ) -> Blocker | None:
         """Return why the next pod could not start, or None if it can or if no pod runs.
 
         Without a running pod there is nothing to lose, and any repair must remain possible. With
@@ -91,18 +91,18 @@ class NextPods:
         pod, refusal = self._admit(template or live["spec"]["template"], running[0])
         # `references` looks for missing Secrets, ConfigMaps and PVCs.
         if not has_unknown_edits:
-            obstacle = refusal or next(references.obstacles(self._api, pod), None)
-            if obstacle:
-                return obstacle
-        obstacles = self._scheduling_obstacles(pod, running)
+            blocker = refusal or next(references.blockers(self._api, pod), None)
+            if blocker:
+                return blocker
+        blockers = self._scheduling_blockers(pod, running)
         if template or has_unknown_edits:
-            obstacles = chain(obstacles, self._rollout_obstacles(live, deployment_pods))
-        return next(obstacles, None)
+            blockers = chain(blockers, self._rollout_blockers(live, deployment_pods))
+        return next(blockers, None)
 
-    def _rollout_obstacles(
+    def _rollout_blockers(
         self, live: Object, deployment_pods: Sequence[Object]
-    ) -> Iterator[Obstacle]:
-        """Yield an obstacle for each pod that would keep a new template from getting any pod.
+    ) -> Iterator[Blocker]:
+        """Yield a blocker for each pod that would keep a new template from getting any pod.
 
         The strategy Recreate waits until all old pods have ended, and only their kubelets can
         report that.
@@ -115,13 +115,13 @@ class NextPods:
             has_ended = (pod.get("status") or {}).get("phase") in ("Succeeded", "Failed")
             node = self._nodes.get(node_name)
             if node and not has_ended and not node_rules.is_ready(node):
-                yield Obstacle(
+                yield Blocker(
                     f"Kubernetes would first wait for its pod {name} on {node_name}, which is not "
                     "ready; bring the node back, or if it is switched off, run "
                     f"`kubectl -n {pod['metadata']['namespace']} delete pod {name} --force`"
                 )
 
-    def _admit(self, template: Object, old_pod: Object) -> tuple[Object, Obstacle | None]:
+    def _admit(self, template: Object, old_pod: Object) -> tuple[Object, Blocker | None]:
         """Return the pod as the API server would create it, and why the server refuses it."""
         requested = _pod_from(template, old_pod)
         try:
@@ -132,16 +132,16 @@ class NextPods:
             if "exceeded quota" in text:
                 # The old pod still counts against the quota. So check the quotas again without it.
                 all_quotas = self._list_if_allowed(self._api, "ResourceQuota")
-                return pod, next(quotas.obstacles(all_quotas, pod, old_pod), None)
+                return pod, next(quotas.blockers(all_quotas, pod, old_pod), None)
             if kube_requests.is_dry_run_impossible(text):
                 return pod, None
             # The random name of the trial pod would make the message new at each try.
             text = _without_random_name(text, requested["metadata"]["generateName"])
             remedy = "correct that, or the daemon's settings"
-            return pod, Obstacle(f"the API server refuses it: {redact.redact(text)}; {remedy}")
+            return pod, Blocker(f"the API server refuses it: {redact.redact(text)}; {remedy}")
 
-    def _scheduling_obstacles(self, pod: Object, running: Sequence[Object]) -> Iterator[Obstacle]:
-        """Yield an obstacle for each running pod whose successor would get no node.
+    def _scheduling_blockers(self, pod: Object, running: Sequence[Object]) -> Iterator[Blocker]:
+        """Yield a blocker for each running pod whose successor would get no node.
 
         Each old pod is tried while the others still hold their places.
         """
@@ -151,8 +151,8 @@ class NextPods:
             old_uid = old_pod["metadata"]["uid"]
             others = [other for other in pods if other["metadata"]["uid"] != old_uid]
             scheduler = Scheduler(pod, others, nodes, volumes, self._namespace_labels)
-            if obstacle := scheduler.obstacle():
-                yield obstacle
+            if blocker := scheduler.blocker():
+                yield blocker
 
     def _nodes_and_pods(self, running: Sequence[Object]) -> tuple[dict[str, Object], list[Object]]:
         del running

@@ -24,7 +24,7 @@ _TAINTS_OF_CONDITIONS = {
 }
 
 
-class Obstacle(NamedTuple):
+class Blocker(NamedTuple):
     """Why a pod cannot start. `message` has the cause, and after a semicolon the remedy."""
 
     message: str
@@ -37,13 +37,13 @@ def is_selected(pod: Object, node: Object) -> bool:
     return has_labels and _matches(_required_affinity(pod), node)
 
 
-def no_node_selected(pod: Object) -> Obstacle:
+def no_node_selected(pod: Object) -> Blocker:
     rules = {
         "nodeSelector": pod["spec"].get("nodeSelector"),
         "nodeAffinity": _required_affinity(pod).get("nodeSelectorTerms"),
     }
     text = " and ".join(f"{name} {json.dumps(rule)}" for name, rule in rules.items() if rule)
-    return Obstacle(f"no node matches its {text}; label a node, or correct the placement")
+    return Blocker(f"no node matches its {text}; label a node, or correct the placement")
 
 
 def _required_affinity(pod: Object) -> Object:
@@ -65,16 +65,16 @@ def unreachable_volume(node: Object, volumes: Sequence[Object]) -> str:
     return ""
 
 
-def obstacles(pod: Object, node: Object) -> Iterator[Obstacle]:
+def blockers(pod: Object, node: Object) -> Iterator[Blocker]:
     """Yield why the scheduler or the kubelet refuses the pod because of the node's state."""
     name = node["metadata"]["name"]
     if not is_ready(node):
-        yield Obstacle(f"{name} is not ready; bring the node back")
+        yield Blocker(f"{name} is not ready; bring the node back")
     for condition in sorted(_true_conditions(node) & _TAINTS_OF_CONDITIONS.keys()):
         if _is_refused_under(condition, pod):
-            yield Obstacle(f"{name} has {condition}; see `kubectl describe node {name}`")
+            yield Blocker(f"{name} has {condition}; see `kubectl describe node {name}`")
     for taint in untolerated_taints(pod, node):
-        yield _taint_obstacle(name, taint)
+        yield _taint_blocker(name, taint)
 
 
 def is_ready(node: Object) -> bool:
@@ -112,13 +112,13 @@ def _is_tolerated(pod: Object, taint: Object) -> bool:
     return any(kube_matching.tolerates(toleration, taint) for toleration in tolerations)
 
 
-def _taint_obstacle(node: str, taint: Object) -> Obstacle:
+def _taint_blocker(node: str, taint: Object) -> Blocker:
     if taint["key"] == _CORDON:
         text = f"{node} is cordoned; end that with `kubectl uncordon {node}`"
-        return Obstacle(text, "NodeCordoned")
+        return Blocker(text, "NodeCordoned")
     value = f"={taint['value']}" if taint.get("value") else ""
     text = f"{taint['key']}{value}:{taint['effect']}"
-    return Obstacle(
+    return Blocker(
         f"{node} has the taint {text}; remove it with `kubectl taint node {node} {text}-`, "
         "or tolerate it in the placement"
     )

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Any
 from ...shared import kube_matching
 from ...shared.well_known import REQUIRED_AFFINITY
 from . import node_rules, pod_spec
-from .node_rules import Obstacle
+from .node_rules import Blocker
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -32,25 +32,25 @@ class PodRules:
     nodes: Mapping[str, Object]
     namespace_labels: Callable[[str], Mapping[str, str]]
 
-    def obstacles(self, node: Object) -> Iterator[Obstacle]:
+    def blockers(self, node: Object) -> Iterator[Blocker]:
         """Yield each reason why these rules keep the pod off `node`."""
         name = node["metadata"]["name"]
         labels = pod_spec.labels(node)
         for label in labels.items():
             if rival := self._forbidden_domains.get(label):
-                yield Obstacle(
+                yield Blocker(
                     f"pod anti-affinity keeps it from {name}, because of pod {rival}; "
                     "move that pod, add a node, or relax podAntiAffinity"
                 )
         for key, domains in self._required_domains:
             if key not in labels or (domains and labels[key] not in domains):
-                yield Obstacle(
+                yield Blocker(
                     f"the {key} of {name} has no pod that its podAffinity requires; "
                     "start such a pod there, or relax podAffinity"
                 )
         for key, allowed in self._domains_within_skew:
             if labels.get(key) not in allowed:
-                yield Obstacle(
+                yield Blocker(
                     f"on {name} it would violate its topologySpreadConstraints for {key}; "
                     "label or add nodes, raise maxSkew, or use ScheduleAnyway"
                 )

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from ...shared import kube_matching
 from . import pod_spec
-from .node_rules import Obstacle
+from .node_rules import Blocker
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     Object = Mapping[str, Any]
 
 
-def obstacles(quotas: Sequence[Object], pod: Object, old_pod: Object) -> Iterator[Obstacle]:
+def blockers(quotas: Sequence[Object], pod: Object, old_pod: Object) -> Iterator[Blocker]:
     """Yield each quota limit that `pod` would exceed when it replaces `old_pod`."""
     for quota in quotas:
         status = quota.get("status") or {}
@@ -28,7 +28,7 @@ def obstacles(quotas: Sequence[Object], pod: Object, old_pod: Object) -> Iterato
         for resource, limit in pod_spec.amounts(status.get("hard")).items():
             if charge[resource] and used[resource] + charge[resource] > limit:
                 needed = pod_spec.format_amount(resource, used[resource] + charge[resource])
-                yield Obstacle(
+                yield Blocker(
                     f"ResourceQuota {name} limits {resource} to {status['hard'][resource]}, "
                     f"and {needed} would be needed; raise the quota"
                 )

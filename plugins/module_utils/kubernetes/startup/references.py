@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from . import pod_spec
-from .node_rules import Obstacle
+from .node_rules import Blocker
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -25,19 +25,19 @@ _KINDS = {
 """The fields of a pod that refer to another object, with the kind of that object."""
 
 
-def obstacles(api: Api, pod: Object) -> Iterator[Obstacle]:
+def blockers(api: Api, pod: Object) -> Iterator[Blocker]:
     for (kind, name), keys in _required_keys(pod).items():
         live = api.get(kind, name)
         if live is None:
-            yield Obstacle(f"{kind} {name} is missing; create it, or correct the name")
+            yield Blocker(f"{kind} {name} is missing; create it, or correct the name")
         elif missing := keys - {*(live.get("data") or ()), *(live.get("binaryData") or ())}:
-            yield Obstacle(f"{kind} {name} has no key {min(missing)}; add it")
+            yield Blocker(f"{kind} {name} has no key {min(missing)}; add it")
     for name in claim_names(pod):
         claim = api.get("PersistentVolumeClaim", name)
         if claim is None or "deletionTimestamp" in claim["metadata"]:
-            yield Obstacle(f"PersistentVolumeClaim {name} is deleted; restore it")
+            yield Blocker(f"PersistentVolumeClaim {name} is deleted; restore it")
         elif (claim.get("status") or {}).get("phase") == "Lost":
-            yield Obstacle(f"PersistentVolumeClaim {name} has lost its volume; restore the volume")
+            yield Blocker(f"PersistentVolumeClaim {name} has lost its volume; restore the volume")
 
 
 def claim_names(pod: Object) -> list[str]:

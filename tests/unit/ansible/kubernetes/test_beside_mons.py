@@ -17,7 +17,7 @@ from tests.fakes.runners import make_cluster_runner
 
 NODE = HostName("node-1")
 MONS = Variables(playbook=runner.MON_PLAYBOOK, targets=(), hosts={}, extra={})
-PATIENCE_SECONDS = 60.0
+TIMEOUT_SECONDS = 60.0
 
 
 class Machine:
@@ -66,7 +66,7 @@ class Machine:
         self.began[variables.playbook].set()
         assert (callbacks is None) is (variables.playbook != runner.FACTS_PLAYBOOK)
         if not check:
-            assert all(event.wait(PATIENCE_SECONDS) for event in self.began.values())
+            assert all(event.wait(TIMEOUT_SECONDS) for event in self.began.values())
         return Outcome(ok=True, run="", playbook=variables.playbook)
 
 

@@ -7,7 +7,7 @@ three hosts without such daemons. `with_host_fields` replaces facts of one host,
 A daemon's `record` is the hash of its applied configuration, so OLD needs a restart. NOT_ANSWERING
 runs but does not answer. STUCK failed to start and did not exit. `left_alone` means that we must
 not touch it. A Directive says what an upgrade asks of a daemon. `plan.first` is the next step,
-`plan.postponed` has postponed changes, and `plan.blocked` and `plan.notices` have obstacles and
+`plan.postponed` has postponed changes, and `plan.blocked` and `plan.notices` have blockers and
 warnings. A status condition's `remaining_problem` says what does not serve.
 """
 
@@ -173,10 +173,10 @@ def test_plan_status_and_key_rotation_know_a_daemon_that_does_not_serve(kind, po
 
     user = DaemonType(kind).traits.entity(cluster_facts.hosts["store-a"].daemons[-1].id)
     cluster = replace(cluster_facts.cluster, auth=(AuthEntity(entity=user, caps={}),))
-    obstacles = {
+    blockers = {
         member.name: member.blocker for member in members.in_rotation_order(cluster_facts, cluster)
     }
-    assert obstacles[user] == "it does not serve: no answer"
+    assert blockers[user] == "it does not serve: no answer"
 
 
 @each_kind_with_port

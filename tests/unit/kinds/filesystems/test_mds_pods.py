@@ -15,7 +15,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.model.facts import StartObstacle
+from orchestrator.model.facts import StartBlocker
 from tests.fakes import facts
 from tests.unit.kinds.filesystems.test_filesystem_planning import (
     FILESYSTEM_IN_CEPH,
@@ -94,8 +94,8 @@ def test_the_active_mds_restarts_last_and_the_run_waits_for_it():
 
 def test_an_mds_that_could_not_start_again_holds_only_its_own_set():
     """If files-b could not start again, neither it nor the active MDS restarts."""
-    obstacles = {"mds.files-b": StartObstacle(message="no node has room; add one")}
-    plan = plan_filesystem(replace(kubernetes_facts("old", "old"), start_obstacles=obstacles))
+    blockers = {"mds.files-b": StartBlocker(message="no node has room; add one")}
+    plan = plan_filesystem(replace(kubernetes_facts("old", "old"), start_blockers=blockers))
     assert change_lines(plan) == []
     assert "CannotStartAgain" in reason_codes(plan.blocked)
 

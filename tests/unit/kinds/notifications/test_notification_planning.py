@@ -3,7 +3,7 @@
 `markers` are our notes in the mons of what we created; None means unknown. That of a topic or
 notification is `<hash of its settings>-<id of the store's META pool>`. That of a bucket claim is
 its BINDING, in which `granted` means access to somebody else's bucket. `plan.blocked` has
-obstacles, and `plan.notices` has warnings.
+blockers, and `plan.notices` has warnings.
 """
 
 import copy

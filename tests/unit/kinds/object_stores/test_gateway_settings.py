@@ -71,7 +71,7 @@ def secret_mount_edit(path, **secret):
 def test_a_mistake_is_refused_with_its_field(edit, field):
     """`field` is the last part of the error's path: a key, or an index in a list."""
     assert [
-        finding.path[-1] for finding in rule.apply(rules.REFUSALS, parse_store_spec(edit), ())
+        finding.path[-1] for finding in rule.apply(rules.ERROR_RULES, parse_store_spec(edit), ())
     ] == [field]
 
 

@@ -151,8 +151,8 @@ def test_a_mons_claim_without_a_volume_is_named_and_follows_its_template(name, e
 
 def test_a_deleted_claim_holds_up_the_rotation_of_keys():
     cluster_facts = with_mon(replace(OF_MON, volume="pv", deleting=True), running_seconds=60)
-    obstacles = {
+    blockers = {
         user.name: user.blocker
         for user in members.in_rotation_order(cluster_facts, cluster_facts.cluster)
     }
-    assert obstacles["mon.c"] == "its PVC was deleted"
+    assert blockers["mon.c"] == "its PVC was deleted"

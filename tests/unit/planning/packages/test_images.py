@@ -72,13 +72,13 @@ def facts_in_containers(containers=CONTAINERS_IN_USE):
     return facts
 
 
-def facts_under_cephadm(*obstacles, hosts=ALL_HOSTS):
-    """Return a cluster that cephadm manages on `hosts`. `obstacles` prevent a takeover."""
+def facts_under_cephadm(*blockers, hosts=ALL_HOSTS):
+    """Return a cluster that cephadm manages on `hosts`. `blockers` prevent a takeover."""
     facts = facts_in_containers(Containers(image=ceph_image(OLD_VERSION), own_confs=True))
     modules = replace(
         facts.cluster.mgr_modules, enabled=(*facts.cluster.mgr_modules.enabled, "cephadm")
     )
-    state = Cephadm(hosts=dict.fromkeys(hosts, CephadmHost()), obstacles=obstacles)
+    state = Cephadm(hosts=dict.fromkeys(hosts, CephadmHost()), obstacles=blockers)
     return replace(facts, cluster=replace(facts.cluster, mgr_modules=modules, cephadm=state))
 
 

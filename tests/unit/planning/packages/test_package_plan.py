@@ -93,7 +93,7 @@ def installed_versions(plan: Plan) -> dict[str, str]:
 
 
 def messages_by_code(plan: Plan) -> dict[str, str]:
-    """Return the messages of the plan's obstacles and notices, by their codes."""
+    """Return the messages of the plan's blockers and notices, by their codes."""
     return {reason.code: reason.message for reason in (*plan.blocked, *plan.notices)}
 
 

@@ -80,17 +80,17 @@ def test_fewer_ranks_are_confirmed_if_nothing_objects(status, version):
 
 
 def plan_mds_upgrade(cluster_facts, ranks, status, **fields):
-    """Return the codes of the upgrade's obstacles, and the plan, when the MDS are next."""
+    """Return the codes of the upgrade's blockers, and the plan, when the MDS are next."""
     cluster_facts = with_upgraded(
         with_filesystem(cluster_facts, max_mds=ranks, ranks=ranks), *CORE_TYPES, status=status
     )
     plan = test_turns.plan_upgrade(cluster_facts, children=(files.make_filesystem(),), **fields)
-    return [obstacle.code for obstacle in plan.upgrade.obstacles], plan
+    return [blocker.code for blocker in plan.upgrade.blockers], plan
 
 
 def test_an_upgrade_waits_before_it_reduces_the_ranks(upgrade_facts):
-    obstacles, plan = plan_mds_upgrade(upgrade_facts, 2, WARNING)
-    assert (obstacles, plan.changes) == (["MdsUnhealthy"], ())
+    blockers, plan = plan_mds_upgrade(upgrade_facts, 2, WARNING)
+    assert (blockers, plan.changes) == (["MdsUnhealthy"], ())
 
 
 def test_an_upgrade_with_one_rank_goes_on(upgrade_facts):
@@ -107,5 +107,5 @@ def test_an_upgrade_with_one_rank_goes_on(upgrade_facts):
     ],
 )
 def test_an_upgrade_confirms_what_the_user_has_accepted(upgrade_facts, status, fields):
-    obstacles, plan = plan_mds_upgrade(upgrade_facts, 2, status, **fields)
-    assert (obstacles, max_mds_commands(plan.first, 2, "mds", "mds_alone")) == ([], [("1", True)])
+    blockers, plan = plan_mds_upgrade(upgrade_facts, 2, status, **fields)
+    assert (blockers, max_mds_commands(plan.first, 2, "mds", "mds_alone")) == ([], [("1", True)])

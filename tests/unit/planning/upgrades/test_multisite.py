@@ -42,7 +42,7 @@ def stored_option(values):
 
 
 @pytest.mark.parametrize(
-    ("peers", "in_mons", "in_manifest", "obstacles"),
+    ("peers", "in_mons", "in_manifest", "blockers"),
     [
         (PEERS, {}, {}, [CODE]),
         (PEERS, {"client.rgw.other": "true"}, {}, [CODE]),
@@ -54,7 +54,7 @@ def stored_option(values):
         (None, {"global": "true"}, {}, []),
     ],
 )
-def test_a_gateway_with_peers_waits_for_the_option(site, peers, in_mons, in_manifest, obstacles):
+def test_a_gateway_with_peers_waits_for_the_option(site, peers, in_mons, in_manifest, blockers):
     fields = {"zone": {"name": "paris"}, "gateway": {"port": 80, "rgwConfig": in_manifest}}
     spec = ObjectStoreSpec.model_validate_json(json.dumps(fields))
     store = Child(key=ObjectKey("CephObjectStore", "rook-ceph", "s"), spec=spec)
@@ -66,9 +66,9 @@ def test_a_gateway_with_peers_waits_for_the_option(site, peers, in_mons, in_mani
         Objects(cluster=clusters.make_ceph_cluster(), children=(store,)), cluster_facts
     )
 
-    assert [obstacle.code for obstacle in marked.upgrade.obstacles] == obstacles
+    assert [blocker.code for blocker in marked.upgrade.blockers] == blockers
     ((host, gateway),) = marked.daemons(DaemonType.RGW)
-    assert marked.directive(host, gateway).is_pinned == bool(obstacles)
+    assert marked.directive(host, gateway).is_pinned == bool(blockers)
     assert marked.hosts == cluster_facts.hosts
 
 

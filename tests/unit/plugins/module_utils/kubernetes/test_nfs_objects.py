@@ -1,7 +1,4 @@
-"""Test the Deployment, Service and ConfigMap of an NFS server.
-
-`DAEMONS.beside` returns the objects that a server needs besides its Deployment.
-"""
+"""Test the Deployment, Service and ConfigMap of an NFS server."""
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster,
