@@ -310,12 +310,11 @@ def _replan_after_ok_to_stop(
         if fresh.cluster:
             fresh = _complete_and_cache_facts(cluster.key, dependencies, fresh)
             return fresh, _plan(cluster, dependencies, fresh)
-    _members, outcome = _gather_facts(dependencies, query)
+    members, outcome = _gather_facts(dependencies, query)
     if outcome.canceled or failed_before_any_result(outcome):
         return facts, plan
-    facts = _complete_and_cache_facts(
-        cluster.key, dependencies, answers.update_facts(facts, outcome)
-    )
+    facts = answers.update_facts(answers.with_members(facts, members), outcome)
+    facts = _complete_and_cache_facts(cluster.key, dependencies, facts)
     return facts, _plan(cluster, dependencies, facts)
 
 
@@ -475,6 +474,8 @@ def cache_facts_after(
 ) -> Facts:
     """Update `facts` with what the hosts reported at the end of a step, and cache them."""
     dependencies.cache.ages.note(outcome.reports, outcome, dependencies.now())
+    if not facts.platform.has_inventory:  # a node may have been cordoned or tainted meanwhile
+        facts = answers.with_members(facts, dependencies.ansible.members())
     return _complete_and_cache_facts(key, dependencies, answers.update_facts(facts, outcome))
 
 

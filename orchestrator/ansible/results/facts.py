@@ -92,6 +92,17 @@ def update_facts(facts: Facts, outcome: Outcome) -> Facts:
     return facts.merged(updated, reported_cluster_state(outcome)) if updated else facts
 
 
+def with_members(facts: Facts, members: Iterable[Member]) -> Facts:
+    """Return `facts` with the present labels, taints and addresses of the hosts that it knows."""
+    changed = {
+        member.name: replace(host, **_inventory_fields(member))
+        for member in members
+        if (host := facts.hosts.get(member.name))
+        and _inventory_fields(host) != _inventory_fields(member)
+    }
+    return facts.merged(changed, facts.cluster) if changed else facts
+
+
 def with_answers_of(facts: Facts, queried_hosts: Iterable[HostName], outcome: Outcome) -> Facts:
     """Return `facts`, updated with a fact gathering that has asked only some hosts.
 
