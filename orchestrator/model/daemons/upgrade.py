@@ -38,6 +38,8 @@ class Part:
       `waiting`, for example because their hosts are unreachable
     - `absent`: the number of daemons that were upgraded, but have not yet rejoined the cluster
       with the new version
+    - `restarting`: the number of absent daemons whose old process Ceph still reports. They also
+      count as `unseen`.
     """
 
     type: DaemonType
@@ -45,6 +47,7 @@ class Part:
     waiting: tuple[str, ...] = ()
     unseen: int = 0
     absent: int = 0
+    restarting: int = 0
     last_time: Duration | None = None
 
     @property
@@ -53,7 +56,7 @@ class Part:
 
     @property
     def total(self) -> int:
-        return self.upgraded + self.absent + self.left
+        return self.upgraded + self.absent + self.left - self.restarting
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -71,7 +71,7 @@ def upgrade_progress(
     not_outdated = [daemon for daemon in daemons if not is_outdated(daemon, target_version)]
     count_by_version = releases.count_daemons_by_version(cluster, kind)
     unseen = max(0, count_by_version.total() - count_by_version[target_version] - len(waiting))
-    # Ceph's count is unreliable for the types in its service map (`about.service`), such as RGW:
+    # Ceph's count is unreliable for the types in its service map (`traits.service`), such as RGW:
     # they appear late, and stay for a while after they have stopped. NFS servers never appear.
     # So for these types, trust the versions that the hosts report.
     if kind.traits.service or kind is DaemonType.NFS:
@@ -81,12 +81,15 @@ def upgrade_progress(
     else:
         upgraded = count_by_version[target_version]
         absent = _count_absent_daemons(kind, not_outdated, cluster, upgraded)
+    # With a host missing, the old daemon that only Ceph reports may be on that host instead.
+    have_all_answered = all(host.reachable for host in facts.hosts.values())
     return Part(
         type=kind,
         upgraded=upgraded,
         waiting=tuple(sorted(waiting, key=lambda name: (len(name), name))),
         unseen=unseen,
         absent=absent,
+        restarting=min(absent, unseen) if have_all_answered else 0,
         last_time=_previous_duration(cluster, kind, target_version),
     )
 
