@@ -84,9 +84,11 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
     if fault is None:
         return None
     action, reason = fault
-    if action is Action.START and daemon.config_hash and daemon.config_hash != record:
+    is_edited = bool(daemon.config_hash) and daemon.config_hash != record
+    if is_edited and daemon_fault and action in {Action.START, Action.REPAIR}:
         new_settings, _ = _differences(daemon, record, directive)
-        reason += f"; it starts with new settings: {new_settings}"
+        verb = "restarts" if daemon.running else "starts"
+        reason += f"; it {verb} with new settings: {new_settings}"
     subject = daemon.subject
     if not daemon_fault:
         subject = CONF if supervisor.shares_ceph_conf(host) else CONF_SECRET

@@ -39,5 +39,5 @@ def drift(
         kind, _slash, name = reference.partition("/")
         service = services.get(name) if kind == "Service" else None
         if service and _ANNOTATION in (service["metadata"].get("annotations") or {}):
-            messages.append(f"the Service {name} still has the ports of the former pods")
+            messages.append(f"the Service {name} has kept its ports during an edit")
     return messages

@@ -281,3 +281,13 @@ def test_pods_lose_secrets_and_not_files():
     node = replace(node, daemons=(replace(mon, fsid="", lost_secrets=("rook-ceph-mon",)),))
     (reason,) = identity.identify(Facts(hosts={node.name: node}), [node]).reasons
     assert reason.message.startswith("the Secret rook-ceph-mon is missing")
+
+
+@pytest.mark.parametrize(
+    "fault", [{"drifted": ("/x: missing",)}, {"keyring": False}, {"enabled": False}]
+)
+@pytest.mark.parametrize("record", ["r", "old"])
+def test_a_repair_says_if_it_brings_an_edit_along(fault, record):
+    reason = repair_for(facts.mon("a", record=record, **fault)).change.reason
+
+    assert ("it restarts with new settings" in reason) == (record == "old")
