@@ -263,6 +263,7 @@ class Listeners:
     on_step: Callable[[Plan, Step], None]
     on_outcome: Callable[[ClusterKey, Outcome], None]
     on_progress: OnProgress = lambda _progress: None
+    on_work: Callable[[ClusterKey], None] = lambda _key: None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -299,6 +300,7 @@ class ManagedClusterFactory:
         def on_step(plan: Plan, step: Step) -> None:
             announce_plan(write_event, source.latest, plan)  # the end of the pass may be hours away
             self.listeners.on_step(plan, step)
+            self.listeners.on_work(key)
 
         dependencies = Dependencies(
             specs=source,
@@ -368,7 +370,10 @@ def log_and_metrics(metrics: Metrics) -> Listeners:
             failed_tasks=[failure.task for failure in outcome.failures],
         )
 
-    return Listeners(on_step=_log_step_start, on_outcome=on_outcome)
+    def on_work(key: ClusterKey) -> None:
+        metrics.ready.labels(key.namespace, key.name).set(0)  # the pass may last for hours
+
+    return Listeners(on_step=_log_step_start, on_outcome=on_outcome, on_work=on_work)
 
 
 _STEP_NAMES: Mapping[type[Step], str] = {PvcStep: "claim", DecommissionStep: "retirement"}
