@@ -73,7 +73,8 @@ def setting_deltas(wanted: Mapping[str, str], stored: Mapping[str, str]) -> tupl
     # Both calls must see the original settings.
     wanted, stored = _collapse_added_probes(wanted, stored), _collapse_added_probes(stored, wanted)
     differences = []
-    for name in {**wanted, **stored}:
+    # Messages show only the first few, and the keys inside Secrets say the least.
+    for name in sorted({**wanted, **stored}, key=lambda name: name.startswith("given_files.")):
         if wanted.get(name) == stored.get(name):
             continue
         if not stored and name in _IDENTITY_KEYS:
