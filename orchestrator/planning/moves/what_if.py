@@ -474,10 +474,10 @@ class LossEvaluator:
         if not self._can_move(server):
             return False
         affinity = self._node_affinities.get(f"{server.type}.{server.id}")
-        return affinity is None or any(
-            host.reachable and kube_matching.selects_node(affinity, host.name, node_labels(host))
+        return any(
+            affinity is None or kube_matching.selects_node(affinity, host.name, node_labels(host))
             for host in self._facts.hosts.values()
-            if host.name not in lost_hosts
+            if host.reachable and not host.cordon and host.name not in lost_hosts
         )
 
     @cached_property

@@ -11,7 +11,7 @@ import pytest
 from orchestrator.console import what_if_answers
 from orchestrator.model.daemons.containers import Containers, OtherContainer
 from orchestrator.model.disks.forecast import Damage, Forecast, Healing
-from orchestrator.model.facts import CrushRule, DaemonType, Filesystem
+from orchestrator.model.facts import CrushRule, DaemonType, Filesystem, Taint
 from orchestrator.planning.moves import survived
 from orchestrator.planning.moves.what_if import LossEvaluator, UnknownPartError
 from tests.fakes import facts
@@ -320,3 +320,15 @@ def test_a_pod_survives_its_node_only_if_its_placement_allows_another(allowed, s
 
     assert result_of_losing(cluster_facts, "host/store-c").gateways == stopped
     assert result_of_losing(cluster_facts, "host/store-b").gateways == ()
+
+
+def test_a_pod_does_not_move_to_a_cordoned_node():
+    cordon = (Taint(key="node.kubernetes.io/unschedulable", effect="NoSchedule"),)
+    gateway = facts.daemon(DaemonType.RGW, "s3.a", running_seconds=9)
+    cluster_facts = with_store_c(facts_with_racks(), daemons=(facts.mon("c"), gateway))
+    nodes = (
+        replace(host, pods=True, taints=() if name == "store-c" else cordon)
+        for name, host in cluster_facts.hosts.items()
+    )
+
+    assert result_of_losing(facts.with_changes(cluster_facts, *nodes), "host/store-c").gateways
