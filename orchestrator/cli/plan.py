@@ -88,7 +88,7 @@ def plan(  # noqa: PLR0913 - one for each option
     if page:  # the HTML file that --report names
         _write_page(page, workstation, computed_plan)
     needs_a_person = any(
-        not reason.transient and not (allow_partial and reason.spares_others)
+        not reason.transient and not (allow_partial and reason.is_isolated)
         for reason in computed_plan.blocked
     )
     code = ending.plan_exit_code(computed_plan, allow_partial=allow_partial)

@@ -66,7 +66,7 @@ class Change:
     - `object`: the resource that causes the change. None means the CephCluster, or, in an
       `ObjectPlan`, all resources of the kind.
     - `differs`: the settings that it changes, each with its old and its new value
-    - `edits`: the names of all settings of a daemon that change, even if the action is an upgrade
+    - `edited_settings`: the names of a daemon's settings that change, even in an upgrade
     - `takes_over`: it only marks something that already exists as managed by us
     - `risk`: what can be lost afterwards, if the change lowers the safety of data
     - `needs_confirmation`: whether a user at a terminal is asked first
@@ -86,7 +86,7 @@ class Change:
     host: HostName | None = None
     object: ObjectKey | None = field(default=None, compare=False)
     differs: tuple[Delta, ...] = ()
-    edits: tuple[str, ...] = field(default=(), compare=False)
+    edited_settings: tuple[str, ...] = field(default=(), compare=False)
     takes_over: bool = False
     risk: str = ""
     needs_confirmation: bool = False
@@ -127,7 +127,7 @@ class Reason:
     - `object`: the resource that it is about, as in `Change`. It is ignored in comparisons, so a
       reason shared by several resources is reported only once.
     - `dangling`: the manifests refer to a resource that they do not define
-    - `spares_others`: `host` or one of its disks is broken, and nothing else waits for that
+    - `is_isolated`: `host` or one of its disks is broken, and the work on other hosts goes on
     """
 
     code: str
@@ -137,7 +137,7 @@ class Reason:
     object: ObjectKey | None = field(default=None, compare=False)
     subject: Subject | None = field(default=None, compare=False)
     dangling: bool = field(default=False, compare=False)
-    spares_others: bool = field(default=False, compare=False)
+    is_isolated: bool = field(default=False, compare=False)
 
     @property
     def is_harmless(self) -> bool:
@@ -146,12 +146,18 @@ class Reason:
 
 
 WANTED_WAITS = frozenset({"ApprovalNeeded", "OutsideRestartHours", "RolloutLimited", "ShutDown"})
-"""The codes of waits that the admin wants. They are no failure, but no run waits for their end."""
+"""The codes of delays that the admin has asked for. A run reports them and ends without waiting."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Approval:
-    """A plan that waits for approval. `signatures` has its changes, by their object's label."""
+    """A plan that waits for approval.
+
+    Both mappings have the label of an object, such as a pool, as their key.
+
+    - `signatures`: a text for each change of the object that needs approval
+    - `versions`: the version of the object's manifest for which the approval is valid
+    """
 
     id: str
     signatures: Mapping[str, tuple[str, ...]]
@@ -819,7 +825,7 @@ class Plan:
     def done_except_on(self) -> tuple[HostName, ...]:
         """The broken hosts, if all work is done but theirs. Empty if more is pending or blocked."""
         is_rest_done = not self.steps and not self.postponed and self.admin_host is not None
-        if not is_rest_done or not all(reason.spares_others for reason in self.blocked):
+        if not is_rest_done or not all(reason.is_isolated for reason in self.blocked):
             return ()
         return tuple(sorted({reason.host for reason in self.blocked if reason.host}))
 

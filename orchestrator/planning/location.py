@@ -202,7 +202,7 @@ def unreachable_host_reasons(facts: Facts) -> Iterator[Reason]:
             # The other codes stand for mistakes that the user must correct.
             is_off = host.unreachable_code == "HostUnreachable"
             yield Reason(
-                code=host.unreachable_code, host=host.name, message=text, spares_others=is_off
+                code=host.unreachable_code, host=host.name, message=text, is_isolated=is_off
             )
 
 

@@ -71,7 +71,7 @@ def blocker(view: View, change: Change) -> Reason | None:
 def _conflict(view: View, change: Change) -> Reason | None:
     """Older files may only start a daemon that needs none of their settings."""
     conflicts = view.terms.conflicts
-    is_plain_start = change.action is Action.START and not change.edits
+    is_plain_start = change.action is Action.START and not change.edited_settings
     if is_plain_start and change.subject.noun in {DaemonType.MON, DaemonType.MGR, DaemonType.OSD}:
         return None
     return conflicts.get(CLUSTER) or conflicts.get(label(change.object))
@@ -143,8 +143,8 @@ def split(step: Step, view: View) -> tuple[Step | None, dict[Change, Reason]]:
         return step, {}
     # New OSDs and new weights can be left out, so that the repairs in their step go on.
     if isinstance(step, OsdStep | ConfigStep) and all(change.moves for change in waiting):
-        edits = [edit for change in waiting for edit in change.moves]
-        return next(iter(step_edits.without([step], edits)), None), waiting
+        map_edits = [edit for change in waiting for edit in change.moves]
+        return next(iter(step_edits.without([step], map_edits)), None), waiting
     return None, waiting
 
 

@@ -76,13 +76,12 @@ def refused_stops(outcome: Outcome) -> dict[str, StartBlocker]:
 def _question(changes: Iterable[Change]) -> Question:
     """Return the daemons that the changes stop, if their next pod resembles the present one.
 
-    `change.stops` is the name of the daemon, and `change.edits` names its changed settings.
-
     For a repair or an update without known edits, we cannot tell what the next pod will be, or
     whether there will be one. These are left out, and the Ansible module checks them when it runs.
     """
     return {
-        change.stops: change.edits
+        change.stops: change.edited_settings
         for change in changes
-        if change.stops and (change.edits or change.action not in {Action.REPAIR, Action.UPDATE})
+        if change.stops
+        and (change.edited_settings or change.action not in {Action.REPAIR, Action.UPDATE})
     }

@@ -117,7 +117,7 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
         host=host.name,
         reason=reason,
         differs=_shown_deltas(action, daemon, record, directive),
-        edits=_edited_names(action, daemon, record, directive),
+        edited_settings=_edited_names(action, daemon, record, directive),
         takes_over=takes_over,
         stops=daemon.name if restarts else "",
     )

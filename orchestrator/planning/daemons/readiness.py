@@ -45,7 +45,7 @@ def _starting_osd_reasons(view: View, cluster: Cluster) -> Iterator[Reason]:
                 host=reported_host,
                 message=text,
                 transient=True,
-                spares_others=bool(reported_host),
+                is_isolated=bool(reported_host),
             )
 
 

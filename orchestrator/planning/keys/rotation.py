@@ -480,4 +480,4 @@ def _waiting_reason(text: str) -> Reason:
 
 
 def _left_out_reason(host: str, text: str) -> Reason:
-    return Reason(code="KeyRotationWaits", host=HostName(host), message=text, spares_others=True)
+    return Reason(code="KeyRotationWaits", host=HostName(host), message=text, is_isolated=True)

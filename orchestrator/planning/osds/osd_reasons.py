@@ -233,7 +233,7 @@ def still_starting_reason(context: Context, host: Host, daemon: Daemon) -> Reaso
         f"disk is dead, use `orchestrator osd replace {daemon.id}`"
     )
     return Reason(
-        code="OsdStarting", host=host.name, message=text, transient=True, spares_others=True
+        code="OsdStarting", host=host.name, message=text, transient=True, is_isolated=True
     )
 
 

@@ -32,12 +32,12 @@ def mark_daemons_for_upgrade(
     facts: Facts,
     annotations: Mapping[str, str] = MappingProxyType({}),
     lenient_zones: Collection[str] = (),
-    passed: Collection[str] = (),
+    skipped_daemons: Collection[str] = (),
 ) -> View:
     """Return a view of the facts with the pending upgrade, if any, and each daemon's directive.
 
     `lenient_zones` are the zones whose manifests accept the signatures of older gateways.
-    `passed` names daemons that are skipped: the upgrade moves on to the next type without them.
+    The upgrade moves on to the next type without the `skipped_daemons`.
     """
     view = View.of(facts)
     cluster = facts.cluster
@@ -52,15 +52,17 @@ def mark_daemons_for_upgrade(
         )
     # `ORDER` lists the daemon types in the order in which they are upgraded.
     progress = [parts.upgrade_progress(kind, facts, cluster, wanted) for kind in ORDER]
-    if not any(_is_unfinished(part, facts, wanted) for part in progress):
+    if not any(_has_outdated_daemons(part, facts, wanted) for part in progress):
         return view
     if spec.skip_upgrade_checks:
         progress = [replace(part, absent=0) for part in progress]
     unfinished = [part for part in progress if part.left or part.absent]
-    pending = (
-        part for part in unfinished if part.unseen or part.absent or set(part.waiting) - set(passed)
+    not_skipped = (
+        part
+        for part in unfinished
+        if part.unseen or part.absent or set(part.waiting) - set(skipped_daemons)
     )
-    current = next(pending, unfinished[0])
+    current = next(not_skipped, unfinished[0])
     gateway_blockers = multisite.blockers(spec, cluster, wanted, lenient_zones)
     upgrade = Upgrade(
         sources=tuple(map(releases.format_version, sorted(set(_versions(facts)) - {wanted}))),
@@ -78,8 +80,8 @@ def mark_daemons_for_upgrade(
         excluded_hosts=tuple(name for name in facts.hosts if view.terms.outside_limit(name)),
     )
     if terms_blocker := upgrade_blockers.terms_blocker(view, upgrade, current):
-        # The admin's terms limit when and where daemons restart. Until they are met, transient
-        # blockers do not matter.
+        # The upgrade waits for an approval, for the restart hours or for a wider limit. Until
+        # then, transient blockers do not matter.
         upgrade = replace(upgrade, blockers=(terms_blocker, *_lasting_blockers(upgrade.blockers)))
     view = _with_directives(view, lambda host, daemon: _directive(host, daemon, upgrade, wanted))
     return replace(view, upgrade=upgrade)
@@ -100,7 +102,7 @@ def core_daemons_differ_from_image(facts: Facts) -> bool:
     return image is not None and bool(running - {image})
 
 
-def _is_unfinished(part: Part, facts: Facts, wanted: Version) -> bool:
+def _has_outdated_daemons(part: Part, facts: Facts, wanted: Version) -> bool:
     """Return whether daemons of this type still need the upgrade.
 
     The result is True if we found an outdated daemon on a host.
@@ -118,8 +120,8 @@ def _is_unfinished(part: Part, facts: Facts, wanted: Version) -> bool:
     )
     has_unreachable = not all(host.reachable for host in facts.hosts.values())
     daemons_without_version = parts.without_version(part.type, facts)
-    does_report_count = has_older_release or has_unreachable or daemons_without_version
-    return bool(part.waiting or (part.unseen and does_report_count))
+    is_report_relevant = has_older_release or has_unreachable or daemons_without_version
+    return bool(part.waiting or (part.unseen and is_report_relevant))
 
 
 def _with_directives(view: View, decide: Callable[[Host, Daemon], Directive]) -> View:

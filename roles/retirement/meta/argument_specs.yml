@@ -15,23 +15,26 @@ argument_specs:
         description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       retirement_checked:
-        description: Commands with the action C(check), which ask whether an OSD is safe to destroy. If any OSD is not,
-          the role changes nothing.
+        description: The OSDs that must be safe to destroy, or the role changes nothing. Each is an entry for the option
+          I(orders) of the module ceph_retirement, with the action C(check).
         type: list
         elements: dict
         default: []
       retirement_units:
-        description: OSDs of this host to stop and remove, each with id and data. Their disks are not changed.
+        description: OSDs of this host to stop and remove, each with its I(id). Its I(data) is C(delete) to delete its
+          data folder, or C(aside) to rename that. Their disks are not changed.
         type: list
         elements: dict
         default: []
       retirement_deployments:
-        description: Deployments of OSDs that are replaced, each with id and stage.
+        description: Deployments of OSDs that are replaced, each with the OSD's I(id) and the I(stage) of its
+          replacement, such as C(in-progress) or C(ready-for-swap).
         type: list
         elements: dict
         default: []
       retirement_orders:
-        description: Commands for the option I(orders) of the module ceph_retirement. They run last.
+        description: What to do in Ceph after the steps above, such as to mark an OSD out or to destroy it. Each is an
+          entry for the option I(orders) of the module ceph_retirement.
         type: list
         elements: dict
         default: []
@@ -41,7 +44,8 @@ argument_specs:
       ceph_fsid: *ceph_fsid
       ceph_admin_host: *ceph_admin_host
       retirement_wiped:
-        description: Destroyed OSDs of this host to wipe, each with key, uuid and data.
+        description: Destroyed OSDs of this host to wipe, each with its I(uuid) and the I(key) of its stored request.
+          If its I(data) is false, only the database and the WAL are wiped.
         type: list
         elements: dict
         default: []

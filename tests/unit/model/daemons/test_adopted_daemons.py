@@ -53,7 +53,11 @@ OTHER_TOOLS = {
 
 @pytest.fixture(params=OTHER_TOOLS)
 def cluster(request):
-    """Return objects, facts, service and daemons of a resource: two adopted ones, and one added."""
+    """Return a resource with two adopted daemons and one added daemon.
+
+    The result has the parsed objects, the facts, the resource's name in commands, such as
+    `rgw.ours`, and the names of its daemons.
+    """
     daemon_type, pattern, cephadm_service, added_id = OTHER_TOOLS[request.param]
     adopted = {host: pattern.format(host=host) for host in ("store-a", "store-b")}
     gathered = facts.healthy_cluster()

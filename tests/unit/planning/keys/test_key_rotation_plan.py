@@ -226,7 +226,7 @@ def test_a_host_that_is_off_holds_up_only_the_keys_that_need_it(unreachable_host
         mgr_count=mgr_count,
     )
     assert change_subjects(plan) == rotated.split()
-    assert [reason.host for reason in plan.blocked if reason.spares_others] == [
+    assert [reason.host for reason in plan.blocked if reason.is_isolated] == [
         unreachable_host,
         unreachable_host,
     ]

@@ -123,4 +123,4 @@ def test_an_osd_that_is_out_is_left_to_systemds_retries(is_in, state, is_started
     plan = osds.plan_osds(facts.planner_context(cluster_facts))
 
     assert bool(plan.steps) == is_started
-    assert [reason.spares_others for reason in plan.blocked] == ([] if is_started else [True])
+    assert [reason.is_isolated for reason in plan.blocked] == ([] if is_started else [True])
