@@ -255,7 +255,10 @@ class Manager:
         upgrade = pass_result.result.plan.upgrade if pass_result.result else None
         # `current` is the daemon type whose turn it is.
         if upgrade and not upgrade.blockers and not upgrade.current.traits.belongs_to_cluster:
-            self._wake_child_reconcilers(managed.key.namespace)
+            thread = self.resource_threads.get(managed.uid)
+            # This repeats every few seconds, and must not cut short the pause after a failure.
+            if thread and not thread.has_failed:
+                thread.wake()
         return pass_result
 
     def _informers(self) -> list[Informer]:

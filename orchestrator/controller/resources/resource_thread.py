@@ -55,6 +55,11 @@ class ResourceThread:
             self._claims = affected_claims.merged(self._claims, claims)
             self._woken.set()
 
+    @property
+    def has_failed(self) -> bool:
+        """Whether the last pass has failed, and nothing has changed since."""
+        return self._failures > 0
+
     def join(self, seconds: float) -> bool:
         """Wait for the running reconcile pass to end. Returns False if the timeout expires.
 

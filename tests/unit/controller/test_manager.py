@@ -144,12 +144,19 @@ def test_a_pool_wakes_the_lane_of_its_namespace_and_a_cluster_that_is_being_dele
     assert advance_to_next_due(manager, NUDGE_SECONDS) == KEY
 
 
-@pytest.mark.parametrize(("current", "expected"), [(DaemonType.OSD, []), (DaemonType.MDS, [1])])
-def test_an_upgrade_wakes_the_lane_when_it_is_the_turn_of_its_daemons(manager, current, expected):
+@pytest.mark.parametrize(
+    ("current", "has_failed", "expected"),
+    [(DaemonType.OSD, False, []), (DaemonType.MDS, False, [1]), (DaemonType.RGW, True, [])],
+)
+def test_an_upgrade_wakes_the_lane_when_it_is_the_turn_of_its_daemons(
+    manager, current, has_failed, expected
+):
     upgrade, woken = Upgrade(sources=(), target="20.2.4", parts=(), current=current), []
     pass_result = next_pass.from_result(Result(plan=Plan(upgrade=upgrade)))
     manager.inputs = replace(manager.inputs, run_cluster_pass=lambda _managed, _token: pass_result)
-    manager.resource_threads["1"] = SimpleNamespace(wake=lambda _claims=None: woken.append(1))
+    manager.resource_threads["1"] = SimpleNamespace(
+        wake=lambda: woken.append(1), has_failed=has_failed
+    )
     assert manager.worker.run_pass(manager.managed_clusters[KEY], None) is pass_result
     assert woken == expected
 
