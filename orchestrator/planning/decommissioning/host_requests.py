@@ -119,7 +119,9 @@ def maintenance(
         raise RefusedError(f"{name} is drained; use `orchestrator host return {name}` first")
     if not force and _has_last_mgr(facts, cluster, host):
         raise RefusedError(
-            f"{name} has the last mgr that runs; raise spec.mgr.count, or use --force"
+            f"{name} has the last mgr that runs; start another one, or raise spec.mgr.count. "
+            "Its mon, OSDs and MDS were not checked yet, and --force skips those checks too: "
+            f"first see `orchestrator what-if --lose host/{name}`"
         )
     osds = _osds_on_host(cluster, host, bucket)
     # When the host returns, we wait for the OSDs that are up now. If all are down already, we wait
@@ -183,7 +185,9 @@ def return_to_service(facts: Facts, name: HostName) -> RequestChange:
         ]
     )
     if existing_request is None:
-        return replace(osd_change, lines=(f"{name} is in service", *osd_change.lines))
+        return replace(
+            osd_change, lines=(f"{name} is neither in maintenance nor drained", *osd_change.lines)
+        )
     flag = ", and unset its noout" if existing_request.noout else ""
     return RequestChange(
         lines=(f"return {name}: let it run daemons again{flag}", *osd_change.lines),
