@@ -143,7 +143,10 @@ def _proposal_for_current_daemons(
     steps = [_step(now, layout, view) for now, _ in parts if now]
     return Proposal(
         steps=(*steps, *orch_backend.steps(objects.cluster, layout, view)),
-        postponed=tuple(change for _, later in parts for change, _ in later),
+        postponed=(
+            *(change for _, later in parts for change, _ in later),
+            *(change for group in groups for change in _changes_after_edits(view, group)),
+        ),
         package_queries=dict(_package_queries(groups, view)),
         blocked=tuple(
             why for group in groups for why in group.validation_errors or _outages(view, group)
@@ -269,6 +272,15 @@ def _now_and_later(view: View, group: Group) -> tuple[list[AddonChange], list[Ad
     if early or any(addon.host.failed_in_run for addon in group.addons):
         return early, late
     return late, []
+
+
+def _changes_after_edits(view: View, group: Group) -> Iterator[Change]:
+    """Yield the changes of add-ons that are right today, but must follow an edit of the daemons."""
+    unchanged = {(addon.host.name, addon.name) for addon in group.addons if not _change(addon)}
+    for addon in group.later_addons:
+        is_unlisted = (addon.host.name, addon.name) in unchanged and _is_usable(view, addon.host)
+        if is_unlisted and (change := _change(addon)):
+            yield change
 
 
 def _change(addon: Addon) -> Change | None:

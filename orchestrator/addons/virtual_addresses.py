@@ -14,12 +14,13 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from ipaddress import ip_address, ip_interface
-from typing import Any
+from typing import Any, NamedTuple
 
 from orchestrator.addons import wanted
 from orchestrator.addons.wanted import Addon, Group
+from orchestrator.kinds.daemon_sets.ports import stored_port
 from orchestrator.kinds.nfs import servers
-from orchestrator.kinds.object_stores.rgw import gateways, options
+from orchestrator.kinds.object_stores.rgw import gateways, options, served
 from orchestrator.model import addon_requests, adoption, certificates, confirmations
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.disks import decommissioning
@@ -53,9 +54,12 @@ def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
             address.refusals([other for other in requested_addresses if other is not address])
         )
         addons = () if errors else tuple(address.addons())
+        is_port_edit_pending = not errors and address.has_gateway_on_other_ports
+        after_edit = replace(address, assumes_wanted_ports=True)
         yield Group(
             names=_addon_names(address.service),
             addons=addons,
+            later_addons=tuple(after_edit.addons()) if is_port_edit_pending else (),
             validation_errors=errors,
             outages=tuple(address.outages()),
         )
@@ -109,12 +113,23 @@ def _uses_multicast(host: Host, name: str) -> bool:
     )
 
 
+class _GatewayPorts(NamedTuple):
+    """The ports of one RGW, under the names that haproxy's settings have for them. 0 means none."""
+
+    gateway_port: int
+    gateway_secure_port: int
+
+
 @dataclass(frozen=True)
 class _Address:
-    """The virtual address of one resource (`child`), which is a CephObjectStore or a CephNFS."""
+    """The virtual address of one resource (`child`), which is a CephObjectStore or a CephNFS.
+
+    With `assumes_wanted_ports`, it describes the time when all RGWs have the manifest's ports.
+    """
 
     child: Child[Any]
     facts: Facts
+    assumes_wanted_ports: bool = False
 
     @property
     def is_store(self) -> bool:
@@ -221,6 +236,73 @@ class _Address:
             "gateway_port": options.http_port(spec),
             "gateway_secure_port": spec.gateway.secure_port if has_https else 0,
         }
+
+    @property
+    def _wanted_gateway_ports(self) -> _GatewayPorts:
+        return _GatewayPorts(*(self._ports[name] for name in _GatewayPorts._fields))
+
+    @cached_property
+    def _gateway_ports(self) -> Mapping[str, _GatewayPorts]:
+        """The ports to which haproxy sends requests, by the name of the RGW's host.
+
+        These are the ports that each RGW has now. An edit of them may wait or be refused, and
+        another program may listen on the manifest's port.
+        """
+        present: dict[str, _GatewayPorts] = {
+            host.name: self._present_ports(host, daemon)
+            for host, daemon in self._daemons_with_hosts
+        }
+        return {
+            name: present.get(name) or self._earlier_ports(name) for name in self._rgw_addresses
+        }
+
+    def _present_ports(self, host: Host, gateway: Daemon) -> _GatewayPorts:
+        wanted_http, wanted_https = self._wanted_gateway_ports
+        if self.assumes_wanted_ports:
+            return self._wanted_gateway_ports
+        ports = served.ports_on_host(host, gateway, self.child)
+        is_https_port_taken = any(
+            held.port == wanted_https and held.daemon != gateway.name for held in host.held_ports
+        )
+        https = ports["https"] or (0 if is_https_port_taken else wanted_https)
+        return _GatewayPorts(ports.get("http", wanted_http), https if wanted_https else 0)
+
+    def _earlier_ports(self, host_name: str) -> _GatewayPorts:
+        """Return the ports that haproxy has for an RGW on an unreachable host."""
+        installed = (addon for host in self.facts.hosts.values() for addon in host.addons)
+        settings = next(
+            (
+                addon.hashed_settings
+                for addon in installed
+                if addon.name == f"haproxy.{self.service}"
+            ),
+            {},
+        )
+        http, https = (
+            stored_port(settings, f"{name} of {host_name}") or stored_port(settings, name) or port
+            for name, port in self._wanted_gateway_ports._asdict().items()
+        )
+        return _GatewayPorts(http, https if self._ports["secure_port"] else 0)
+
+    @property
+    def has_gateway_on_other_ports(self) -> bool:
+        """Whether an RGW on a reachable host does not have the manifest's ports yet."""
+        return self.is_store and any(
+            self._gateway_ports[host.name] != self._wanted_gateway_ports
+            for host, _ in self._daemons_with_hosts
+        )
+
+    @property
+    def _shown_gateway_ports(self) -> dict[str, int]:
+        """The ports of the first RGW, and those of each other RGW that differ from them."""
+        first = next(iter(self._gateway_ports.values()), self._wanted_gateway_ports)._asdict()
+        others = {
+            f"{name} of {host_name}": port
+            for host_name, ports in self._gateway_ports.items()
+            for name, port in ports._asdict().items()
+            if port != first[name]
+        }
+        return {**first, **others}
 
     def refusals(self, others: Sequence["_Address"]) -> Iterator[Reason]:
         """Yield why the add-ons must not be set up or changed.
@@ -355,10 +437,11 @@ class _Address:
         tls = {key: value for key, _, value in tls_pairs}
         text = wanted.render(
             "haproxy.cfg",
-            **ports,
+            port=ports["port"],
+            secure_port=ports["secure_port"],
             address=self.address,
             own=self._haproxy_addresses[host.name],
-            peers=self._rgw_addresses,
+            peers={ip: self._gateway_ports[peer] for peer, ip in self._rgw_addresses.items()},
             socket=self._socket,
             certificate=pem,
             lowest_tls="TLSv1.3" if "no_tlsv1_2" in tls.get("ssl_options", "") else "TLSv1.2",
@@ -381,6 +464,7 @@ class _Address:
             shown_settings={
                 "address": self.address,
                 **ports,
+                **self._shown_gateway_ports,
                 **(_CONFINED_SETTING if confined else {}),
             },
             packages=("haproxy",),
@@ -417,7 +501,7 @@ class _Address:
             "socket": self._socket,
             "own": self._rgw_addresses[host.name],
             "peers": list(self._haproxy_addresses.values()),
-            "ports": [port for key, port in self._ports.items() if port and "gateway" in key],
+            "ports": [port for port in self._gateway_ports[host.name] if port],
         }
         proxy = supervisor.addon_unit(f"haproxy.{self.service}")
         return Addon(

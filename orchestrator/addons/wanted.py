@@ -90,11 +90,12 @@ class Group:
 
     If there are `validation_errors`, the installed add-ons with these `names`
     are neither changed nor removed. `outages` say what is not being served, and `notices` are
-    warnings.
+    warnings. `later_addons` are the add-ons as they will be after a pending edit of the daemons.
     """
 
     names: Sequence[str]
     addons: Sequence[Addon] = ()
+    later_addons: Sequence[Addon] = ()
     validation_errors: Sequence[Reason] = ()
     outages: Sequence[Reason] = ()
     notices: Sequence[Reason] = ()

@@ -16,7 +16,7 @@ from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model import addon_requests
 from orchestrator.model.daemons.packages import Offers, PackageRequest, Packages
-from orchestrator.model.facts import DaemonType, FoundAddon, HeldPort, System
+from orchestrator.model.facts import DaemonType, FoundAddon, HeldPort, Host, System
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Layout
@@ -369,3 +369,40 @@ def test_both_repositories_that_prometheus_lacks_are_named():
         "no repository has prometheus, ceph-prometheus-alerts for prometheus; enable EPEL on the "
         "host, and set ceph_package_repository in the inventory (such as: upstream)"
     )
+
+
+def with_listening(cluster_facts, letter, port):
+    """Return the facts in which a host's RGW listens on this port."""
+    host = cluster_facts.hosts[f"store-{letter}"]
+    held = HeldPort(port=port, daemon=f"rgw.s3.{letter}")
+    return facts.with_changes(cluster_facts, replace(host, held_ports=(*host.held_ports, held)))
+
+
+def backends_of(plan):
+    """Return the addresses to which the haproxy of store-a will send requests."""
+    addons = plan.first.hosts["store-a"]["addons_wanted"]
+    (conf,) = next(addon for addon in addons if "haproxy" in addon["name"])["files"].values()
+    return set(re.findall(r" server \S+ (\S+)", conf))
+
+
+def test_haproxy_keeps_the_ports_of_gateways_whose_edit_waits():
+    cluster_facts = converged_facts(make_objects())
+    for letter in "ab":
+        cluster_facts = with_listening(cluster_facts, letter, 8080)
+
+    plan = plan_addons(make_objects(port=9100), cluster_facts)
+
+    assert not plan.steps
+    assert "gateway_port 9100, was 8080" in {change.reason for change in plan.postponed}
+
+
+@pytest.mark.parametrize("is_other_reachable", [True, False])
+def test_haproxy_follows_only_the_gateway_that_has_the_new_port(is_other_reachable):
+    cluster_facts = with_listening(converged_facts(make_objects()), "a", 9100)
+    cluster_facts = with_listening(cluster_facts, "b", 8080)
+    if not is_other_reachable:
+        cluster_facts = facts.with_changes(cluster_facts, Host(name="store-b", reachable=False))
+
+    plan = plan_addons(make_objects(port=9100), cluster_facts)
+
+    assert backends_of(plan) == {"192.0.2.1:9100", "192.0.2.2:8080"}

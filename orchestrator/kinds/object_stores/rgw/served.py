@@ -120,13 +120,14 @@ def advertised_on_hosts(store: Store, facts: Facts) -> str:
     """
     existing = list(gateways.existing_gateways(store.key.name, facts))
     checks = [
-        _is_advertised_endpoint_served(store.spec, _ports_on_host(host, gateway, store), gateway)
+        _is_advertised_endpoint_served(store.spec, ports_on_host(host, gateway, store), gateway)
         for host, gateway in existing
     ]
     return addresses.advertised_url(store.spec) if any(checks) or not checks else ""
 
 
-def _ports_on_host(host: Host, gateway: Daemon, store: Store) -> dict[str, int]:
+def ports_on_host(host: Host, gateway: Daemon, store: Store) -> dict[str, int]:
+    """Return the gateway's present ports as `http` and `https`; 0 or missing if it has none."""
     scheme, _, port = listener(host, gateway, store.spec)
     return {"https": min(_tls_ports(host, gateway), default=0), scheme: port}
 
