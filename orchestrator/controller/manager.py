@@ -412,6 +412,8 @@ class Manager:
         def on_readiness_change() -> None:
             resource_thread.wake(frozenset())  # it need read no OBC
             snapshots.wake()
+            # The cluster's status says what it survives, from the pods that its last pass saw.
+            self.queue.add_respecting_backoff(key, NODE_SECONDS)
 
         PodChecks(
             managed=managed,

@@ -64,7 +64,6 @@ class Monitor:
     clock: Callable[[], float] = time.monotonic
     _last_data_state: DataState = field(default_factory=DataState)
     _last_quorum: frozenset[str] = frozenset()
-    _last_mds: frozenset[str] | None = None
     _has_answered: bool = True
     _thread: threading.Thread | None = None
     _last_check_times: dict[str, float] = field(default_factory=dict)
@@ -151,11 +150,9 @@ class Monitor:
         cached_facts = self.managed.dependencies.cache.facts.get(key)
         facts = replace(cached_facts, cluster=cluster) if cached_facts and cluster else None
 
-        are_facts_behind = cluster is not None and self._wake_on_other_mds(cluster)
-
         def updated(before: dict[str, Any]) -> dict[str, Any]:
             after = status.after_health_check(cluster, before, now, why)
-            return survived.into_status(after, facts) if facts and not are_facts_behind else after
+            return survived.into_status(after, facts) if facts else after
 
         self.managed.statuses.change(key, updated)
         self.metrics.set_audit_findings(key, audit.severities(facts))
@@ -165,18 +162,6 @@ class Monitor:
             key, written.get("overview", {}).get("certificates", ())
         )
         self.metrics.set_replication(key, written.get("replication") or ())
-
-    def _wake_on_other_mds(self, cluster: Cluster) -> bool:
-        """Trigger a pass if other MDS are active than at the last check, and return whether so.
-
-        The cached facts may lack their pods, and a filesystem would then seem to have no MDS.
-        """
-        active = frozenset(name for files in cluster.filesystems or () for name in files.active)
-        has_changed = self._last_mds not in {None, active}
-        self._last_mds = active
-        if has_changed:
-            self.queue_pass(self.managed.key)
-        return has_changed
 
     def _has_missing_mons(self, cluster: Cluster | None) -> bool:
         return cluster is None or len(cluster.quorum_names) < len(cluster.mons)

@@ -274,14 +274,3 @@ def test_the_loop_survives_an_invalid_answer_and_ends_with_its_cluster(
     monitor._thread.join(10)
 
     assert not monitor.alive
-
-
-def test_a_new_mds_starts_one_pass_because_the_facts_lack_its_pod(
-    monitor, ceph, clock, woken_clusters
-):
-    for active in ([], ["files-a"], ["files-a"]):
-        ceph.view["filesystems"] = [{"name": "files", "active": active}]
-        clock.now += 60
-        monitor.check()
-
-    assert woken_clusters == [KEY]
