@@ -60,9 +60,11 @@ WAITING = State(phase=Phase.PROGRESSING, message="the CephCluster is not ready y
 UNANSWERED = State(phase=Phase.PROGRESSING, message="the mons do not answer; see the CephCluster")
 CLUSTER_SHUT_DOWN = State(phase=Phase.PROGRESSING, message="the cluster is shut down")
 CLUSTER_INVALID = State(
-    phase=Phase.PROGRESSING, message="the CephCluster has a mistake, which its status names"
+    phase=Phase.PROGRESSING,
+    message="the CephCluster has a mistake, which its status names; until it is corrected, this "
+    "resource is neither checked nor repaired",
 )
-_OUTAGE_MESSAGES = (UNANSWERED.message, CLUSTER_SHUT_DOWN.message)
+_OUTAGE_MESSAGES = (UNANSWERED.message, CLUSTER_SHUT_DOWN.message, CLUSTER_INVALID.message)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -112,7 +114,10 @@ class ObjectPasses:
             source = f"CephCluster {managed.key}"
             cluster = parse_object(managed.source.as_planned(raw), source=source).cluster
         except SpecError:  # the pass over the CephCluster reports this error
-            return _report_wait(writer, self._read_without_spec(managed), CLUSTER_INVALID)
+            unchecked = self._read_without_spec(managed)
+            unedited = [resource for resource in unchecked if not resource.has_outdated_status]
+            _report_outage(writer, unedited, CLUSTER_INVALID)
+            return _report_wait(writer, unchecked, CLUSTER_INVALID)
         usable = is_ceph_usable(raw.get("status") or {})
         is_external = cluster.spec.external.enable
         if not is_external and (
@@ -235,7 +240,7 @@ def _report_wait(writer: ObjectWriter, resources: Sequence[ChildResource], why: 
 
 
 def _report_outage(writer: ObjectWriter, resources: Sequence[ChildResource], why: State) -> float:
-    """Take `Ready` from the resources, as none can serve. Returns the seconds to wait.
+    """Take `Ready` from the resources, as none is known to serve. Returns the seconds to wait.
 
     Tenants' resources keep their status: there may be thousands, and an OBC stays bound.
     """

@@ -136,7 +136,8 @@ INVALID = {"spec": {"mon": {"count": "many"}}}
             pool_with_status("Progressing", object_passes.UNANSWERED.message),
             [object_passes.WAITING],
         ),
-        (INVALID, pool_with_status("Ready"), []),
+        (INVALID, pool_with_status("Ready"), [object_passes.CLUSTER_INVALID]),
+        (INVALID, pool_with_status("Failure", "its own mistake"), []),
         (INVALID, pool_with_status("Ready", observed=0), [object_passes.CLUSTER_INVALID]),
     ],
 )
