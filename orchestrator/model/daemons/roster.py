@@ -7,7 +7,7 @@ from orchestrator.model import addon_requests
 from orchestrator.model.daemons import overview, supervisor
 from orchestrator.model.daemons.containers import OtherContainer
 from orchestrator.model.daemons.supervised import Supervised
-from orchestrator.model.facts import Daemon, DaemonType, Facts, FoundAddon, Host
+from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, FoundAddon, Host
 from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.names import HostName
 from orchestrator.model.view import View
@@ -245,8 +245,18 @@ def _row(
 
 def _role(daemon: Daemon, facts: Facts) -> str:
     if facts.cluster and daemon.type in {DaemonType.MGR, DaemonType.MDS}:
-        return "active" if is_leader_or_active(daemon, facts) else "standby"
+        if is_leader_or_active(daemon, facts):
+            return "active"
+        return "standby" if _is_standby(daemon, facts.cluster) else ""
     return daemon.mon_state
+
+
+def _is_standby(daemon: Daemon, cluster: Cluster) -> bool:
+    """Return whether Ceph lists the mgr or MDS as a standby. It drops one that hangs."""
+    if daemon.type is DaemonType.MGR:
+        return daemon.id in cluster.mgr.standbys
+    states = (filesystem.mds_states or {} for filesystem in cluster.filesystems or ())
+    return any("standby" in by_name.get(daemon.id, "") for by_name in states)
 
 
 def is_leader_or_active(daemon: Daemon, facts: Facts) -> bool:
