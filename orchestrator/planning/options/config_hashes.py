@@ -124,6 +124,8 @@ def _compare(both_as_json: str) -> tuple[str, tuple[Delta, ...]]:
     differences = setting_deltas(wanted, stored)
     if stored and differences:
         return deltas.text(differences), differences
+    if stored:  # the hash covers more than the settings that are shown
+        return "its generated configuration has changed", differences
     return (
         f"{deltas.text(differences) or 'default settings'} (earlier settings unknown)",
         differences,
