@@ -49,7 +49,13 @@ def test_an_owner_is_told_with_the_settings_of_its_pods_alone():
         (None, "create mds.files-a: one is wanted"),
         ({"record": mds_description()["record"]}, None),
         ({"record": "old"}, "update mds.files-a: staying 1 (earlier settings unknown)"),
-        ({"record": "old", "drifted": ("x was edited",)}, "repair mds.files-a: x was edited"),
+        (
+            {"record": "old", "drifted": ("x was edited",)},
+            (
+                "repair mds.files-a: x was edited; it restarts with new settings: staying 1 (earlier "
+                "settings unknown)"
+            ),
+        ),
     ],
 )
 def test_a_daemon_is_made_and_repaired(daemon_fields, change):
