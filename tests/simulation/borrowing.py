@@ -77,16 +77,19 @@ class Ledger:
         """After an act, drop the settings whose step has come, and check or note the new ones."""
         ceph, before = self._ceph, self._borrowed
         self._borrowed = borrowed(ceph)
-        self._unused = {
-            name: earlier_items
-            for name, earlier_items in self._unused.items()
-            if _RESULTS[name](ceph) <= earlier_items
-        }
+        self._drop_used()
         for name in self._borrowed - before:
             if name in _RESULTS:
                 self._unused[name] = _RESULTS[name](ceph)
             else:
                 assert _has_operation(ceph, name), f"{name} is set without need"
+
+    def _drop_used(self):
+        self._unused = {
+            name: earlier_items
+            for name, earlier_items in self._unused.items()
+            if _RESULTS[name](self._ceph) <= earlier_items
+        }
 
     def excuse(self):
         """Expect no step for what is set now, because the command was killed or met a fault."""
@@ -94,6 +97,7 @@ class Ledger:
 
     def check_used(self):
         """Assert that each setting was followed by the step that needs it."""
+        self._drop_used()  # a restarted daemon shows its version only after the act has ended
         assert not self._unused, f"{min(self._unused)} is set without need: no step has used it"
 
     def check_rest(self):

@@ -47,6 +47,10 @@ KNOWN_SCENARIOS = {
         (4, 1, 3, True),
         "maintenance:6 drain_host:2 maintenance:4 run:1 remove_osd:11",
     ),
+    "the only upgraded mon is the last act": (
+        (5, 1, 3, True),
+        "maintenance:6 stores_fail:5 upgrade:4",
+    ),
     "a recovery meets an upgrade": (THREE_HOSTS, "upgrade stores_fail"),
     "a second drain meets a roll": (NODES, "drain_node:1 edit_osds waiting_run drain_node:2"),
     "a drain meets a maintenance": (NODES, "maintenance:1 refuse_manifest drain_node:2"),
