@@ -59,6 +59,16 @@ def test_a_bad_certificate_restarts_nothing(admin, s3_login):
 
 
 @pytest.mark.long
+def test_no_request_fails_while_another_program_has_the_new_port(admin, s3_login):
+    admin.edit_spec("store", gateway={"port": 22})  # sshd has it
+    with background_writes(s3_login) as (_, errors):
+        refused = admin.try_command("run --timeout 0")
+    admin.edit_spec("store", gateway={"port": 8080})
+    assert (refused.code, "PortInUse" in refused.text, errors) == (EXIT_BLOCKED, True, [])
+    assert "haproxy" not in admin("run")
+
+
+@pytest.mark.long
 def test_no_request_fails_in_a_restart(admin, s3_login):
     with background_writes(s3_login) as (_, errors):
         admin("restart rgw.objects")
