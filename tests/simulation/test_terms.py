@@ -1,4 +1,12 @@
-"""The admin's terms, rebuilds and shutdowns on both platforms, also while other things go wrong."""
+"""Simulates approvals, restart hours, limits, rebuilds and shutdowns, also during faults.
+
+A `life` is a simulated cluster, here with four hosts, one disk each and three mons. `life.pace` has
+its annotations, and `life.end()` mends all faults and checks that the cluster converges.
+
+`play` takes the names of the simulation's methods, such as `edit_mons run`. The number in `limit:3`
+picks a host or an OSD, and in `killed_run:2` it counts the changes before the kill. The events
+`require_approval`, `close_hours` and `limit` set an annotation, and remove it the second time.
+"""
 
 import copy
 import random

@@ -57,21 +57,21 @@ def to_write(
             continue
         module_input = _module_input(name, export)
         settings_hash = config_hash(**module_input)
-        stored_hash = stored.get(export.pseudo_path, "")
+        stored_record = stored.get(export.pseudo_path, "")
         # The record is current if neither the settings nor the id of the pool `.nfs` have changed.
         wanted_record = shared_pool.record(settings_hash, facts)
-        is_current = stored_hash.removeprefix(TAKEN_PREFIX) == wanted_record
+        is_current = stored_record.removeprefix(TAKEN_PREFIX) == wanted_record
         # Even then, Ceph may differ from the manifest. An empty reason means that it does not.
         reason = in_ceph.difference(export, serving) if is_current else _directory_text(export)
         if not reason:
             continue
         is_missing = in_ceph.lacks(export)
-        if not stored_hash and not is_missing:
+        if not stored_record and not is_missing:
             reason += f"; {takeover.if_exists_message(child)}"
         # An export is below another if its pseudo path is: `/a/b` is below `/a`.
         if in_ceph.would_hide_others(export):
             reason += "; the servers restart afterwards, for the exports below it"
-        action = Action.UPDATE if stored_hash and not is_missing else Action.CREATE
+        action = Action.UPDATE if stored_record and not is_missing else Action.CREATE
         change = Change(action=action, subject=_subject(name, export.pseudo_path), reason=reason)
         if is_current and in_ceph.has_lost_directory(export):
             loss_text = f"its directory {export.path} was removed or renamed"

@@ -279,9 +279,9 @@ def _install_task(demand: Demand, requested_tag: Tag, version: Version | None) -
     resumed = bool(demand.host.packages.unfinished) and requested_tag[:1] == demand.tag[:1]
     tag = requested_tag if demand.upgrades or resumed else demand.tag
     # Until a version is chosen, query the repositories for all packages that may be needed.
-    release = max(tag[0], known_versions.SEPARATE_CEPH_VOLUME_SINCE) if tag else max(releases.NAMES)
+    major = max(tag[0], known_versions.SEPARATE_CEPH_VOLUME_SINCE) if tag else max(releases.NAMES)
     task = PackageRequest(
-        names=needs.packages(demand.host, demand.programs, release),
+        names=needs.packages(demand.host, demand.programs, major),
         others=needs.other_packages(demand.host, demand.programs),
         release=_repository_name(tag),
         tag=releases.format_version(tag),

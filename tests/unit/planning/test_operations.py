@@ -2,7 +2,7 @@
 
 The cluster has three hosts with one OSD each. `intents` is what is stored in the mons: requests,
 and the progress of key rotations. `operations.unfinished` returns what delays the command
-`release`.
+`release`, which gives an adopted cluster back.
 """
 
 import pytest
