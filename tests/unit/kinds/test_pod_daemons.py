@@ -52,8 +52,8 @@ def test_an_owner_is_told_with_the_settings_of_its_pods_alone():
         (
             {"record": "old", "drifted": ("x was edited",)},
             (
-                "repair mds.files-a: x was edited; it restarts with new settings: staying 1 (earlier "
-                "settings unknown)"
+                "repair mds.files-a: x was edited; it restarts with new settings: staying 1 "
+                "(earlier settings unknown)"
             ),
         ),
     ],
