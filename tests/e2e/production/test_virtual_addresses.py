@@ -5,6 +5,7 @@
 """
 
 import json
+import re
 import shlex
 import ssl
 from itertools import pairwise
@@ -50,7 +51,9 @@ def test_a_bad_certificate_restarts_nothing(admin, s3_login):
         admin.provide_secret("s3", secret)
         done = admin.try_command("run")
         assert (done.code, words in done.err) == (EXIT_BLOCKED, True), done.text
-    assert "s3: EXPIRED, or refused" in admin("status")
+    status = admin("status")  # it has the date of the certificate that is still served
+    assert re.search(r"s3: (59|60) days left", status), status
+    assert "does not fit" in status
     (admin.folder / "s3.tls.crt").unlink()
     assert "its key tls.crt has a lookup that fails" in admin.try_command("plan").text
     assert "rgw.objects.a" in admin.daemons()
