@@ -156,7 +156,7 @@ def test_no_mon_restarts_while_the_host_of_another_may_be_switched_off(site):
     planned = json.loads(site.orchestrator("plan", "-o", "json").out)
     assert (planned["steps"], [reason["code"] for reason in planned["blocked"]]) == (
         [],
-        ["HostInMaintenance"],
+        ["RestartWaits", "HostInMaintenance"],  # for the mon on ceph-3, and for the others
     )
     with witness.verified_writes(partial(site.ssh, "ceph-1")):
         assert_succeeded(run_orchestrator(site, "host return ceph-3 --yes"))
