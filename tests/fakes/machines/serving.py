@@ -258,6 +258,9 @@ class Serving(Living):
 
     def _set_up(self, kind, variable, variables):
         """Start daemons. Hosts work in parallel, so all are down before the first one serves."""
+        mon_host = ",".join(mon["addrs"] for mon in variables.extra["ceph_mons"])
+        for machine, _ in self._entries(variable, variables):
+            yield partial(machine.conf.update, {"mon_host": mon_host})
         entries = list(self._entries(variable, variables))
         units = []
         for machine, entry in entries:
