@@ -54,12 +54,10 @@ def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
             address.refusals([other for other in requested_addresses if other is not address])
         )
         addons = () if errors else tuple(address.addons())
-        is_port_edit_pending = not errors and address.has_gateway_on_other_ports
-        after_edit = replace(address, assumes_wanted_ports=True)
         yield Group(
             names=_addon_names(address.service),
             addons=addons,
-            later_addons=tuple(after_edit.addons()) if is_port_edit_pending else (),
+            later_addons=() if errors else tuple(address.addons_after_port_edit()),
             validation_errors=errors,
             outages=tuple(address.outages()),
         )
@@ -257,12 +255,12 @@ class _Address:
         }
 
     def _present_ports(self, host: Host, gateway: Daemon) -> _GatewayPorts:
-        wanted_http, wanted_https = self._wanted_gateway_ports
         if self.assumes_wanted_ports:
             return self._wanted_gateway_ports
+        wanted_http, wanted_https = self._wanted_gateway_ports
         ports = served.ports_on_host(host, gateway, self.child)
         is_https_port_taken = any(
-            held.port == wanted_https and held.daemon != gateway.name for held in host.held_ports
+            port.port == wanted_https and port.daemon != gateway.name for port in host.held_ports
         )
         https = ports["https"] or (0 if is_https_port_taken else wanted_https)
         return _GatewayPorts(ports.get("http", wanted_http), https if wanted_https else 0)
@@ -284,13 +282,13 @@ class _Address:
         )
         return _GatewayPorts(http, https if self._ports["secure_port"] else 0)
 
-    @property
-    def has_gateway_on_other_ports(self) -> bool:
-        """Whether an RGW on a reachable host does not have the manifest's ports yet."""
-        return self.is_store and any(
+    def addons_after_port_edit(self) -> Iterator[Addon]:
+        """Yield the add-ons for the manifest's ports, if an RGW on a reachable host has others."""
+        if self.is_store and any(
             self._gateway_ports[host.name] != self._wanted_gateway_ports
             for host, _ in self._daemons_with_hosts
-        )
+        ):
+            yield from replace(self, assumes_wanted_ports=True).addons()
 
     @property
     def _shown_gateway_ports(self) -> dict[str, int]:

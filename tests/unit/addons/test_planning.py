@@ -374,8 +374,8 @@ def test_both_repositories_that_prometheus_lacks_are_named():
 def with_listening(cluster_facts, letter, port):
     """Return the facts in which a host's RGW listens on this port."""
     host = cluster_facts.hosts[f"store-{letter}"]
-    held = HeldPort(port=port, daemon=f"rgw.s3.{letter}")
-    return facts.with_changes(cluster_facts, replace(host, held_ports=(*host.held_ports, held)))
+    ports = (*host.held_ports, HeldPort(port=port, daemon=f"rgw.s3.{letter}"))
+    return facts.with_changes(cluster_facts, replace(host, held_ports=ports))
 
 
 def backends_of(plan):

@@ -69,7 +69,7 @@ def test_any_other_answer_than_yes_changes_nothing(
     assert all(unit.active == "active" for unit in all_units(fake_runner))
 
 
-def test_an_blocker_that_ends_by_itself_does_not_skip_the_question(
+def test_a_blocker_that_ends_by_itself_does_not_skip_the_question(
     orchestrator_with_cluster, fake_runner, tmp_path, monkeypatch
 ):
     (tmp_path / "cluster.yaml").write_text(CLUSTER_MANIFEST + CLEANUP_POLICY)
