@@ -8,7 +8,7 @@ from orchestrator.reconcile.converge import WaitLimit, converge
 from tests.simulation.on_nodes import SimulationOnNodes
 
 
-@pytest.mark.parametrize("edit", ["edit_osds", "edit_mons"])
+@pytest.mark.parametrize("edit", ["edit_osds", "edit_mons", "upgrade"])
 def test_a_pass_stops_nothing_more_after_a_cordon(edit):
     simulation = SimulationOnNodes(hosts=3, disks=1, mons=3, gently=False)
     getattr(simulation, edit)(0)

@@ -1,11 +1,11 @@
-"""Test the role that `orchestrator daemons` shows for a mgr."""
+"""Test the role that `orchestrator daemons` shows for a mgr or an MDS."""
 
 from dataclasses import replace
 
 import pytest
 
 from orchestrator.model.daemons import roster
-from orchestrator.model.facts import DaemonType
+from orchestrator.model.facts import DaemonType, Filesystem
 from tests.fakes import facts
 
 
@@ -16,4 +16,20 @@ def test_a_mgr_that_ceph_has_dropped_is_no_standby(standbys, role):
     rows = roster.rows(replace(healthy, cluster=replace(healthy.cluster, mgr=mgr)))
 
     details = {row.id: row.detail for row in rows if row.type is DaemonType.MGR}
+    assert details == {"a": "active", "b": role}
+
+
+@pytest.mark.parametrize(
+    ("states", "role"),
+    [({"b": "up:standby"}, "standby"), ({"b": "up:standby-replay"}, "standby"), ({}, "")],
+)
+def test_an_mds_that_ceph_has_dropped_is_no_standby(states, role):
+    healthy = facts.healthy_cluster()
+    filesystem = Filesystem(name="files", active=("a",), mds_states={"a": "up:active", **states})
+    daemons = tuple(facts.daemon(DaemonType.MDS, name) for name in "ab")
+    with_mds = facts.with_changes(healthy, replace(healthy.hosts["store-a"], daemons=daemons))
+    cluster = replace(healthy.cluster, filesystems=(filesystem,))
+    rows = roster.rows(replace(with_mds, cluster=cluster))
+
+    details = {row.id: row.detail for row in rows if row.type is DaemonType.MDS}
     assert details == {"a": "active", "b": role}
