@@ -1,6 +1,7 @@
 """With the real Ansible, an odd host or a failing role holds up no other."""
 
 import os
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -86,6 +87,8 @@ def test_each_role_and_each_deletion_has_its_turn_after_a_failure(tmp_path: Path
         check=False,
     ).stdout
 
-    tasks = ("update the realms and zones", "absent.yml for a, b", "remove the users of the object")
-    assert [task in output for task in tasks] == [True] * 3, output
+    assert "update the realms and zones" in output, output
+    # Ansible lists the hosts of an include in the order in which they answered.
+    assert re.search(r"absent\.yml for (a, b|b, a) ", output), output
+    assert "remove the users of the object" in output, output
     assert "undefined" not in output
