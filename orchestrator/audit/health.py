@@ -14,7 +14,7 @@ from orchestrator.model.daemons import roster
 from orchestrator.model.facts import Cluster, DaemonType, Filesystem
 from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.names import pod_gateway_id
-from orchestrator.planning.ok_to_stop import STOPPED_STATES
+from orchestrator.shared.gate_facts import STOPPED_PG_STATES
 from orchestrator.shared.wording import join_limited, pluralize
 
 _HEALTH_DETAIL = "ceph health detail"
@@ -90,7 +90,7 @@ def stopped_pools(inputs: CheckInputs) -> Iterator[Problem]:
         severity = Severity.WARNING if state.is_mgr_pool(name) else Severity.CRITICAL
         text = f"pool {name} is stopped: {stopped[name]} of {pg_nums[name]} PGs have too few OSDs"
         yield Problem(severity, text, commands, [name])
-    reported_stopped_pgs = state.count_pgs(cluster, *STOPPED_STATES)
+    reported_stopped_pgs = state.count_pgs(cluster, *STOPPED_PG_STATES)
     mgr_pgs = _count_mgr_pgs(cluster)
     # Ceph counts PG states without naming pools. Show its count if the loop above has named no
     # pool of clients, and has found fewer stopped PGs than Ceph.
@@ -99,7 +99,7 @@ def stopped_pools(inputs: CheckInputs) -> Iterator[Problem]:
         and all(map(state.is_mgr_pool, stopped))
         and reported_stopped_pgs > sum(stopped.values())
     ):
-        pg_states = [name for name in STOPPED_STATES if state.count_pgs(cluster, name)]
+        pg_states = [name for name in STOPPED_PG_STATES if state.count_pgs(cluster, name)]
         text = f"Ceph reports {pluralize(reported_stopped_pgs, 'PG')} as {' or '.join(pg_states)}"
         has_other_pools = sum(pg_nums.values()) > mgr_pgs
         severity = Severity.CRITICAL if has_other_pools else Severity.WARNING

@@ -18,7 +18,7 @@ from enum import StrEnum
 from typing import Any
 
 from orchestrator.kinds.pools import owners
-from orchestrator.model.applications import losses, redundancy, replication
+from orchestrator.model.applications import losses, pool_outages, redundancy, replication
 from orchestrator.model.applications.replication import Replication
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest.kind import Kind
@@ -90,9 +90,18 @@ def compute_after_run(
     elif remaining.postponed:
         phase = Phase.PROGRESSING
         text = _explain(causes=(), failures=(), remaining=remaining.postponed)
+    elif outage := _pool_outage(kind, child, facts):
+        return replace(ready, phase=Phase.PROGRESSING, message=outage)
     else:
         return replace(ready, message=_join_messages(remaining.notices))
     return replace(ready, phase=phase, message=text, risks=None)
+
+
+def _pool_outage(kind: Kind, child: Child[Any], facts: Facts) -> str:
+    if facts.cluster is None:
+        return ""
+    pools = owners.managed_pools(kind.name, kind.name_in_ceph(child), facts.cluster)
+    return pool_outages.describe(pools, facts.cluster)
 
 
 def ready_state(kind: Kind, child: Child[Any], facts: Facts) -> State:

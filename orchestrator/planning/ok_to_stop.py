@@ -14,7 +14,7 @@ from orchestrator.model.facts import Cluster, StopAnswer
 from orchestrator.model.formats.raw import mapping_at
 from orchestrator.model.names import OsdId
 from orchestrator.model.spec import CephClusterSpec, patterns
-from orchestrator.shared.gate_facts import PgCount, PgMap
+from orchestrator.shared.gate_facts import STOPPED_PG_STATES, PgCount, PgMap
 
 HEALTHY_PGS = (
     r"^(active\+clean|active\+clean\+scrubbing|active\+clean\+scrubbing\+deep"
@@ -28,9 +28,6 @@ STATES_LACKING_REPLICAS = ("degraded", "undersized", "stale", "down", "incomplet
 The states for creating or moving a placement group are left out. No copy is missing then, so a
 node drain can continue.
 """
-
-STOPPED_STATES = ("down", "incomplete", "stale", "peered")
-"""A placement group in one of these states serves no client, because it lacks OSDs."""
 
 MAX_STATES_IN_MESSAGE = 5
 
@@ -67,7 +64,7 @@ def have_all_copies(pgmap: PgMap) -> bool:
 
 
 def count_stopped_pgs(pgmap: PgMap) -> int:
-    stopped = set(STOPPED_STATES)
+    stopped = set(STOPPED_PG_STATES)
     return sum(count for name, count in _pgs_by_state(pgmap) if stopped & set(name.split("+")))
 
 

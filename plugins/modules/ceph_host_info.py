@@ -577,6 +577,8 @@ cluster:
       of the password that the roles set.
     - C(safe_to_destroy) lists OSDs that are down and out and that Ceph no longer needs. It is null
       if no mgr answers.
+    - C(stopped_pgs) counts the PGs that serve no client, by the id of their pool. It is null if no
+      mgr answers.
     - C(request_states) says for each OSD that is being removed why it must not be destroyed yet,
       and for each host in maintenance whether it lacks noout and whether its OSDs have restarted.
     - C(osd_usage) has the size and the used bytes of each OSD. It is null while all pools are
@@ -643,6 +645,7 @@ cluster:
     made: {CephObjectStoreUser/objects/alice: 41f484b412b23624}
     object_stores: {names: [zone objects], stores: {objects: {users: {alice: null}}}}
     safe_to_destroy: [7]
+    stopped_pgs: {"2": 5}
     mirroring: {}
     cephadm: null
     files: {}

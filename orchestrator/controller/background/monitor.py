@@ -41,6 +41,7 @@ class DataState(NamedTuple):
     is_fully_redundant: bool = True
     osds_safe_to_destroy: frozenset[int] = frozenset()
     has_osds: bool = True
+    unusable_pools: frozenset[int] = frozenset()
 
 
 @dataclass(slots=True, kw_only=True)
@@ -180,7 +181,15 @@ class Monitor:
             is_fully_redundant=planning.is_whole(cluster),
             osds_safe_to_destroy=frozenset(map(int, cluster.safe_to_destroy or ())),
             has_osds=bool(cluster.osds),
+            unusable_pools=frozenset(
+                (
+                    *(cluster.stopped_pgs or ()),
+                    *(pool.id for pool in cluster.pools or () if pool.full),
+                )
+            ),
         )
+        if data_state.unusable_pools != self._last_data_state.unusable_pools:
+            self.wake_resources()  # their statuses say whether their pools serve
         if data_state != self._last_data_state:
             self._last_data_state = data_state
             down = sorted(data_state.down_osds)

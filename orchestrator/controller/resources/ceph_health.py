@@ -31,12 +31,23 @@ def is_ceph_usable(cluster_status: Mapping[str, Any]) -> bool:
     `cluster_status` is the status of the CephCluster.
     """
     ceph = cluster_status.get("ceph") or {}
-    checks = (ceph.get("details") or {}).items()
-    errors = {code for code, check in checks if check.get("severity") != "HEALTH_WARN"}
-    harmless = all(code in HARMLESS or code.startswith(OF_FILESYSTEMS) for code in errors)
     if ceph.get("health") == "HEALTH_ERR":
-        return bool(errors) and harmless
+        return bool(_errors(ceph)) and not blocking_errors(cluster_status)
     return ceph.get("health") in USABLE
+
+
+def blocking_errors(cluster_status: Mapping[str, Any]) -> list[str]:
+    """Return the health checks, such as OSD_FULL, because of which no resource is changed."""
+    return [
+        code
+        for code in _errors(cluster_status.get("ceph") or {})
+        if not (code in HARMLESS or code.startswith(OF_FILESYSTEMS))
+    ]
+
+
+def _errors(ceph: Mapping[str, Any]) -> list[str]:
+    checks = (ceph.get("details") or {}).items()
+    return sorted(code for code, check in checks if check.get("severity") != "HEALTH_WARN")
 
 
 def is_unanswered(cluster_status: Mapping[str, Any]) -> bool:

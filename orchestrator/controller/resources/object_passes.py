@@ -20,7 +20,11 @@ from orchestrator.controller.object_changes import cluster_view
 from orchestrator.controller.process.logs import log
 from orchestrator.controller.resources import invalid_references
 from orchestrator.controller.resources.affected_claims import Claims
-from orchestrator.controller.resources.ceph_health import is_ceph_usable, is_unanswered
+from orchestrator.controller.resources.ceph_health import (
+    blocking_errors,
+    is_ceph_usable,
+    is_unanswered,
+)
 from orchestrator.controller.resources.external_objects import reconcile_without_ceph
 from orchestrator.controller.resources.object_removals import Removals
 from orchestrator.controller.resources.object_reports import Reporter, write_replication
@@ -38,6 +42,7 @@ from orchestrator.model.outcome import Failure
 from orchestrator.model.spec import CephCluster, CephClusterSpec
 from orchestrator.planning.keys import members
 from orchestrator.shared.well_known import SHUT_DOWN
+from orchestrator.shared.wording import join_limited
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes import objects
 from orchestrator.stores.kubernetes.clusters import key_of, uid_of
@@ -130,8 +135,10 @@ class ObjectPasses:
         else:
             query = USUAL_QUERY
             resources, list_error = self._read_all(managed, cluster)
+        errors = blocking_errors(raw.get("status") or {})
         if not is_external and is_unanswered(raw.get("status") or {}):
             _report_outage(writer, resources, UNANSWERED)
+            errors = []  # without an answer, nothing can be checked
         if is_external:
             resources, usable = reconcile_without_ceph(writer, cluster, resources), True
             if not resources:
@@ -144,7 +151,7 @@ class ObjectPasses:
             cluster=cluster,
             query=query,
         )
-        return _reconcile(work, resources, usable=usable)
+        return _reconcile(work, resources, usable=usable, errors=errors)
 
     def _read_without_spec(self, managed: ManagedCluster) -> Sequence[ChildResource]:
         """Return the resources that are not tenants', only to write their statuses."""
@@ -184,12 +191,13 @@ class ObjectPasses:
 
 
 def _reconcile(
-    work: ObjectWork, all_children: Sequence[ChildResource], *, usable: bool
+    work: ObjectWork, all_children: Sequence[ChildResource], *, usable: bool, errors: Sequence[str]
 ) -> float | None:
     """Sort the resources into those to apply and those to remove, and reconcile them.
 
     During cluster deletion, only removals are done. If Ceph is not ready (`usable=False`), the
-    resources wait. Returns the seconds until the next pass, or None after a failure.
+    resources wait. If that is because of the health checks in `errors`, they are still checked.
+    Returns the seconds until the next pass, or None after a failure.
     """
     cluster, removals = work.cluster, work.removals
     active = [
@@ -207,7 +215,7 @@ def _reconcile(
     to_apply = removals.indirect_deletions.adopt(to_apply)
     # A deleted resource that has a duplicate only loses its finalizer.
     deleted = removals.without_duplicates(deleted, all_children)
-    if not (to_apply and usable):
+    if not (to_apply and (usable or errors)):
         # Nothing is applied below, so update the state of replication between sites in the
         # CephCluster's status here. None means that it is unknown, and () that there is none.
         write_replication(work.managed, None if to_apply else ())
@@ -217,9 +225,33 @@ def _reconcile(
     elif (to_apply or deleted) and usable:
         removable = removals.without_dependents(deleted, all_children)
         return _apply_and_remove(work, to_apply, removable, len(deleted))
+    elif (to_apply or deleted) and errors:
+        return _check_without_changes(work, to_apply, deleted, errors)
     elif to_apply or deleted:
         return _wait_for_ceph(work, to_apply)
     return RESYNC_SECONDS
+
+
+def _check_without_changes(
+    work: ObjectWork,
+    to_apply: Sequence[ChildResource],
+    deleted: Sequence[ChildResource],
+    errors: Sequence[str],
+) -> float | None:
+    """Keep the statuses true while HEALTH_ERR forbids changes, which can last for days."""
+    text = f"nothing is changed in Ceph while it reports HEALTH_ERR for {join_limited(errors)}"
+    for resource in deleted:
+        work.writer.write_status(resource, State(phase=Phase.DELETING, message=text))
+    work, valid = _validate(work, to_apply)
+    planned = work.gather_and_plan(valid, ()) if valid else None
+    if planned is None:
+        return _wait_for_ceph(work, valid)
+    waiting = {key for key, plan in planned.plan.resources.items() if plan.changes}
+    for resource in planned.valid:
+        if resource.child.key in waiting:
+            work.writer.write_status(resource, State(phase=Phase.PROGRESSING, message=text))
+    delay = _report_and_schedule(work, planned, (), waiting, 0)
+    return WAITING_SECONDS if waiting or deleted else delay
 
 
 def _wait_for_ceph(work: ObjectWork, resources: Sequence[ChildResource]) -> float:
@@ -255,6 +287,20 @@ def _is_reconciled(resource: ChildResource) -> bool:
     return not (resource.deleting or cluster_view(resource.raw).do_not_reconcile)
 
 
+def _validate(
+    work: ObjectWork, resources: Sequence[ChildResource]
+) -> tuple[ObjectWork, list[ChildResource]]:
+    """Report the invalid resources. Return the work with their names, and the valid resources."""
+    valid = work.validate_and_add_finalizers(resources)
+    # Tenants' resources are left out, because one tenant must not learn the names of another's.
+    invalid = [
+        resource.child.key
+        for resource in resources
+        if resource.problems and not resource.kind.cluster_namespace
+    ]
+    return replace(work, invalid=invalid), valid
+
+
 def _apply_and_remove(
     work: ObjectWork,
     to_apply: Sequence[ChildResource],
@@ -268,16 +314,7 @@ def _apply_and_remove(
 
     Returns the seconds until the next reconcile pass, or None after a failure.
     """
-    valid = work.validate_and_add_finalizers(to_apply)  # it also reports the invalid ones
-    # Tenants' resources are left out, because one tenant must not learn the names of another's.
-    work = replace(
-        work,
-        invalid=[
-            resource.child.key
-            for resource in to_apply
-            if resource.problems and not resource.kind.cluster_namespace
-        ],
-    )
+    work, valid = _validate(work, to_apply)
     if not removable and not valid:
         return WAITING_SECONDS if deleted_count else RESYNC_SECONDS
 

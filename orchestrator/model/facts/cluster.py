@@ -77,6 +77,7 @@ class Pool:
     - `stored`: how many bytes users have written
     - `owner`: our owner tag, such as `CephFilesystem=files`; empty if we neither created the pool
       nor took it over
+    - `full`: it takes no writes, because of its quota or a full OSD
     """
 
     id: int
@@ -95,6 +96,7 @@ class Pool:
     parameters: Mapping[str, str] = field(default_factory=dict)
     stored: int = 0
     owner: str = ""
+    full: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -292,6 +294,7 @@ class Cluster:
     - `failure_domains`: the failure domains of the pools, such as `host`
     - `safe_to_destroy`: OSDs that are down and out, and whose data has copies on other OSDs; None
       if unknown
+    - `stopped_pgs`: how many PGs serve no client, by the id of their pool; None if unknown
     - `request_states`: the progress of each unfinished request to decommission an OSD or to
       maintain a host, by the request's key, such as `osd/3/<uuid>` or `host/<name>`
     - `grown_osds`: OSDs whose size is larger than their CRUSH weight
@@ -332,6 +335,7 @@ class Cluster:
     crush_weights: Mapping[OsdId, float] = field(default_factory=dict)
     failure_domains: tuple[str, ...] = ()
     safe_to_destroy: tuple[OsdId, ...] | None = None
+    stopped_pgs: Mapping[int, int] | None = None
     request_states: Mapping[str, RequestState] = field(default_factory=dict)
     grown_osds: tuple[GrownOsd, ...] = ()
     osd_usage: Mapping[OsdId, OsdUsage] | None = None

@@ -9,6 +9,9 @@ from __future__ import annotations
 
 from typing import TypedDict
 
+STOPPED_PG_STATES = ("down", "incomplete", "stale", "peered")
+"""A placement group in one of these states serves no client, because it lacks OSDs."""
+
 
 class _RankedMon(TypedDict):
     name: str

@@ -34,7 +34,7 @@ from ..cluster.osds import (
     spare_osds,
     stoppable,
 )
-from ..cluster.pool import pools, rados_namespaces
+from ..cluster.pool import pools, rados_namespaces, stopped_pgs
 from ..cluster.rgw import gateway_options, zone_peers
 from ..common.crush_rules import named_steps
 from ..common.failure import ANY_ERROR, describe
@@ -72,6 +72,7 @@ _COMMANDS = (
 # digests of the config values that must not be shown.
 SECRETS = "secrets"
 SAFE_TO_DESTROY = "spare osds"
+STOPPED_PGS = "stopped pgs"
 REQUEST_STATES = "request states"
 GROWN_OSDS = "grown osds"
 DOWN_SINCE = "osds down since"
@@ -230,6 +231,9 @@ def _queries(
     queries["dashboard"] = lambda: config_view.read_dashboard(client, answers.get("mgr dump"))
     queries[SAFE_TO_DESTROY] = lambda: spare_osds.query(
         client, answers.get("osd dump"), answers.get("mgr dump")
+    )
+    queries[STOPPED_PGS] = lambda: stopped_pgs.query(
+        client, answers.get("status"), answers.get("mgr dump")
     )
     queries[REQUEST_STATES] = lambda: decommission_checks.request_states(
         client, answers.get(STORED_REQUESTS), answers.get("osd dump"), answers.get("mgr dump")
@@ -529,6 +533,7 @@ _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
     "df": (("df",), capacity),
     "osds": (("osd dump", "osd tree", DOWN_SINCE), osds),
     "safe_to_destroy": ((SAFE_TO_DESTROY,), pass_through),
+    "stopped_pgs": ((STOPPED_PGS,), pass_through),
     "request_states": ((REQUEST_STATES,), pass_through),
     "cephadm": ((CEPHADM,), pass_through),
     "grown_osds": ((GROWN_OSDS,), pass_through),

@@ -16,11 +16,14 @@ from orchestrator.controller.resources import (
     object_writer,
 )
 from orchestrator.controller.resources.object_removals import Removals
+from orchestrator.controller.resources.object_reports import Reporter
+from orchestrator.controller.resources.object_work import ObjectWork, Planned
 from orchestrator.controller.resources.object_writer import ObjectWriter
 from orchestrator.kinds import states
 from orchestrator.kinds.buckets import CLAIM
 from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.kinds.states import Phase, State
+from orchestrator.model.plan import ObjectPlan
 from orchestrator.shared import well_known
 from orchestrator.stores.kubernetes.objects import ChildResource
 from tests.fakes.bucket_claims import objects_bound_by_rook
@@ -119,7 +122,7 @@ def pool_with_status(phase, message="", *, observed=1, kind=BLOCK_POOL):
 
 SHUT_DOWN = {"metadata": {"annotations": {well_known.SHUT_DOWN: "by anna"}}}
 NO_ANSWER = {"status": {"ceph": {"health": "HEALTH_ERR", "details": {"error": {}}}}}
-FULL = {"status": {"ceph": {"health": "HEALTH_ERR", "details": {"OSD_FULL": {}}}}}
+UNCHECKED = {"status": {}}
 INVALID = {"spec": {"mon": {"count": "many"}}}
 
 
@@ -130,9 +133,9 @@ INVALID = {"spec": {"mon": {"count": "many"}}}
         (NO_ANSWER, pool_with_status("Ready"), [object_passes.UNANSWERED]),
         (NO_ANSWER, pool_with_status("Failure", "its own mistake"), []),
         (NO_ANSWER, pool_with_status("Bound", kind=CLAIM), []),
-        (FULL, pool_with_status("Ready"), []),
+        (UNCHECKED, pool_with_status("Ready"), []),
         (
-            FULL,
+            UNCHECKED,
             pool_with_status("Progressing", object_passes.UNANSWERED.message),
             [object_passes.WAITING],
         ),
@@ -142,6 +145,31 @@ INVALID = {"spec": {"mon": {"count": "many"}}}
     ],
 )
 def test_a_resource_says_when_its_cluster_holds_it_up(cluster, resource, expected):
+    assert states_written_by_a_pass(cluster, resource) == expected
+
+
+@pytest.mark.parametrize("needs_change", [True, False])
+def test_during_health_err_a_resource_is_checked_but_not_changed(needs_change):
+    pool = pool_with_status("Ready")
+    plans = {pool.child.key: ObjectPlan(changes=(mock.Mock(),) * needs_change)}
+    plan = mock.Mock(resources=plans, approvals=())
+    planned = Planned(valid=[pool], removable=(), wanted=None, facts=mock.MagicMock(), plan=plan)
+    full = {"status": {"ceph": {"health": "HEALTH_ERR", "details": {"OSD_FULL": {}}}}}
+
+    with (
+        mock.patch.object(ObjectWork, "gather_and_plan", return_value=planned),
+        mock.patch.object(ObjectWork, "run_playbook") as run_playbook,
+        mock.patch.object(Reporter, "write_statuses", return_value=set()) as write_statuses,
+    ):
+        written = states_written_by_a_pass(full, pool)
+
+    waits = "nothing is changed in Ceph while it reports HEALTH_ERR for OSD_FULL"
+    assert [state.message for state in written] == [waits] * needs_change
+    assert write_statuses.call_args.args[0] == ([] if needs_change else [pool])
+    run_playbook.assert_not_called()
+
+
+def states_written_by_a_pass(cluster, resource):
     spec = {"cephVersion": {"image": "quay.io/ceph/ceph:v20"}, "dataDirHostPath": "/var/lib/rook"}
     raw = {"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster", "spec": spec, **cluster}
     raw["metadata"] = {"namespace": "rook-ceph", "name": "c", "uid": "1", **raw.get("metadata", {})}
@@ -153,4 +181,4 @@ def test_a_resource_says_when_its_cluster_holds_it_up(cluster, resource, expecte
         deletions.deleted_on_purpose = deletions.adopt = list
         object_passes.ObjectPasses(objects=store, write_event=mock.Mock()).run(managed)
 
-    assert [call.args[1] for call in store.write_status.call_args_list] == expected
+    return [call.args[1] for call in store.write_status.call_args_list]

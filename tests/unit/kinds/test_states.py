@@ -8,12 +8,14 @@ conditions about a deletion, each as (type, is blocked, reason, message).
 from dataclasses import replace
 from datetime import UTC, datetime
 
+import pytest
+
 from orchestrator.kinds import all_resources, states
 from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.kinds.states import Phase, State
 from orchestrator.model.applications.client_profiles import ClientProfile
-from orchestrator.model.facts import CrushRule, Pool
+from orchestrator.model.facts import CrushRule, Osd, Pool
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.outcome import Cause, Failure
@@ -64,6 +66,27 @@ def test_an_object_is_ready_although_another_one_failed():
 
     other = pool_state_after_run("other", pool_facts(pool), failures)
     assert (other.phase, other.message) == (Phase.FAILURE, "pool other: no such rule")
+
+
+@pytest.mark.parametrize(
+    ("stopped_pgs", "is_pool_full", "osd", "expected"),
+    [
+        ({7: 3}, False, {"up": False}, "cannot use some PGs of images; these OSDs are down: osd.4"),
+        ({7: 3}, False, {"up": True}, "cannot use some PGs of images; `ceph health detail`"),
+        ({}, True, {"up": True, "full": True}, "no capacity is left in osd.4"),
+        ({8: 3}, False, {"up": False}, ""),  # another pool
+        (None, False, {"up": False}, ""),
+        ({}, True, {"up": True}, ""),  # its quota works as it should
+        ({}, False, {"up": True, "full": True}, ""),  # an OSD of other pools
+    ],
+)
+def test_a_resource_is_not_ready_if_its_pool_is_unusable(stopped_pgs, is_pool_full, osd, expected):
+    facts = pool_facts(Pool(id=7, name="images", owner="CephBlockPool=images", full=is_pool_full))
+    osds = (Osd(id=4, uuid="u", in_=True, **osd),)
+    facts = replace(facts, cluster=replace(facts.cluster, osds=osds, stopped_pgs=stopped_pgs))
+    state = states.compute_after_run(BLOCK_POOL, make_pool("images"), ObjectPlan(), facts, ())
+    assert state.phase is (Phase.PROGRESSING if expected else Phase.READY)
+    assert expected in state.message
 
 
 def test_the_cluster_id_for_storage_classes_is_beside_the_other_information():

@@ -62,6 +62,7 @@ def pools(
             "parameters": parameters(pool),
             "stored": stored.get(pool["pool"], 0),
             "owner": owner(pool.get("application_metadata") or {}),
+            **({"full": True} if "full" in str(pool.get("flags_names")).split(",") else {}),
         }
         for pool in dump["pools"]
     ]

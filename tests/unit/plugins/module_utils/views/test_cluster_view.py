@@ -152,6 +152,7 @@ ANSWERS: dict[str, Any] = {
         "ceph-orchestrator/made/CephObjectStoreUser/objects/alice": '"5e"'
     },
     cluster_view.SAFE_TO_DESTROY: [1],
+    cluster_view.STOPPED_PGS: {},
     cluster_view.GROWN_OSDS: [{"id": 0, "weight": 0.5, "size": 1.0}],
     "dashboard": None,
 }
@@ -438,7 +439,7 @@ def test_a_timeout_ends_the_questions() -> None:
     assert client.sent == ["status", "versions", "df"]
     assert errors[0] == "df: no answer"
     assert errors[1] == "osd dump: not asked, the cluster is too slow"
-    assert len(errors) == 23
+    assert len(errors) == 24
 
 
 def test_without_a_connection_the_mons_answer_remains(monkeypatch: pytest.MonkeyPatch) -> None:

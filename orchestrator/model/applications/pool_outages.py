@@ -1,0 +1,23 @@
+"""Says why clients cannot use a pool that matches its manifest."""
+
+from collections.abc import Iterable, Iterator
+
+from orchestrator.model.disks import full_osds
+from orchestrator.model.facts import Cluster, Pool
+from orchestrator.shared.wording import join_limited
+
+
+def describe(pools: Iterable[Pool], cluster: Cluster) -> str:
+    """Return what keeps clients from these pools, or "" if nothing is known to."""
+    return "; ".join(_outages(tuple(pools), cluster))
+
+
+def _outages(pools: tuple[Pool, ...], cluster: Cluster) -> Iterator[str]:
+    stopped = cluster.stopped_pgs or {}
+    if names := [pool.name for pool in pools if stopped.get(pool.id)]:
+        # The number of PGs is left out: each change of the message would be an Event.
+        down = join_limited([f"osd.{osd.id}" for osd in cluster.osds if not osd.up])
+        cause = f"these OSDs are down: {down}" if down else "`ceph health detail` says why"
+        yield f"clients cannot use some PGs of {join_limited(names)}; {cause}"
+    if any(pool.full for pool in pools) and (text := full_osds.describe(cluster)):
+        yield text

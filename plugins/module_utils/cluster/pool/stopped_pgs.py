@@ -1,0 +1,29 @@
+"""Counts the PGs of each pool that serve no client."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from typing import TYPE_CHECKING
+
+from ...shared.gate_facts import STOPPED_PG_STATES
+
+if TYPE_CHECKING:
+    from ...ceph.ceph_client import CephClient
+
+_POOL_OF_PG = re.compile(r"^ {0,20}(\d+)\.[0-9a-f]+ ", re.MULTILINE)
+
+
+def query(client: CephClient, status: object, mgrs: object) -> dict[str, int] | None:
+    """Map the id of each pool that has stopped PGs to their number. Return None if unknown.
+
+    The mgr is asked only if `ceph status` shows such PGs. Its table is a tenth of its JSON.
+    """
+    if not (isinstance(status, dict) and isinstance(mgrs, dict) and mgrs.get("available")):
+        return None
+    counts = status.get("pgmap", {}).get("pgs_by_state") or ()
+    states = {word for count in counts for word in count["state_name"].split("+")}
+    if states.isdisjoint(STOPPED_PG_STATES):
+        return {}
+    table = client.read_bytes("pg ls", target="mgr", states=list(STOPPED_PG_STATES))
+    return dict(Counter(_POOL_OF_PG.findall(table.decode())))
