@@ -48,10 +48,8 @@ def status(target: options.Target, output: str, wait_seconds: float) -> NoReturn
         ending.print_to_stderr(text)
         sys.exit(ending.FAILED)
     if output == "table":
-        unready = (
-            kubernetes.resources_not_ready(target, key) if kubernetes.is_targeted(target) else ""
-        )
-        styled.console().print(statuses.status_table(key, cluster_status, unready), crop=False)
+        rows = kubernetes.status_rows(target, key) if kubernetes.is_targeted(target) else []
+        styled.console().print(statuses.status_table(key, cluster_status, rows), crop=False)
     else:
         echo(documents.dumps(_status_document(key, cluster_status), output))
     sys.exit(ending.CONVERGED if healthy else ending.FAILED)

@@ -4,7 +4,7 @@ The status has Rook's fields, such as `ceph`. Our own summary of daemons, hosts 
 the field `overview.FIELD`. Most functions here yield rows as (label, text).
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any
 
@@ -27,7 +27,9 @@ _MOST_NAMES = 8
 _HEALTHY_STATE = {"mon": "in quorum", "mgr": "up", "osd": "up"}
 
 
-def status_table(key: ClusterKey, status: Mapping[str, Any], not_ready: str = "") -> RenderableType:
+def status_table(
+    key: ClusterKey, status: Mapping[str, Any], first_rows: Sequence[tuple[str, str]] = ()
+) -> RenderableType:
     """Return one row for the cluster, then its message, then the details."""
     ceph = status.get("ceph") or {}
     # Like Rook, the status has HEALTH_ERR if Ceph did not answer.
@@ -45,9 +47,9 @@ def status_table(key: ClusterKey, status: Mapping[str, Any], not_ready: str = ""
     )
     # Hide Rook's "Cluster created successfully", which is untrue after an adoption or recovery.
     message = str(status.get("message", "")).replace(CREATED, "")
-    details = [*_details(ceph, status), *([("not ready", not_ready)] if not_ready else [])]
+    details = [*first_rows, *_details(ceph, status)]
     if is_shut_down:  # the other rows are from before, or say that no mon answers
-        details = [row for row in details if row[0] == "fsid"]
+        details = [row for row in details if row[0] in {"operator", "fsid"}]
     message_row = ("", f"\n{escaping.quoted(message)}\n" if message else "")
     return Group(table, Rows([message_row]), Rows(details))
 

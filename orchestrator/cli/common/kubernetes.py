@@ -8,6 +8,8 @@ A `Target` holds the command-line options that say which cluster a command works
 
 import os
 from collections.abc import Callable, Collection
+from contextlib import suppress
+from datetime import UTC, datetime
 from types import ModuleType
 from typing import Any
 
@@ -117,16 +119,27 @@ def status(target: Target) -> tuple[ClusterKey, dict[str, Any]]:
     return clusters.key_of(raw), dict(raw.get("status") or {})
 
 
-def resources_not_ready(target: Target, key: ClusterKey) -> str:
-    """List the child resources that are not ready. The CephCluster's status does not show them."""
+def status_rows(target: Target, key: ClusterKey) -> list[tuple[str, str]]:
+    """Return what the CephCluster's status cannot say: no operator, and unready resources."""
+    from orchestrator.controller.process import lease
     from orchestrator.stores import StoreError
     from orchestrator.stores.kubernetes import children, connection
 
+    rows = []
     try:
-        names = [*children.not_ready(connection.connect(target.kubeconfig), key.namespace)]
+        api = connection.connect(target.kubeconfig)
+        if names := [*children.not_ready(api, key.namespace)]:
+            rows.append(("not ready", f"{join_limited(names)}; `kubectl describe` says why"))
     except StoreError as error:
-        return f"unknown: {error}"
-    return f"{join_limited(names)}; `kubectl describe` says why" if names else ""
+        return [("not ready", f"unknown: {error}")]
+    with suppress(StoreError):  # not everybody may read the operator's namespace
+        if lease.is_abandoned(api, target.operator_namespace, datetime.now(UTC)):
+            text = (
+                f"none works in the namespace {target.operator_namespace}, so nothing is repaired, "
+                "and all statuses are as it left them"
+            )
+            rows.insert(0, ("operator", text))
+    return rows
 
 
 def stored_cluster(target: Target) -> dict[str, Any]:

@@ -12,6 +12,7 @@ import threading
 import time
 from collections.abc import Callable
 from dataclasses import dataclass, field
+from datetime import datetime, timedelta
 from functools import partial
 from types import SimpleNamespace
 from typing import Any
@@ -25,6 +26,7 @@ from kubernetes.leaderelection.resourcelock.leaselock import LeaseLock
 from urllib3.exceptions import HTTPError
 
 from orchestrator.controller.process.logs import log
+from orchestrator.model.formats.times import parse_time
 from orchestrator.stores.kubernetes.connection import LEASE, Connection
 
 NAME = "ceph-orchestrator"
@@ -60,6 +62,17 @@ class LeaseTiming:
 def seconds_since_boot() -> float:
     """Return the seconds since boot, including the time while the machine was asleep."""
     return time.clock_gettime(time.CLOCK_BOOTTIME)
+
+
+def is_abandoned(connection: Connection, namespace: str, now: datetime) -> bool:
+    """Return whether the Lease shows that no operator works. False if there is no Lease."""
+    spec = (connection.get(LEASE, namespace, NAME) or {}).get("spec")
+    if not spec:
+        return False
+    renewed = parse_time(spec.get("renewTime"))
+    # Twice the duration, because the operator's clock may differ from the caller's.
+    limit = timedelta(seconds=2 * (spec.get("leaseDurationSeconds") or DURATION_SECONDS))
+    return not spec.get("holderIdentity") or (renewed is not None and now - renewed > limit)
 
 
 @dataclass(slots=True)

@@ -6,10 +6,12 @@ in seconds after the last renewal: the holder stops at `deadline`, and another m
 """
 
 from dataclasses import dataclass
+from datetime import UTC, datetime, timedelta
+from functools import partial
 
 import pytest
 
-from orchestrator.controller.process.lease import NAME, Lease, LeaseTiming
+from orchestrator.controller.process.lease import NAME, Lease, LeaseTiming, is_abandoned
 from orchestrator.stores.kubernetes.connection import LEASE
 from tests.integration.apiserver.site import SHORT_LEASE_TIMES, Site
 from tests.waiting import eventually
@@ -52,6 +54,16 @@ def test_a_released_lease_is_taken_at_once(site: Site) -> None:
     assert first.holder() == ""
     assert second.confirm()
     assert second.holder() == "b"
+
+
+def test_a_released_or_old_lease_shows_that_no_operator_works(site: Site) -> None:
+    held, now = lease(site, "a"), datetime.now(UTC)
+    abandoned = partial(is_abandoned, held.connection, held.namespace)
+    assert not abandoned(now)  # there is no Lease, perhaps because the namespace is wrong
+    assert held.confirm()
+    assert (abandoned(now), abandoned(now + timedelta(hours=1))) == (False, True)
+    held.release()
+    assert abandoned(now)
 
 
 def test_only_the_holder_can_release_it(site: Site) -> None:

@@ -17,7 +17,7 @@ def test_old_health_does_not_end_the_wait(monkeypatch, tmp_path, minutes, code):
     stored = {"phase": "Ready", "ceph": {"health": "HEALTH_OK", "lastChecked": checked}}
     key = ClusterKey(namespace="rook-ceph", name="ceph")
     monkeypatch.setattr(kubernetes, "status", lambda _target: (key, stored))
-    monkeypatch.setattr(kubernetes, "resources_not_ready", lambda *_: "")
+    monkeypatch.setattr(kubernetes, "status_rows", lambda *_: [])
     (tmp_path / "config").touch()
 
     words = ["status", "--wait", "0.01", "--kubeconfig", str(tmp_path / "config")]
