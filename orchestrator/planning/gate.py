@@ -491,7 +491,7 @@ def _blockers_on_hosts(facts: Facts) -> Mapping[str, StartBlocker]:
         daemon.name: StartBlocker(message=daemon.cannot_start)
         for host in facts.hosts.values()
         for daemon in host.daemons
-        if daemon.cannot_start and not daemon.drifted
+        if daemon.running and daemon.cannot_start and not daemon.drifted
     }
 
 

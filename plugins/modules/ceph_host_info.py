@@ -336,7 +336,7 @@ host:
           lists files that are missing or have changed since then.
         - C(version) is the version that the process runs. It is empty if that does not answer.
         - A container has its C(unit) and C(image), and in C(outdated) why it needs a new start.
-        - C(cannot_start) says why a running daemon could not start again, such as a masked unit.
+        - C(cannot_start) says why a running daemon could not start again, or that it is masked.
         - Mons also have C(mon_state), C(monmap) and C(monmap_epoch), from the running mon or else
           from its store. The epoch is 0 if the mon was never in a quorum, and -1 if it is unknown.
         - C(running_seconds) says how long a mon's process has run, and C(monmap_age) how many

@@ -51,11 +51,12 @@ class Daemon(Supervised, Configured):
     - `pod_settings`: for a stale pod, the CephCluster's current and previous settings
     - `drifted`: our configuration files that are missing or were changed
     - `running_seconds`: how long the process has run; -1 if unknown
-    - `uptime`, `memory_bytes`: of its process on a host; only for display
+    - `uptime`, `memory_bytes`: of its process on a host; only for messages
     - `made_seconds`: the age of the daemon's Deployment; -1 if unknown
     - `lost_secrets`: the Secrets in which its keyring is missing
     - `left_alone`: the daemon has Rook's `do-not-reconcile` label, so we must not change it
-    - `cannot_start`: on a host, why it could not start again although it runs, with the remedy
+    - `cannot_start`: on a host, why it could not start, with the remedy. Of a stopped daemon, only
+      a masked unit is known.
     - `version`: the Ceph version of the process or the Deployment; empty if unknown
     - `node_affinity`: the required node selector of a pod that Kubernetes may move to another node
     - `claim`: the PersistentVolumeClaim with the data of a mon or an OSD

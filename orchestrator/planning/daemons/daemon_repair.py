@@ -184,9 +184,10 @@ def did_not_come_back(daemon: Daemon, record: str, directive: Directive) -> bool
 def _unit_fault(daemon: Daemon) -> tuple[Action, str] | None:
     unit = supervisor.unit_name(daemon)
     if not daemon.running:
-        return Action.START, f"{unit} is {daemon.state_text()}"
+        return Action.START, daemon.cannot_start or f"{unit} is {daemon.state_text()}"
     if not daemon.enabled:
-        return Action.REPAIR, f"{unit} is not enabled, so a reboot would leave it stopped"
+        text = f"{unit} is not enabled, so a reboot would leave it stopped"
+        return Action.REPAIR, "; ".join(filter(None, (text, daemon.cannot_start)))
     return None
 
 

@@ -16,6 +16,8 @@ from orchestrator.model.view import View
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import deleted_pvcs, drained_nodes
 
+_LONGEST_START_SECONDS = 120
+
 
 def starting_daemon_reasons(context: Context) -> Iterator[Reason]:
     """Report mgrs and OSDs that are running, but have not yet registered with the mons."""
@@ -59,6 +61,11 @@ def _messages(view: View, state: str, daemons: Iterable[tuple[Host, Daemon]]) ->
             if daemon.not_serving:
                 return f"the API server refuses their pods ({daemon.not_serving})"
             return "these have no running pod yet, and `kubectl describe pod` says why"
+        if daemon.uptime > _LONGEST_START_SECONDS:
+            return (
+                f"started long ago, but Ceph does not list them as {state}; if that lasts, they "
+                "hang or cannot reach the mons, and `orchestrator logs` shows why"
+            )
         return f"running, but Ceph does not list them as {state} yet"
 
     for text, daemons_with_cause in grouped(daemons, lambda pair: cause(*pair)).items():

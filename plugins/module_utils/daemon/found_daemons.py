@@ -275,6 +275,8 @@ def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | 
     daemon.outdated = container_facts.why_outdated(place, unit)
     if unit.active == "active":
         daemon.cannot_start = next_start.unrepairable_start_blocker(place.unit, unit.properties)
+    else:
+        daemon.cannot_start = next_start.masked_message(place.unit, unit.properties)
     if isinstance(daemon, (Mon, Server)):
         daemon.running_seconds = unit.running_seconds()
     if isinstance(daemon, Osd):

@@ -55,10 +55,17 @@ def _daemon_of(unit: str) -> layout.Place | None:
     )
 
 
+def masked_message(unit: str, properties: Mapping[str, str]) -> str:
+    """Return how to unmask the unit, or "" if it is not masked."""
+    states = (properties.get("LoadState", ""), properties.get("UnitFileState", ""))
+    is_masked = any(state.startswith("masked") for state in states)
+    return f"{unit} is masked; end that with `systemctl unmask {unit}`" if is_masked else ""
+
+
 def _unit_blockers(unit: str, properties: Mapping[str, str]) -> Iterator[str]:
     load_state = properties.get("LoadState", "loaded")
-    if load_state == "masked" or properties.get("UnitFileState", "").startswith("masked"):
-        yield f"{unit} is masked; end that with `systemctl unmask {unit}`"
+    if masked := masked_message(unit, properties):
+        yield masked
     elif load_state != "loaded":
         yield f"systemd cannot load {unit} ({load_state}); see `systemctl status {unit}`"
     for path in _PROGRAM.findall(properties.get("ExecStart", "")):

@@ -11,6 +11,7 @@ from orchestrator.model.names import ClusterKey
 from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.one_round import Dependencies, reconcile
 from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
+from tests.fakes.gate_cases import set_daemon_fields
 from tests.fakes.machines import Machines
 from tests.fakes.plans import plan_for
 from tests.fakes.stores import make_dependencies
@@ -54,6 +55,21 @@ def test_an_osd_that_is_starting_is_awaited() -> None:
     assert result.plan.blocked[0].message == (
         "running, but Ceph does not list them as up yet: osd.1 on store-2"
     )
+
+
+def test_an_osd_that_has_run_for_long_is_not_called_starting() -> None:
+    _, dependencies, key = with_an_osd_that_boots()
+    facts = set_daemon_fields("osd.1", uptime=3600.0)(reconcile(key, dependencies).facts)
+    (reason,) = plan_for(make_ceph_cluster(mon={"count": 1}).spec, facts).blocked
+    assert reason.message.startswith("started long ago, but Ceph does not list them as up; ")
+
+
+def test_the_start_of_a_masked_unit_says_so() -> None:
+    _, dependencies, key = with_an_osd_that_boots()
+    masked = set_daemon_fields("osd.1", active="inactive", cannot_start="it is masked")
+    facts = masked(reconcile(key, dependencies).facts)
+    (change,) = plan_for(make_ceph_cluster(mon={"count": 1}).spec, facts).changes
+    assert (change.action, change.reason) == ("start", "it is masked")
 
 
 def test_a_run_ends_when_the_osd_is_up() -> None:
