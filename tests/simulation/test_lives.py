@@ -19,6 +19,10 @@ THREE_HOSTS, FOUR_HOSTS, THROTTLED = (3, 2, 3, False), (4, 1, 3, False), (3, 2, 
 NODES = (*THREE_HOSTS, "nodes")
 WITH_CLIENTS, ERASURE_CODED = (3, 1, 3, False, "clients"), (5, 1, 3, False, "erasure")
 KNOWN_SCENARIOS = {
+    "a further active MDS meets a maintenance": (
+        (4, 2, 3, False, "clients", "erasure"),
+        "maintenance:9 convert:4 edit_server_count:6 convert:3 killed_run:1 killed_run:8",
+    ),
     "a mon's restart meets a maintenance": (THREE_HOSTS, "maintenance:2 restart_mon:0 run"),
     "a mon fails after the look": (THREE_HOSTS, "edit_mons host_fails_after_look:2 run"),
     "a mon fails before another is upgraded": (THREE_HOSTS, "upgrade host_fails_after_look:2 run"),

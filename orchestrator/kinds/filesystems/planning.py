@@ -75,7 +75,7 @@ def _combine(
     for filesystem in plannable:
         pool_changes += assign_to(filesystem.key, filesystem.pool_plan.changes)
         other_changes += assign_to(filesystem.key, filesystem.changes)
-        postponed += assign_to(filesystem.key, filesystem.mds.plan.later_changes)
+        postponed += assign_to(filesystem.key, filesystem.postponed)
     blocked: list[Reason] = []
     notices: list[Reason] = []
     for filesystem in filesystems:
@@ -186,6 +186,7 @@ class _ComparedFilesystem:
             wanted=1 if self.mds.is_upgrade else self.spec.metadata_server.active_count,
             cluster=view.cluster,
             accepted=self.mds.is_upgrade and health_checks.are_accepted(wanted.cluster.spec),
+            lacks_standbys=self._lacks_standbys(view),
         )
         self._takeover_errors = () if takeover.is_allowed(child) else self._takeover_blockers()
         # We do not undo it if an admin has taken the filesystem offline, or has removed it and
@@ -203,6 +204,19 @@ class _ComparedFilesystem:
         self.mds_to_remove = () if self.is_blocked else self.mds.plan.to_remove
         self.settings = tuple(self.mds.differing_settings())
         self.differences = () if self.is_blocked else tuple(self._differences())
+
+    def _lacks_standbys(self, view: View) -> bool:
+        if not any(mds.change.action is Action.CREATE for mds in self.mds.plan.to_set_up):
+            return False
+        daemons = by_resource(DaemonType.MDS, "-", view).get(self.name, ())
+        return any(view.directive(host, daemon).suspension for host, daemon in daemons)
+
+    @property
+    def postponed(self) -> Iterator[Change]:
+        yield from self.mds.plan.later_changes
+        if self.ranks.is_postponed:
+            reason = f"{self.ranks.wanted} instead of {self.ranks.present}, when its new MDS serve"
+            yield Change(action=Action.SET, subject=self.subject.part("max_mds"), reason=reason)
 
     def _pool_plan(self, cluster: Cluster | None, crush_root: str) -> ObjectPlan:
         reordering_errors: tuple[Reason, ...] = ()
@@ -328,6 +342,7 @@ class _ComparedFilesystem:
         standbys = server.active_count if server.active_standby else 0
         if self.existing and self.mds.adopted:  # another tool set up its MDS; keep its setting
             standbys = self.existing.standbys_wanted
+        keeps_ranks = self.ranks.must_wait or self.ranks.is_postponed
         return {
             "name": self.name,
             "metadata_pool": names[0] if names else "",
@@ -336,7 +351,7 @@ class _ComparedFilesystem:
             "standby_replay": server.active_standby,
             "standbys_wanted": standbys,
             **(SINGLE_MDS if self.mds.is_upgrade else {}),
-            **({"max_mds": self.ranks.present} if self.ranks.must_wait else {}),
+            **({"max_mds": self.ranks.present} if keeps_ranks else {}),
             **({"confirm_max_mds": True} if self.ranks.needs_confirmation_flag else {}),
             **({"taken_over": True} if self.existing and not self.is_ours else {}),
         }

@@ -20,7 +20,8 @@ from orchestrator.planning.upgrades import health_checks, known_versions, releas
 class RankChange:
     """The present and the wanted `max_mds` of a filesystem.
 
-    `accepted` is true if the manifest accepts all warnings.
+    `accepted` is true if the manifest accepts all warnings. `lacks_standbys` is true while new MDS
+    are still to be created and an old one is on a host in maintenance.
     """
 
     filesystem: str
@@ -28,6 +29,12 @@ class RankChange:
     wanted: int
     cluster: Cluster | None
     accepted: bool = False
+    lacks_standbys: bool = False
+
+    @property
+    def is_postponed(self) -> bool:
+        """Whether this is an increase that could give a rank to an MDS about to be switched off."""
+        return self.wanted > self.present and self.lacks_standbys
 
     @property
     def must_wait(self) -> bool:
@@ -43,7 +50,7 @@ class RankChange:
     @property
     def needs_confirmation_flag(self) -> bool:
         """Whether `max_mds` changes now, so that we pass the confirmation flag."""
-        return self.wanted != self.present and not self.must_wait
+        return self.wanted != self.present and not (self.must_wait or self.is_postponed)
 
     def blocking_reasons(self) -> Iterator[Reason]:
         if self.must_wait:
