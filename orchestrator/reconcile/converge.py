@@ -7,6 +7,7 @@ In a round's `Result`, `step` is the step that ran, if any, and `outcome` is Ans
 """
 
 import time
+from collections import Counter
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, replace
 
@@ -26,6 +27,8 @@ from orchestrator.reconcile.one_round import (
 )
 
 PAUSE_SECONDS = 2.0
+MOST_REPEATS = 5
+"""A step that has run this often, with no progress in between, is undone by another step."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -190,6 +193,7 @@ def _repeat_rounds(key: ClusterKey, dependencies: Dependencies, timeout: WaitLim
     waited = 0.0
     has_regathered = has_refreshed_all_hosts = False
     applied_changes: set[skipped_steps.ChangeKey] = set()
+    repeats: Counter[tuple[skipped_steps.ChangeKey, ...] | None] = Counter()
     hosts_of_last_step: Collection[HostName] = ()
     while True:
         began = timeout.clock()
@@ -208,7 +212,8 @@ def _repeat_rounds(key: ClusterKey, dependencies: Dependencies, timeout: WaitLim
                 {*hosts_of_last_step, *_awaited_hosts(result, dependencies, waited)},
             )
             has_refreshed_all_hosts = False
-        elif result.step and _is_same_work(result.plan.first, result.step):
+            repeats.clear()
+        elif result.step and _keys(result.plan.first) == _keys(result.step):
             # The step succeeded but is planned again. The facts may be outdated, so gather them
             # once more before this counts as a failure.
             if has_regathered:
@@ -219,10 +224,14 @@ def _repeat_rounds(key: ClusterKey, dependencies: Dependencies, timeout: WaitLim
             if has_refreshed_all_hosts or not expire_old_facts(key, dependencies):
                 return result
             has_refreshed_all_hosts = True
+        elif repeats[_keys(result.plan.first)] >= MOST_REPEATS:
+            return _no_progress_failure(result)
         else:
             has_regathered = has_refreshed_all_hosts = False
             if _is_progress(result.step, applied_changes):
                 waited = 0.0
+                repeats.clear()
+            repeats[_keys(result.step)] += 1
             applied_changes.update(skipped_steps.change_keys(result.step))
             hosts_of_last_step = {change.host for change in result.step.changes if change.host}
 
@@ -249,16 +258,14 @@ def _is_progress(step: Step, applied_changes: Collection[skipped_steps.ChangeKey
     return is_new or is_upgrade or isinstance(step, MoveStep)
 
 
-def _is_same_work(next_step: Step | None, finished_step: Step) -> bool:
-    if next_step is None:
-        return False
-    return skipped_steps.change_keys(next_step) == skipped_steps.change_keys(finished_step)
+def _keys(step: Step | None) -> tuple[skipped_steps.ChangeKey, ...] | None:
+    return skipped_steps.change_keys(step) if step else None
 
 
 def _no_progress_failure(result: Result) -> Result:
-    """Mark the result as failed, because the same step ran twice and is still needed.
+    """Mark the result as failed, because a step that ran several times is still needed.
 
-    Both runs reported success. Without this failure, the step would repeat forever.
+    Each run reported success. Without this failure, the step would repeat forever.
     """
     changes = result.plan.first.changes if result.plan.first else ()
     failures = tuple(

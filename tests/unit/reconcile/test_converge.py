@@ -185,6 +185,28 @@ def test_work_without_effect_ends_after_a_second_try(dependencies, machines, mon
     ]
 
 
+def test_two_steps_that_undo_each_other_end_the_run(dependencies, machines, monkeypatch):
+    with_a_new_disk(dependencies, machines, debug_osd="5")
+    real_start, real_set = daemons.start, type(machines.store).set
+
+    def start(ceph, machine, kind, *names, **options):
+        real_start(ceph, machine, kind, *names, **options)
+        if kind == "mgr":
+            machines.config.pop(("osd", "debug_osd"), None)
+
+    def set_option(store, setting):
+        assert len(machines.runs) < 50, "the run does not end"
+        real_set(store, setting)
+        machines.machines["store-2"].units["mgr.b"].active = "failed"
+
+    monkeypatch.setattr(daemons, "start", start)
+    monkeypatch.setattr(type(machines.store), "set", set_option)
+    result = converge(KEY, dependencies, FakeSleep().wait_limit)
+
+    assert "is still needed" in str(result.outcome.failures[0])
+    assert len(machines.osds) == 4
+
+
 def with_a_new_disk(dependencies, machines, **config):
     """Build a cluster, then add an option to its manifest and a disk to one host.
 
