@@ -140,6 +140,18 @@ class KubernetesWorkstation(Workstation):
     passes: Passes
     object_passes: ObjectPasses
 
+    def plan(self) -> tuple[Plan, Outcome | None]:
+        """Plan, and name the resources that are left out because they are deleted or invalid."""
+        plan, gathering = Workstation.plan(self)
+        unready = children.why_not_ready(self.passes.connection, self.cluster.key.namespace)
+        for child in self.dependencies.children(self.cluster) if unready else ():
+            unready.pop(child.key, None)
+        notices = (
+            Reason(code="ObjectNotReady", message=f"{key} is not in this plan: {why}")
+            for key, why in unready.items()
+        )
+        return replace(plan, notices=(*plan.notices, *notices)), gathering
+
     def run(self, *, timeout_seconds: float, lock_seconds: float) -> Result:
         """Change the cluster to match its CephCluster, as the operator does."""
         del lock_seconds  # the Lease is renewed in fixed intervals

@@ -91,6 +91,19 @@ def not_ready(connection: Connection, namespace: str) -> Iterator[str]:
                 yield f"{kind.name} {name} ({status.get('phase')})"
 
 
+def why_not_ready(connection: Connection, namespace: str) -> dict[ObjectKey, str]:
+    """Return the message of each of the admin's resources that is not ready. Raises StoreError."""
+    finder = Finder(connection, namespace)
+    messages = {}
+    for kind in _admin_kinds():
+        for raw in finder.objects(kind):
+            ready = condition_times.find_condition(raw.get("status") or {}, states.READY)
+            if ready.get("status") == "False":
+                key = ObjectKey(kind.name, namespace, key_of(raw).name)
+                messages[key] = str(ready.get("message", ""))
+    return messages
+
+
 def status_messages(connection: Connection, namespace: str) -> Iterator[str]:
     """Yield the messages in the conditions of the admin's resources. Raises StoreError."""
     finder = Finder(connection, namespace)

@@ -138,6 +138,7 @@ def test_a_run_makes_the_pools_of_kubernetes_and_names_one_that_is_not_ready(
     assert site.is_ready()
     shown = " ".join(orchestrator("status", operator=False).output.split())
     assert "not ready CephBlockPool mixed (Failure); `kubectl describe` says why" in shown
+    assert "mixed is not in this plan: " in " ".join(orchestrator("plan").output.split())
 
 
 def test_a_plan_names_the_pools_of_kubernetes_and_of_the_manifest(
