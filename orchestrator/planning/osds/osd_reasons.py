@@ -7,15 +7,17 @@ another host now, each with the `daemon` that is left on the old host.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Device, Host, Osd
 from orchestrator.model.names import HostName, OsdId
-from orchestrator.model.plan import Reason
+from orchestrator.model.plan import Change, Reason
 from orchestrator.planning import ok_to_stop
 from orchestrator.planning.context import Context
 from orchestrator.planning.crush import crush_line, topology
+from orchestrator.planning.daemons import postponed_edits
 from orchestrator.planning.disks import osd_places, unused_disks
 from orchestrator.planning.osds import osd_moves
 from orchestrator.planning.placement import host_rules, placing
@@ -235,6 +237,21 @@ def still_starting_reason(context: Context, host: Host, daemon: Daemon) -> Reaso
     return Reason(
         code="OsdStarting", host=host.name, message=text, transient=True, is_isolated=True
     )
+
+
+def taint_wait(context: Context, host: Host, daemon: Daemon, change: Change) -> Reason | None:
+    """Return why an OSD's change waits, if only a taint or a cordon excludes its node."""
+    inventory = context.disk_inventory
+    cause = host_rules.osd_exclusion_reason(context.spec, host)
+    if (
+        host.name not in inventory.assignment.selectors
+        or cause != inventory.exclusion_reason(host)
+        or host_rules.osd_exclusion_reason(context.spec, replace(host, taints=()))
+    ):
+        return None
+    remedy = "remove the taint or the cordon, or tolerate it"
+    subject = f"{daemon.name} on {host.name} ({change.reason})"
+    return postponed_edits.reason(subject, f"of the {cause}; {remedy}")
 
 
 def volumes_unknown_reason(host: Host) -> Reason:

@@ -511,7 +511,11 @@ def _needs(
         restarts = osd_canaries.needs_restart(daemon, directive, expected) or has_grown
         is_demanded = directive.upgrade_to or directive.redeploy_reason
         if restarts and not is_demanded and context.disk_inventory.selector(host) is None:
-            continue  # if the manifest omits the host, restart only for an upgrade or redeployment
+            # A host that the manifest omits restarts its OSDs only for an upgrade or a
+            # redeployment. One with a taint restarts them when that has gone.
+            if repair and (why := osd_reasons.taint_wait(context, host, daemon, repair.change)):
+                yield Need(osd=osd, blocked=why)
+            continue
         if _is_retried_by_systemd(daemon, known.get(osd), expected) and osd not in outdated_keys:
             yield Need(osd=osd, blocked=osd_reasons.still_starting_reason(context, host, daemon))
         elif osd in outdated_keys:
