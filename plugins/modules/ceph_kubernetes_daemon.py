@@ -475,7 +475,10 @@ class DaemonReconciler:
         is_local_osd = daemon["type"] == "osd" and not daemon.get("claim")
         next_pods = self._next_osd_pods if is_local_osd else next_pod.NextPods(self._api)
         try:
-            next_pods.require_start(live, wanted["spec"]["template"])
+            template = wanted["spec"]["template"]
+            next_pods.require_start(live, template)
+            if daemon["type"] == "nfs":  # only a CephNFS can name other images than Ceph's
+                next_pod.require_images(self._api, live, template, self._cluster.image)
         except ANY_ERROR as error:  # without an answer the pod stays too, and the others go on
             name = f"{daemon['type']}.{daemon['id']}"
             code = error.code if isinstance(error, next_pod.CannotStartError) else "Failed"

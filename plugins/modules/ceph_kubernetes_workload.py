@@ -157,7 +157,7 @@ class Workloads:
             self._api.delete(kind, name)  # Kubernetes cannot change the address of a Service
         if not self._check:
             # Raise an error if a running pod would be replaced by one that cannot start.
-            next_pod.require_update(self._api, existing, wanted)
+            next_pod.require_update(self._api, existing, wanted, has_own_images=True)
         # `keep` lists the fields of the spec that an update must leave as they are.
         keep = kubernetes_api.SERVICE_KEEPS if kind == "Service" else ("selector",)
         if outcome := self._api.ensure(wanted, keep=keep, check=self._check):

@@ -16,7 +16,7 @@ from .. import cluster as kubernetes_cluster
 from .. import trimming
 from ..api import KubernetesError, merged
 from ..updates import drift
-from . import node_rules, pod_spec, quotas, references
+from . import image_trial, node_rules, pod_spec, quotas, references
 from .node_rules import Blocker
 from .scheduler import Scheduler
 
@@ -50,13 +50,25 @@ def require_start(api: Api, live: Object, template: Object | None = None) -> Non
     NextPods(api).require_start(live, template)
 
 
-def require_update(api: Api, live: Object | None, wanted: Object) -> None:
+def require_update(
+    api: Api, live: Object | None, wanted: Object, *, has_own_images: bool = False
+) -> None:
     """Like `require_start`, if `wanted` is a Deployment that gives `live` another pod template."""
     if live and wanted["kind"] == "Deployment":
         # Compute the Deployment as the update would leave it. It keeps its selector.
         updated = merged(live, drift.with_last_applied(dict(wanted)), ("selector",))
         if drift.template_differences(live, updated):
             require_start(api, live, updated["spec"]["template"])
+            if has_own_images:
+                require_images(api, live, updated["spec"]["template"])
+
+
+def require_images(api: Api, live: Object, template: Object, ceph_image: str = "") -> None:
+    """Raise CannotStartError if the node of a running pod cannot pull the template's images."""
+    selector = kubernetes_cluster.format_selector(live["spec"]["selector"]["matchLabels"])
+    old_pod = next(filter(_is_running, api.list("Pod", selector)), None)
+    if old_pod and (blocker := image_trial.blocker(api, template, old_pod, ceph_image)):
+        raise CannotStartError(live["metadata"]["name"], blocker)
 
 
 class NextPods:
