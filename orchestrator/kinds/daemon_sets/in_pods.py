@@ -82,7 +82,8 @@ def _member(
     if is_down and needed_change:
         outage = None  # the error of its change is more useful
     elif is_down and starting:
-        outage = starting
+        cause = f"; {daemon.name}: {daemon.not_serving}" if daemon.not_serving else ""
+        outage = replace(starting, message=f"{starting.message}{cause}")
     directive = pod_daemons.directive(view, host, daemon)
     wanted_hash = wanted.role_input(daemon.id)["record"]
     approval_or_window_blocker = (

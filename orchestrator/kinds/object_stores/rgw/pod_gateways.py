@@ -204,5 +204,7 @@ class PodGateways:
 
     def missing_gateway_reasons(self) -> Iterator[Reason]:
         """Yield a reason to wait if the gateways' Deployment exists but no pod runs yet."""
-        if not self.plan.to_set_up and self._no_pod_yet_reason in self.plan.blocked:
-            yield self._no_pod_yet_reason
+        if not self.plan.to_set_up:
+            yield from (
+                why for why in self.plan.blocked if why.code == self._no_pod_yet_reason.code
+            )
