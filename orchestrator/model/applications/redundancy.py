@@ -2,9 +2,10 @@
 
 from collections import Counter
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from math import ceil
 
+from orchestrator.model.disks import rule_places
 from orchestrator.model.facts import Cluster, CrushRule, Pool
 from orchestrator.shared import wording
 
@@ -135,9 +136,14 @@ def condition(pools: Iterable[Pool], cluster: Cluster) -> tuple[str, bool, str, 
     these are listed. The result is None if no pool has data.
     """
     groups: dict[tuple[bool, str], list[str]] = {}
+    placed: dict[tuple[str, int], int] = {}
     for pool in pools:
         if has_data(pool, cluster):
             redundancy = pool_redundancy(pool, cluster)
+            layout = (pool.rule, pool.size)
+            if layout not in placed:
+                placed[layout] = _placed_replicas(pool, cluster)
+            redundancy = replace(redundancy, size=max(redundancy.needed, placed[layout]))
             risks = ", and ".join(_risks(pool, redundancy))
             groups.setdefault((redundancy.survives_one_failure, risks), []).append(pool.name)
     if not groups:
@@ -149,6 +155,14 @@ def condition(pools: Iterable[Pool], cluster: Cluster) -> tuple[str, bool, str, 
         if safe or not survives
     )
     return CONDITION, safe, "SurvivesOneFailure" if safe else "OneFailureCanLoseData", text
+
+
+def _placed_replicas(pool: Pool, cluster: Cluster) -> int:
+    """Return the pool's size, or less if the CRUSH map has too few failure domains for it."""
+    rule = find_rule(pool.rule, cluster)
+    osds = [rule_places.leaf(osd, cluster) for osd in cluster.osds]
+    takes = rule_places.takes(rule, pool.size) if rule else ()
+    return sum(min(take.copies, take.places(osds)) for take in takes) or pool.size
 
 
 def _risks(pool: Pool, redundancy: Redundancy) -> Iterator[str]:

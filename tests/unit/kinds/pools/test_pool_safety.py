@@ -161,6 +161,14 @@ def test_the_status_names_weak_pools_first():
     )
 
 
+def test_replicas_without_a_failure_domain_do_not_count():
+    cluster = facts_with_pools(crush_rules=RULES).cluster
+    hosts = {osd.host: {"root": "default"} for osd in cluster.osds}
+    five = replace(IMAGES_POOL, size=5, min_size=3)
+    text = redundancy.condition([five], replace(cluster, crush_hosts=hosts))[3]
+    assert (len(hosts), text) == (3, "images: 3 failed hosts can lose data")
+
+
 def test_a_resource_has_the_condition_while_its_pool_has_data():
     """The condition `Redundant` is True, False for one replica, and absent for an empty pool."""
     kind = next(kind for kind in CHILDREN if kind.name == "CephBlockPool")
