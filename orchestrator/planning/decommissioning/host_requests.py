@@ -144,8 +144,24 @@ def maintenance(
         *([f"  set noout on the CRUSH bucket {bucket} alone"] if bucket else []),
         "  leave its daemons alone until the host is back",
         *_unmanaged_lines(host),
+        *_other_cordon_lines(facts, host),
     )
     return RequestChange(lines=lines, to_store=(request,))
+
+
+def _other_cordon_lines(facts: Facts, host: Host) -> Iterator[str]:
+    """Warn of other cordoned nodes with mons or OSDs. Ceph's checks assume that they stay up."""
+    names = [
+        other.name
+        for other in facts.hosts.values()
+        if other is not host and other.cordon
+        if other.daemons_of(DaemonType.MON) or other.daemons_of(DaemonType.OSD)
+    ]
+    if names:
+        yield (
+            f"  WARNING: the checks count on {wording.join_limited(names)}, although cordoned; "
+            f"do not drain or stop that before {host.name} is back"
+        )
 
 
 def _has_last_mgr(facts: Facts, cluster: Cluster, host: Host) -> bool:
