@@ -6,6 +6,7 @@ For example, "host" means that any one host may fail without stopping client I/O
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from orchestrator.model.applications import pool_outages
 from orchestrator.model.daemons import overview, survival
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.planning.moves.what_if import LossEvaluator, LossResult
@@ -31,7 +32,8 @@ def summary(facts: Facts, cluster: Cluster) -> dict[str, Any]:
     A level is a CRUSH bucket type, such as `osd`, `host` or `rack`. The result has:
 
     - `level`: the widest level that clients survive, together with all narrower ones; "" if none
-    - `warning`: the losses that the pools' CRUSH rules promise to survive, but that stop clients
+    - `warning`: the losses that the pools' CRUSH rules promise to survive, but that stop clients;
+      or else what stops clients already
     - `noQuorum`: the levels at which one loss can end the mons' quorum
     - `unknown`: only if we cannot tell whether clients survive the next wider level; it says why
     """
@@ -56,7 +58,7 @@ def summary(facts: Facts, cluster: Cluster) -> dict[str, Any]:
             levels_without_quorum.append(level)
     return {
         "level": widest_survived,
-        "warning": "; ".join(warnings),
+        "warning": pool_outages.describe(cluster.pools or (), cluster) or "; ".join(warnings),
         "noQuorum": levels_without_quorum,
         **({"unknown": unknown} if unknown else {}),
     }
