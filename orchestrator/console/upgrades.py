@@ -7,6 +7,7 @@ from collections.abc import Iterator
 
 from orchestrator.model.daemons.daemon_types import DaemonType
 from orchestrator.model.daemons.upgrade import Duration, Part, Upgrade
+from orchestrator.model.plan import Plan
 from orchestrator.shared import wording
 
 MINUTE, HOUR = 60, 3600
@@ -35,6 +36,13 @@ def progress_lines(upgrade: Upgrade) -> Iterator[str]:
         yield from (f"              {line}" for line in _details(part))
     release = f"; require-osd-release {upgrade.osd_release}" if upgrade.osd_release else ""
     yield f"  last   services such as the crash collector{release}"
+
+
+def new_image_lines(plan: Plan) -> Iterator[str]:
+    """Name the daemons that restart for another image of the same version, which is no upgrade."""
+    changes = (*plan.changes, *plan.postponed)
+    if names := [str(change.subject) for change in changes if "image" in change.edited_settings]:
+        yield f"another image of the same version waits for: {wording.join_limited(names)}"
 
 
 def _details(part: Part) -> Iterator[str]:

@@ -47,7 +47,7 @@ def status(target: options.Target, output: str) -> NoReturn:
         lines = (
             [*upgrades.progress_lines(plan.upgrade)]
             if plan.upgrade
-            else ["no upgrade is in progress"]
+            else ["no upgrade is in progress", *upgrades.new_image_lines(plan)]
         )
         if all(reason.code != "UpgradePaused" for reason in plan.blocked):
             facts = workstation.dependencies.cache.facts.get(workstation.cluster.key)
