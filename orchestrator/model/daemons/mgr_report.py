@@ -17,7 +17,7 @@ def report(facts: Facts, previous: Mapping[str, Any]) -> dict[str, Any]:
     cluster = facts.cluster
     if cluster is None or "mgr" in cluster.failed_queries:
         return dict(previous)
-    if not cluster.mgr.available:
+    if not cluster.mgr.available or cluster.mgr.active in stopped_ids(facts):
         return {**previous, "available": False} if previous else {}
     fields = {
         "active": cluster.mgr.active,
@@ -28,6 +28,13 @@ def report(facts: Facts, previous: Mapping[str, Any]) -> dict[str, Any]:
         "unreachable": _on_unreachable_hosts(facts, cluster),
     }
     return {name: value for name, value in fields.items() if value not in ("", {}, [])}
+
+
+def stopped_ids(facts: Facts) -> set[str]:
+    """Return the mgrs whose units have ended. Ceph lists them for another 30 seconds."""
+    mgrs = [mgr for _, mgr in facts.daemons(DaemonType.MGR)]
+    ended = {mgr.id for mgr in mgrs if mgr.stopped or mgr.failed}
+    return ended - {mgr.id for mgr in mgrs if mgr.running}
 
 
 def after_health_check(status: Mapping[str, Any], cluster: Cluster) -> Mapping[str, Any]:

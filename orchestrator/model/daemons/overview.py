@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
 from orchestrator.model import certificates
+from orchestrator.model.daemons import mgr_report
 from orchestrator.model.disks import decommissioning, pace
 from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Cluster, DaemonType, Facts
@@ -59,6 +60,8 @@ def serving(facts: Facts) -> dict[DaemonType, ServingById]:
     if facts.cluster is None:
         return {}
     serving_by_type = serving_by_maps(facts.cluster)
+    for name in mgr_report.stopped_ids(facts) & serving_by_type.get(DaemonType.MGR, {}).keys():
+        serving_by_type[DaemonType.MGR][name] = False
     for kind in SETS:
         serving_by_type[kind] = {
             daemon.id: host.reachable and daemon.serves for host, daemon in facts.daemons(kind)
