@@ -190,11 +190,23 @@ def _with_port_conflicts(group: Group, reserved: Mapping[HostName, Sequence[Held
     for addon in group.addons:
         installed = _installed(addon)
         addon_ports_in_use = installed.ports if installed and installed.running else ()
-        for in_use in (*addon.host.held_ports, *reserved.get(addon.host.name, ())):
-            if in_use.port in addon.ports and in_use.port not in addon_ports_in_use:
-                field = _port_field(addon, in_use.port)
-                conflicts.append(ports.port_in_use_reason(addon.host, addon.name, in_use, field))
-    return replace(group, addons=(), validation_errors=conflicts) if conflicts else group
+        conflicts += [
+            _port_conflict(addon, in_use)
+            for in_use in (*addon.host.held_ports, *reserved.get(addon.host.name, ()))
+            if in_use.port in addon.ports and in_use.port not in addon_ports_in_use
+        ]
+    if not conflicts:
+        return group
+    later = group.later_addons if all(conflict.transient for conflict in conflicts) else ()
+    return replace(group, addons=(), later_addons=later, validation_errors=conflicts)
+
+
+def _port_conflict(addon: Addon, in_use: HeldPort) -> Reason:
+    # The manifest may not give haproxy's port to its own RGWs, so one that has it is leaving it.
+    if addon.name == f"haproxy.{in_use.daemon.rpartition('.')[0]}":
+        text = f"{addon.name} follows when {in_use.daemon} has moved away from port {in_use.port}"
+        return Reason(code="RestartWaits", host=addon.host.name, message=text, transient=True)
+    return ports.port_in_use_reason(addon.host, addon.name, in_use, _port_field(addon, in_use.port))
 
 
 def _port_field(addon: Addon, port: int) -> str:
@@ -276,9 +288,9 @@ def _now_and_later(view: View, group: Group) -> tuple[list[AddonChange], list[Ad
 
 def _changes_after_edits(view: View, group: Group) -> Iterator[Change]:
     """Yield the changes of add-ons that are right today, but must follow an edit of the daemons."""
-    unchanged = {(addon.host.name, addon.name) for addon in group.addons if not _change(addon)}
+    listed = {(addon.host.name, addon.name) for addon in group.addons if _change(addon)}
     for addon in group.later_addons:
-        is_unlisted = (addon.host.name, addon.name) in unchanged and _is_usable(view, addon.host)
+        is_unlisted = (addon.host.name, addon.name) not in listed and _is_usable(view, addon.host)
         if is_unlisted and (change := _change(addon)):
             yield change
 
