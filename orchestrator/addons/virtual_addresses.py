@@ -375,13 +375,22 @@ class _Address:
                 )
 
     def outages(self) -> Iterator[Reason]:
-        """Yield a reason if keepalived is set up, but no host or several have the address."""
+        """Yield a reason if no host or several have the address, or its haproxy does not serve."""
         holders = [host.name for host in self._hosts_with_address]
         if len(holders) != 1 and any(map(self._is_set_up, self.facts.hosts.values())):
             text = f"no reachable host has the address {self.address} of {self.service}"
             if holders:
                 text = f"{', '.join(holders)} all have {self.address}; let VRRP pass between them"
+                text += ", or restart a keepalived that hangs"
             yield Reason(code="NotServing", message=text, transient=True)
+        proxy = f"haproxy.{self.service}"
+        for host in self._hosts_with_address:
+            if any(addon.name == proxy and addon.not_serving for addon in host.addons):
+                text = (
+                    f"clients of {self.address} are not served: it stays on this host while "
+                    f"{supervisor.addon_unit(proxy)} runs; if that hangs, restart or kill it"
+                )
+                yield Reason(code="NotServing", host=host.name, message=text, transient=True)
 
     def addons(self) -> Iterator[Addon]:
         """Yield the add-ons of all hosts, and mark those that must wait as `changes_last`.

@@ -1,12 +1,13 @@
 """Lists all daemons and add-ons with their host and state, for display to the user."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from orchestrator.model import addon_requests
 from orchestrator.model.daemons import overview, supervisor
 from orchestrator.model.daemons.containers import OtherContainer
 from orchestrator.model.daemons.supervised import Supervised
+from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, FoundAddon, Host
 from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.names import HostName
@@ -44,6 +45,11 @@ class Process:
     @property
     def service(self) -> str:
         return self.name.removesuffix(f".{self.host}")
+
+    @property
+    def set_name(self) -> str:
+        """The name of its group of redundant processes."""
+        return self.service
 
     def belongs_to(self, service: str) -> bool:
         return service == self.service
@@ -151,6 +157,27 @@ def addons(facts: Facts) -> list[Process]:
     return sorted((*managed, *others), key=lambda process: process.name)
 
 
+def is_reachable_by_clients(process: Process, facts: Facts) -> bool:
+    """Return False for a haproxy or NFS server whose host could not take its virtual IP."""
+    if process.type not in {"haproxy", DaemonType.NFS}:
+        return True
+    hosts = _keepalived_hosts(facts).get(process.service.removeprefix("haproxy."))
+    return hosts is None or process.host in hosts
+
+
+@derived
+def _keepalived_hosts(facts: Facts) -> Mapping[str, set[HostName]]:
+    """Map each service with a virtual IP, such as `rgw.objects`, to the hosts that can take it."""
+    hosts: dict[str, set[HostName]] = {}
+    for host in facts.hosts.values():
+        for addon in host.addons:
+            program, _, service = addon.name.partition(".")
+            if program == "keepalived":
+                working = hosts.setdefault(service, set())
+                working.update([host.name] if addon.running and not addon.not_serving else [])
+    return hosts
+
+
 def auxiliary_processes(facts: Facts) -> list[Process]:
     """Return the processes that are not Ceph daemons: crash collectors and add-ons."""
     collectors = []
@@ -165,7 +192,8 @@ def auxiliary_processes(facts: Facts) -> list[Process]:
                         id=host.name,
                         host=host.name,
                         state=_state(service),
-                        serves=service.running,
+                        serves=service.running and not service.not_serving,
+                        detail=service.not_serving,
                         age_seconds=int(service.uptime) if service.uptime >= 0 else None,
                         unit=service.unit,
                     )

@@ -218,6 +218,7 @@ class Service(Supervised, Configured):
     enabled: bool = False
     unit: str = ""
     uptime: float = field(default=-1.0, compare=False)
+    not_serving: str = ""
     keyring: bool = False
     lost_secrets: tuple[str, ...] = ()
     record: str = ""

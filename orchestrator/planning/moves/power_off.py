@@ -31,7 +31,12 @@ def dependents(view: View, cluster: Cluster, host: HostName) -> Iterator[str]:
 def _services_without_spare(facts: Facts, cluster: Cluster, host: HostName) -> Iterator[str]:
     """Yield the filesystems, object stores and NFS services that other hosts could not serve."""
     hosts_in_maintenance = {request.host for request in decommissioning.maintenances(facts)}
-    serving = [daemon for daemon in roster.rows(facts) if daemon.serves]
+    proxies = (addon for addon in roster.addons(facts) if addon.type == "haproxy")
+    serving = [
+        daemon
+        for daemon in (*roster.rows(facts), *proxies)
+        if daemon.serves and roster.is_reachable_by_clients(daemon, facts)
+    ]
     on_this_host = [daemon for daemon in serving if daemon.host == host]
     on_other_hosts = [
         daemon for daemon in serving if daemon.host not in {host, *hosts_in_maintenance}
@@ -48,7 +53,7 @@ def _services_without_spare(facts: Facts, cluster: Cluster, host: HostName) -> I
     remaining_sets = {daemon.set_name for daemon in on_other_hosts}
     for daemon in on_this_host:
         if (
-            daemon.type in {DaemonType.RGW, DaemonType.NFS}
+            daemon.type in {DaemonType.RGW, DaemonType.NFS, "haproxy"}
             and daemon.set_name not in remaining_sets
         ):
             yield f"no other host serves the clients of {daemon.name}"

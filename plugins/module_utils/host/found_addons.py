@@ -63,8 +63,14 @@ def _describe(name: str, state: unit_states.Unit) -> dict[str, Any]:
         "drifted": [*record.describe_drift(), *missing_programs(name)],
         "peers": state_file.get("peers", {}),
         "ports": state_file.get("ports", []),
-        "not_serving": probe_url(state_file.get("probe", "")) if state.active == "active" else "",
+        "not_serving": _why_not_serving(state, state_file.get("probe", "")),
     }
+
+
+def _why_not_serving(state: unit_states.Unit, url: str) -> str:
+    if state.active != "active":
+        return ""
+    return unit_states.FROZEN if state.is_frozen() else probe_url(url)
 
 
 def missing_programs(name: str) -> list[str]:

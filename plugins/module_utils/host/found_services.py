@@ -34,6 +34,7 @@ class Service:
     enabled: bool
     unit: str = ""
     uptime: float = -1.0
+    not_serving: str = ""
     keyring: bool = False
     record: str = ""
     described: dict[str, str] = field(default_factory=dict)
@@ -65,6 +66,7 @@ def _has_program(program: str) -> bool:
 def _service(name: str, unit: Mapping[str, str]) -> Service:
     record = records.read(_KIND, name)
     has_keyring = name == "crash" and CRASH_KEYRING.is_file()
+    state = unit_states.as_unit(dict(unit))
     preexisting = []
     if record.was_on_before_setup:
         preexisting.append(UNITS[name])
@@ -76,7 +78,8 @@ def _service(name: str, unit: Mapping[str, str]) -> Service:
         active=unit.get("ActiveState", ""),
         enabled=unit.get("UnitFileState", "").startswith("enabled"),
         unit=unit.get("Id", ""),
-        uptime=unit_states.as_unit(dict(unit)).running_seconds(),
+        uptime=state.running_seconds(),
+        not_serving=unit_states.FROZEN if state.is_frozen() else "",
         keyring=has_keyring,
         record=record.config_hash,
         described=record.applied_settings,

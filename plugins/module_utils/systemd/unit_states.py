@@ -21,6 +21,7 @@ ETC = Path(systemctl.FOLDER)
 _START_TIME = "ExecMainStartTimestampMonotonic"
 _PROPERTIES = f"Id,LoadState,ActiveState,SubState,UnitFileState,MainPID,ExecStart,{_START_TIME}"
 _SECONDS = 10.0
+FROZEN = "its process is stopped by a signal"
 _INACTIVE_STATES = ("inactive", "")
 
 
@@ -68,6 +69,11 @@ class Unit:
         except OSError:
             return 0
         return sum(map(int, pages)) * os.sysconf("SC_PAGE_SIZE")
+
+    def is_frozen(self) -> bool:
+        """Return whether SIGSTOP has stopped the main process. systemd still calls it active."""
+        stat = layout.read_text_or_empty(Path(f"/proc/{self.pid}/stat"))
+        return stat.rpartition(") ")[2].startswith("T")
 
     def processes(self) -> list[str]:
         """List the daemon's process ids.

@@ -20,6 +20,7 @@ from orchestrator.model.facts import DaemonType, FoundAddon, HeldPort, Host, Sys
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Layout
+from orchestrator.planning.moves import power_off
 from tests.fakes import facts
 from tests.fakes.clusters import make_ceph_cluster
 from tests.fakes.plans import plan_of_planner
@@ -187,6 +188,42 @@ def test_the_port_of_another_program_is_not_taken():
     busy = replace(cluster_facts.hosts["store-b"], held_ports=(HeldPort(port=80, program="nginx"),))
     planned = plan_addons(make_objects(), facts.with_changes(cluster_facts, busy))
     assert (planned.steps, planned.blocked[0].code) == ((), "PortInUse")
+
+
+def test_haproxy_is_announced_while_its_own_gateway_leaves_the_port():
+    cluster_facts = with_gateways(facts.healthy_cluster(), "ab")
+    old_port = HeldPort(port=80, daemon="rgw.s3.b")
+    old_gateway = replace(cluster_facts.hosts["store-b"], held_ports=(old_port,))
+    planned = plan_addons(make_objects(), facts.with_changes(cluster_facts, old_gateway))
+    assert [(why.code, why.transient) for why in planned.blocked] == [("RestartWaits", True)]
+    assert "haproxy.rgw.s3" in {change.subject.name for change in planned.postponed}
+
+
+def with_hanging(cluster_facts, host_name, program):
+    host = cluster_facts.hosts[host_name]
+    addons = (
+        replace(addon, ports=(80,), not_serving="it hangs" * addon.name.startswith(program))
+        for addon in host.addons
+    )
+    return facts.with_changes(cluster_facts, replace(host, addons=tuple(addons)))
+
+
+@pytest.mark.parametrize("program", ["haproxy", "keepalived", "nothing"])
+def test_a_host_is_needed_while_the_other_could_not_serve_the_address(program):
+    cluster_facts = with_hanging(converged_facts(make_objects()), "store-a", "nothing")
+    cluster_facts = with_hanging(cluster_facts, "store-b", program)
+    needs = [*power_off.dependents(cluster_facts, cluster_facts.cluster, "store-a")]
+    expected = "no other host serves the clients of haproxy.rgw.s3.store-a"
+    assert (expected in needs) is (program != "nothing")
+
+
+def test_a_hanging_haproxy_that_keeps_the_address_is_an_outage():
+    cluster_facts = with_hanging(converged_facts(make_objects()), "store-a", "haproxy")
+    host = cluster_facts.hosts["store-a"]
+    address = f"{VIRTUAL_IP}/24"
+    holder = replace(host, addresses=(*host.addresses, address), moving_addresses=(address,))
+    planned = plan_addons(make_objects(), facts.with_changes(cluster_facts, holder))
+    assert planned.blocked[0].message.startswith(f"clients of {VIRTUAL_IP} are not served")
 
 
 def test_it_goes_with_its_annotation_and_stays_with_an_unlisted_store():

@@ -5,6 +5,9 @@ changed since the setup.
 """
 
 import json
+import os
+import signal
+import subprocess
 from pathlib import Path
 
 import pytest
@@ -48,6 +51,7 @@ def test_both_services_are_found(
         "enabled": True,
         "unit": "ceph-crash.service",
         "uptime": -1.0,
+        "not_serving": "",
         "keyring": True,
         "record": "r",
         "described": {},
@@ -78,3 +82,14 @@ def test_a_failure_of_systemd_is_reported(systemctl_answer: list[tuple[int, str,
     errors: list[str] = []
     assert found_services.collect(errors) == []
     assert errors == ["systemctl show failed (1): no bus"]
+
+
+def test_a_frozen_process_does_not_serve(systemctl_answer: list[tuple[int, str, str]]) -> None:
+    with subprocess.Popen(["/bin/sleep", "60"]) as process:
+        systemctl_answer[0] = (0, f"MainPID={process.pid}\n{SYSTEMCTL_OUTPUT}", "")
+        before = found_services.collect([])[0]["not_serving"]
+        process.send_signal(signal.SIGSTOP)
+        os.waitpid(process.pid, os.WUNTRACED)
+        after = found_services.collect([])[0]["not_serving"]
+        process.kill()
+    assert (before, after) == ("", "its process is stopped by a signal")
