@@ -177,6 +177,7 @@ def propose_mgrs(inputs: Inputs, context: Context) -> Proposal:
             *mgrs.module_and_dashboard_steps(context, inputs.earlier_steps.restarted_modules),
         ),
         blocked=(
+            *inputs.refused_edits,
             *mgrs.delayed_restarts(context),
             *dashboard.blockers(context),
             *dashboard.still_starting_reasons(context),
@@ -237,7 +238,10 @@ def _no_quorum(facts: Facts) -> Reason:
         f"mon.{mon.id} on {host.name} is {mon.mon_state or supervisor.state_of(host, mon)}"
         for host, mon in facts.daemons(DaemonType.MON)
     )
-    text = f"the mons have no quorum ({states}); nothing else is done until they have one"
+    # Only a mon that tells its state shows that there is none. In Kubernetes no mon is asked.
+    is_certain = any(mon.mon_state for _, mon in facts.daemons(DaemonType.MON))
+    doubt = "" if is_certain else ", or the orchestrator cannot reach them"
+    text = f"the mons have no quorum ({states}){doubt}; nothing else is done until they have one"
     running_mon_count = sum(mon.running for _, mon in facts.daemons(DaemonType.MON))
     if 2 * running_mon_count <= len(census.mon_states(facts)):
         text += ". If the missing mons are gone for good, run `orchestrator recover`"

@@ -6,7 +6,7 @@ from functools import wraps
 from typing import TYPE_CHECKING
 
 from orchestrator.model.objects import Objects
-from orchestrator.model.plan import Layout
+from orchestrator.model.plan import Layout, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
 from orchestrator.planning import facts_after_steps
@@ -63,7 +63,7 @@ class Location:
 class Inputs:
     """The manifests, the views, and what earlier planners will have done.
 
-    - `objects`: the manifests
+    - `objects`: the manifests, without the edits that `refused_edits` has the reasons for
     - `packages`, `images`: the plans for Ceph's packages and images. They are made first, because
       the views show the hosts as they will be after these plans.
     - `predicted_context`: `location.context` as it will be after the steps for mons and mgrs so far
@@ -75,6 +75,7 @@ class Inputs:
     location: Location
     packages: "PackagePlan"
     images: "ImagePlan"
+    refused_edits: tuple[Reason, ...] = ()
     predicted_context: Context | None = None
     earlier_steps: EarlierSteps = field(default_factory=EarlierSteps)
 

@@ -26,6 +26,7 @@ from orchestrator.planning.handover import from_cephadm
 from orchestrator.planning.hosts import cluster_hosts, shared_conf
 from orchestrator.planning.identity import foreign_hosts
 from orchestrator.planning.inputs import Inputs, Location, Views
+from orchestrator.planning.mgrs import taken_ports
 from orchestrator.planning.mons import mon_members
 from orchestrator.planning.moves import throttle
 from orchestrator.planning.packages import conversions, images
@@ -113,7 +114,9 @@ def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
     if not only_checks_manifest:
         view = view.with_directives(conversions.directives(view))
     view = view.with_directives(in_service.directives(view))
+    port_conflicts: tuple[Reason, ...] = ()
     if not only_checks_manifest:
+        objects, port_conflicts = taken_ports.without_taken_ports(objects, view)
         # The options of add-ons depend on Ceph's version.
         objects = addons.with_mgr_options(objects, view)
 
@@ -130,6 +133,7 @@ def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
         )
     return Inputs(
         objects=objects,
+        refused_edits=port_conflicts,
         views=views,
         location=cluster_location,
         packages=packages,

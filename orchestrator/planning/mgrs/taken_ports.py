@@ -1,0 +1,85 @@
+"""Keeps the dashboard and the mgr's metrics from moving to a port that another program has.
+
+Ceph would accept the option, and the module would then serve nothing.
+"""
+
+from dataclasses import replace
+
+from orchestrator.model.facts import Cluster, DaemonType, Facts, HeldPort
+from orchestrator.model.formats.numbers import is_whole
+from orchestrator.model.objects import Objects
+from orchestrator.model.plan import Reason
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.options import module_options, option_values
+from orchestrator.planning.options.module_options import DASHBOARD, PROMETHEUS
+
+_FIELDS = {DASHBOARD: "spec.dashboard.port", PROMETHEUS: "spec.monitoring.port"}
+_CEPH_DEFAULTS = {
+    "mgr/dashboard/server_port": 8080,
+    "mgr/dashboard/ssl_server_port": module_options.HTTPS_PORT,
+    "mgr/prometheus/server_port": module_options.PROMETHEUS_PORT,
+}
+
+
+def without_taken_ports(objects: Objects, facts: Facts) -> tuple[Objects, tuple[Reason, ...]]:
+    """Return the manifests in which each such module stays as it is in Ceph, and the reasons."""
+    spec, cluster = objects.cluster.spec, facts.cluster
+    if cluster is None or {"config", "mgr_modules"} & {*cluster.failed_queries}:
+        return objects, ()
+    reasons: list[Reason] = []
+    for module, (_, port) in module_options.ports(spec).items():
+        if port != _current_port(module, cluster) and (taken := _conflicts(module, port, facts)):
+            reasons += taken
+            spec = _with_current_state(spec, module, cluster)
+    if not reasons:
+        return objects, ()
+    return replace(objects, cluster=replace(objects.cluster, spec=spec)), tuple(reasons)
+
+
+def _conflicts(module: str, port: int, facts: Facts) -> list[Reason]:
+    return [
+        Reason(
+            code="PortInUse",
+            host=host.name,
+            message=f"mgr module {module}: {held.daemon or held.program} uses port {port}; "
+            f"choose another port in {_FIELDS[module]}, or free this one",
+        )
+        for host, _ in facts.daemons(DaemonType.MGR)
+        for held in host.held_ports
+        if held.port == port and _is_foreign(held)
+    ]
+
+
+def _is_foreign(held: HeldPort) -> bool:
+    """A listener whose program is unknown may be the mgr itself."""
+    if held.daemon:
+        return not held.daemon.startswith("mgr.")
+    return held.program not in {"", DaemonType.MGR.traits.program}
+
+
+def _option(name: str, cluster: Cluster) -> str:
+    values = (row.value for row in cluster.config if (row.who, row.name) == ("mgr", name))
+    return next(values, "")
+
+
+def _has_https(cluster: Cluster) -> bool:
+    return (_option("mgr/dashboard/ssl", cluster) or "true").lower() in option_values.TRUE
+
+
+def _current_port(module: str, cluster: Cluster) -> int:
+    """Return the port that Ceph has for the module, or 0 if the module is off."""
+    if module not in cluster.mgr_modules.enabled:
+        return 0
+    is_https = module == DASHBOARD and _has_https(cluster)
+    name = f"mgr/{module}/{'ssl_' if is_https else ''}server_port"
+    value = _option(name, cluster)
+    return int(value) if is_whole(value) else _CEPH_DEFAULTS[name]
+
+
+def _with_current_state(spec: CephClusterSpec, module: str, cluster: Cluster) -> CephClusterSpec:
+    port = _current_port(module, cluster)
+    if module == PROMETHEUS:
+        fields = {"port": port} if port else {"metrics_disabled": True}
+        return spec.model_copy(update={"monitoring": spec.monitoring.model_copy(update=fields)})
+    fields = {"port": port, "ssl": _has_https(cluster)} if port else {"enabled": False}
+    return spec.model_copy(update={"dashboard": spec.dashboard.model_copy(update=fields)})
