@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from orchestrator.model.facts import Cluster, DaemonType, Facts
+from orchestrator.model.formats.raw import text_at
 
 
 def report(facts: Facts, previous: Mapping[str, Any]) -> dict[str, Any]:
@@ -23,11 +24,18 @@ def report(facts: Facts, previous: Mapping[str, Any]) -> dict[str, Any]:
         "active": cluster.mgr.active,
         "available": True,
         "host": _active_mgr_host(facts, cluster),
-        "services": dict(sorted(cluster.mgr.services.items())),
+        "services": _services(cluster),
         "standbys": sorted(cluster.mgr.standbys),
         "unreachable": _on_unreachable_hosts(facts, cluster),
     }
     return {name: value for name, value in fields.items() if value not in ("", {}, [])}
+
+
+def _services(cluster: Cluster) -> dict[str, str]:
+    """Return the URLs of the modules. Ceph keeps that of a module whose web server has failed."""
+    failure = text_at(cluster.status, "health", "checks", "MGR_MODULE_ERROR", "summary", "message")
+    urls = sorted(cluster.mgr.services.items())
+    return {name: url for name, url in urls if f"Module '{name}' has failed" not in failure}
 
 
 def stopped_ids(facts: Facts) -> set[str]:
@@ -41,7 +49,7 @@ def after_health_check(status: Mapping[str, Any], cluster: Cluster) -> Mapping[s
     """Update `status.mgr` after a failover. Omit the host, which only a full reconcile can find."""
     previous = status.get("mgr") or {}
     mgr = cluster.mgr
-    current = {"active": mgr.active, "services": dict(sorted(mgr.services.items()))}
+    current = {"active": mgr.active, "services": _services(cluster)}
     if not (previous and mgr.available):
         return status
     if all(previous.get(key, {}) == value for key, value in current.items()):
