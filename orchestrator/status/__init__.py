@@ -390,10 +390,8 @@ def build_status(
         status["observedGeneration"] = cluster.generation
     if facts is None:
         return status
+    status["conditions"] = condition_times.with_redundancy(status["conditions"], facts.cluster, now)
     if facts.cluster:
-        status["conditions"] = condition_times.with_redundancy(
-            status["conditions"], facts.cluster, now
-        )
         status["conditions"] = condition_times.with_losses(
             status["conditions"], condition.lost, facts.cluster, now
         )
@@ -439,9 +437,8 @@ def after_health_check(
     )
     if not ceph:
         return dict(previous)
-    conditions = previous.get("conditions") or ()
+    conditions = condition_times.with_redundancy(previous.get("conditions") or (), cluster, now)
     if cluster:
-        conditions = condition_times.with_redundancy(conditions, cluster, now)
         previous = overview.after_health_check(previous, cluster, timestamp(now))
         previous = mgr_report.after_health_check(
             mon_outages.without_ended_outages(previous, cluster), cluster

@@ -147,12 +147,17 @@ def with_health(
 
 
 def with_redundancy(
-    conditions: Sequence[Mapping[str, Any]], cluster: Cluster, now: datetime
+    conditions: Sequence[Mapping[str, Any]], cluster: Cluster | None, now: datetime
 ) -> list[Mapping[str, Any]]:
-    """Update the condition Redundant. Leave it unchanged if the pools' usage is unknown."""
+    """Update the condition Redundant. Leave it unchanged if only the pools' usage is unknown.
+
+    Without an answer from the mons it is dropped, because hosts may have failed.
+    """
+    others = [entry for entry in conditions if entry.get("type") != redundancy.CONDITION]
+    if cluster is None:
+        return others
     if cluster.pools is None or "pools" not in cluster.df:
         return list(conditions)
-    others = [entry for entry in conditions if entry.get("type") != redundancy.CONDITION]
     result = redundancy.condition(cluster.pools, cluster)
     if result is None:
         return others

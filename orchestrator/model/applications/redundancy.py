@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from math import ceil
 
 from orchestrator.model.disks import rule_places
-from orchestrator.model.facts import Cluster, CrushRule, Pool
+from orchestrator.model.facts import Cluster, CrushRule, Osd, Pool
 from orchestrator.shared import wording
 
 CONDITION = "Redundant"
@@ -145,6 +145,8 @@ def condition(pools: Iterable[Pool], cluster: Cluster) -> tuple[str, bool, str, 
                 placed[layout] = _placed_replicas(pool, cluster)
             redundancy = replace(redundancy, size=max(redundancy.needed, placed[layout]))
             risks = ", and ".join(_risks(pool, redundancy))
+            if placed[layout] < pool.size:
+                risks += f" (a PG may have only {placed[layout]} of {pool.size} replicas now)"
             groups.setdefault((redundancy.survives_one_failure, risks), []).append(pool.name)
     if not groups:
         return None
@@ -158,11 +160,20 @@ def condition(pools: Iterable[Pool], cluster: Cluster) -> tuple[str, bool, str, 
 
 
 def _placed_replicas(pool: Pool, cluster: Cluster) -> int:
-    """Return the pool's size, or less if the CRUSH map has too few failure domains for it."""
+    """Return the fewest replicas that a PG may have on OSDs that are up.
+
+    That is less than the pool's size if OSDs are down, or if there are too few failure domains.
+    """
     rule = find_rule(pool.rule, cluster)
-    osds = [rule_places.leaf(osd, cluster) for osd in cluster.osds]
-    takes = rule_places.takes(rule, pool.size) if rule else ()
-    return sum(min(take.copies, take.places(osds)) for take in takes) or pool.size
+    takes = list(rule_places.takes(rule, pool.size)) if rule else []
+
+    def replicas_on(osds: Iterable[Osd]) -> int:
+        leaves = [rule_places.leaf(osd, cluster) for osd in osds]
+        return sum(min(take.copies, take.places(leaves)) for take in takes)
+
+    # An OSD that is out has had its replicas made again elsewhere, if there was a place.
+    placed = replicas_on(osd for osd in cluster.osds if osd.up or osd.in_) or pool.size
+    return placed - replicas_on(osd for osd in cluster.osds if osd.in_ and not osd.up)
 
 
 def _risks(pool: Pool, redundancy: Redundancy) -> Iterator[str]:

@@ -166,7 +166,17 @@ def test_replicas_without_a_failure_domain_do_not_count():
     hosts = {osd.host: {"root": "default"} for osd in cluster.osds}
     five = replace(IMAGES_POOL, size=5, min_size=3)
     text = redundancy.condition([five], replace(cluster, crush_hosts=hosts))[3]
-    assert (len(hosts), text) == (3, "images: 3 failed hosts can lose data")
+    assert text.startswith("images: 3 failed hosts can lose data (a PG may have only 3 of 5 ")
+
+
+@pytest.mark.parametrize(("down", "is_safe"), [(0, True), (1, True), (2, False)])
+def test_replicas_on_osds_that_are_down_do_not_count(down, is_safe):
+    cluster = facts_with_pools(crush_rules=RULES).cluster
+    hosts = {osd.host: {"root": "default"} for osd in cluster.osds}
+    osds = tuple(replace(osd, up=osd.host not in [*hosts][:down]) for osd in cluster.osds)
+    cluster = replace(cluster, crush_hosts=hosts, osds=osds)
+    _, safe, _, text = redundancy.condition([IMAGES_POOL], cluster)
+    assert (safe, f"only {3 - down} of 3" in text) == (is_safe, down > 0)
 
 
 def test_a_resource_has_the_condition_while_its_pool_has_data():
