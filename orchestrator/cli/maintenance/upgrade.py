@@ -44,11 +44,12 @@ def status(target: options.Target, output: str) -> NoReturn:
             plan, blocked=tuple(blocker for blocker in plan.blocked if blocker.object is None)
         )
     if output == "text":
-        lines = (
-            [*upgrades.progress_lines(plan.upgrade)]
-            if plan.upgrade
-            else ["no upgrade is in progress", *upgrades.new_image_lines(plan)]
-        )
+        if plan.upgrade:
+            lines = [*upgrades.progress_lines(plan.upgrade)]
+        elif any(reason.code == "NoQuorum" for reason in plan.blocked):
+            lines = ["without a quorum, it is not known whether an upgrade is in progress"]
+        else:
+            lines = ["no upgrade is in progress", *upgrades.new_image_lines(plan)]
         if all(reason.code != "UpgradePaused" for reason in plan.blocked):
             facts = workstation.dependencies.cache.facts.get(workstation.cluster.key)
             upcoming_pauses = pauses(

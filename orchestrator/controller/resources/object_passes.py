@@ -62,7 +62,10 @@ NEXT_PART_SECONDS = 1.0
 """The pause between two stages of an upgrade, such as the MDS stage and the gateway stage."""
 
 WAITING = State(phase=Phase.PROGRESSING, message="the CephCluster is not ready yet")
-UNANSWERED = State(phase=Phase.PROGRESSING, message="the mons do not answer; see the CephCluster")
+UNANSWERED = State(
+    phase=Phase.PROGRESSING,
+    message="the mons do not answer, so the other fields are as last seen; see the CephCluster",
+)
 CLUSTER_SHUT_DOWN = State(phase=Phase.PROGRESSING, message="the cluster is shut down")
 CLUSTER_INVALID = State(
     phase=Phase.PROGRESSING,
