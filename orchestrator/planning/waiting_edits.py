@@ -79,7 +79,11 @@ def _conflict(view: View, change: Change) -> Reason | None:
 
 def _restarts_daemon(view: View, change: Change) -> bool:
     """Return whether it is an edit's restart. A repair's restart would bring an edit along."""
-    is_edit = change.action is Action.UPDATE or (change.action is Action.REPAIR and change.differs)
+    is_edit = (
+        change.action is Action.UPDATE
+        or (change.action is Action.REPAIR and change.differs)
+        or (change.action is Action.RESTART and change.edited_settings)
+    )
     return bool(
         is_edit and change.stops and not change.takes_over
     ) and change.stops not in _cannot_wait(view)

@@ -18,6 +18,7 @@ import pytest
 from orchestrator.model import new_fields, terms
 from tests.fakes.machines import Disk
 from tests.simulation import lives
+from tests.simulation.with_clients import SimulationWithClients
 from tests.simulation.with_terms import WithTerms, WithTermsOnNodes
 
 PLATFORMS = {"hosts": WithTerms, "nodes": WithTermsOnNodes}
@@ -74,6 +75,21 @@ def test_no_daemon_restarts_for_an_edit_that_waits(life, hold, edit):
     assert life.ceph.data.flags == set()
     assert play(life, "approve run run" if hold == "require_approval" else f"{hold} run run")
     assert life.run().plan.converged
+
+
+class ClientsWithTerms(WithTerms, SimulationWithClients):
+    pass
+
+
+@pytest.mark.parametrize(
+    "edit", ["edit_gateway_port", "break_gateways", *(f"edit_servers:{kind}" for kind in range(3))]
+)
+@pytest.mark.parametrize("hold", ["require_approval", "close_hours"])
+def test_no_server_of_a_resource_restarts_for_an_edit_that_waits(hold, edit):
+    life = ClientsWithTerms(3, 1, 3, gently=False)
+    assert play(life, f"{hold} {edit} run") == set()
+    assert HOLDS[hold] in codes(life)
+    assert play(life, "approve run" if hold == "require_approval" else f"{hold} run")
 
 
 @pytest.mark.parametrize("hold", HOLDS)

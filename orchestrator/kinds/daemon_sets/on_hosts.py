@@ -368,18 +368,20 @@ class HostSet:
         daemon = caps.with_lost_user(daemon, self.view.cluster)
         directive = self.view.directive(host, daemon)
         repair = needed_repair(host, daemon, directive, record=wanted_hash, fsid=fsid, mons=mons)
-        restart_reason = ""
-        if repair and repair.restarts and repair.change.action is Action.UPDATE:
-            restart_reason = self._changed_setting(host, daemon)
-            if restart_reason and daemon.hashed_settings:
-                # Keep the text of the repair, which also has the old values.
-                return replace(repair, change=replace(repair.change, action=Action.RESTART))
-        elif not repair and daemon.stuck:
-            restart_reason = daemon.not_serving
-        change = replace(
-            self._change(Action.RESTART, daemon.id, host, restart_reason), stops=daemon.name
-        )
-        return Repair(change=change, restarts=True, conf_only=False) if restart_reason else repair
+        is_edit = repair and repair.restarts and repair.change.action is Action.UPDATE
+        if repair and is_edit and (setting := self._changed_setting(host, daemon)):
+            change = replace(
+                repair.change,
+                action=Action.RESTART,
+                # With stored settings, the text of the repair also has the old values.
+                reason=repair.change.reason if daemon.hashed_settings else setting,
+                edited_settings=repair.change.edited_settings or (setting,),
+            )
+            return replace(repair, change=change)
+        if not repair and daemon.stuck and daemon.not_serving:
+            change = self._change(Action.RESTART, daemon.id, host, daemon.not_serving)
+            return Repair(change=replace(change, stops=daemon.name), restarts=True, conf_only=False)
+        return repair
 
     def _changed_setting(self, host: Host, daemon: Daemon) -> str:
         """Describe the changed port or options for which the daemon must restart, or return "".
