@@ -473,6 +473,7 @@ def start_blocker(facts: Facts, name: str) -> Reason | None:
         facts.start_blockers.get(name)
         or _blockers_on_hosts(facts).get(name)
         or _unusable_certificates(facts).get(name)
+        or _closed_filesystems(facts).get(name)
     )
     if not cause:
         return None
@@ -508,6 +509,22 @@ def _unusable_certificates(facts: Facts) -> Mapping[str, StartBlocker]:
         if certificate and certificate.problem:
             message = f"the Secret {gateway.served_secret} {certificate.problem}; replace it"
             causes[gateway.name] = StartBlocker(message=message)
+    return causes
+
+
+@derived
+def _closed_filesystems(facts: Facts) -> Mapping[str, StartBlocker]:
+    """Return the NFS servers that would drop an export, as an admin has closed its filesystem."""
+    if facts.cluster is None:
+        return {}
+    closed = {entry.name for entry in facts.cluster.filesystems or () if entry.reopened_by}
+    causes: dict[str, StartBlocker] = {}
+    for _, server in facts.daemons(DaemonType.NFS) if closed else ():
+        in_ceph = facts.cluster.files.nfs.get(server.id.rpartition(".")[0])
+        exported = {export.filesystem for export in in_ceph.exports.values()} if in_ceph else set()
+        if names := join_limited(sorted(closed & exported)):
+            message = f"it could not mount {names}, which was closed by hand; open that first"
+            causes[server.name] = StartBlocker(message=message)
     return causes
 
 

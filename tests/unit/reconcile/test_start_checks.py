@@ -4,11 +4,14 @@ The question is whether a daemon could start again after a stop. An "edit" is a 
 changes the facts of a healthy cluster.
 """
 
+from dataclasses import replace
 from functools import partial
 
 import pytest
 
-from orchestrator.model.facts import StartBlocker
+from orchestrator.model.applications.file_facts import Files, NfsCluster, NfsExport
+from orchestrator.model.facts import DaemonType, Filesystem, StartBlocker
+from orchestrator.planning import gate
 from orchestrator.reconcile import start_checks
 from tests.fakes import facts
 from tests.fakes import gate_cases as cases
@@ -112,3 +115,18 @@ def test_on_hosts_the_facts_have_the_answer(name):
         plan, _ = plan_with([operation, cases.may_stop(0), masked])
         assert name not in stopped_daemons(plan)
         assert "could not start again: its unit is masked" in str(plan.blocked)
+
+
+@pytest.mark.parametrize(("closed", "is_held"), [("files", True), ("other", False)])
+def test_an_nfs_server_stays_while_an_exported_filesystem_is_closed(closed, is_held):
+    healthy = facts.healthy_cluster()
+    host = healthy.hosts["store-a"]
+    server = facts.daemon(DaemonType.NFS, "shares.a")
+    exports = {"/files": NfsExport(filesystem="files", path="/", rules=())}
+    cluster = replace(
+        healthy.cluster,
+        filesystems=(Filesystem(name=closed, reopened_by=("joinable true",)),),
+        files=Files(nfs={"shares": NfsCluster(exports=exports)}),
+    )
+    view = facts.with_changes(healthy, replace(host, daemons=(server,)), cluster=cluster)
+    assert bool(gate.start_blocker(view, "nfs.shares.a")) is is_held
