@@ -17,6 +17,7 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Any
 
+from orchestrator.kinds import used_pools
 from orchestrator.kinds.pools import owners
 from orchestrator.model.applications import losses, pool_outages, redundancy, replication
 from orchestrator.model.applications.replication import Replication
@@ -100,8 +101,7 @@ def compute_after_run(
 def _pool_outage(kind: Kind, child: Child[Any], facts: Facts) -> str:
     if facts.cluster is None:
         return ""
-    pools = owners.managed_pools(kind.name, kind.name_in_ceph(child), facts.cluster)
-    return pool_outages.describe(pools, facts.cluster)
+    return pool_outages.describe(used_pools.of_resource(kind, child, facts.cluster), facts.cluster)
 
 
 def ready_state(kind: Kind, child: Child[Any], facts: Facts) -> State:

@@ -10,12 +10,13 @@ from datetime import UTC, datetime
 
 import pytest
 
-from orchestrator.kinds import all_resources, states
+from orchestrator.kinds import all_resources, states, used_pools
 from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.kinds.states import Phase, State
+from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.applications.client_profiles import ClientProfile
-from orchestrator.model.facts import CrushRule, Osd, Pool
+from orchestrator.model.facts import CrushRule, Filesystem, Osd, Pool
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.outcome import Cause, Failure
@@ -87,6 +88,30 @@ def test_a_resource_is_not_ready_if_its_pool_is_unusable(stopped_pgs, is_pool_fu
     state = states.compute_after_run(BLOCK_POOL, make_pool("images"), ObjectPlan(), facts, ())
     assert state.phase is (Phase.PROGRESSING if expected else Phase.READY)
     assert expected in state.message
+
+
+FILES = {"filesystemName": "files"}
+PLACEMENT = {"name": "fast", "metadataPoolName": "index", "dataPoolName": "data"}
+
+
+@pytest.mark.parametrize(
+    ("kind_name", "spec"),
+    [
+        ("CephBlockPoolRadosNamespace", {"blockPoolName": "data"}),
+        ("CephFilesystemSubVolumeGroup", FILES),
+        ("CephNFS", {"server": {"active": 1}, "exports": ({"pseudoPath": "/a", **FILES},)}),
+        ("CephObjectStore", {"sharedPools": {"dataPoolName": "data"}}),
+        ("CephObjectStore", {"sharedPools": {"poolPlacements": (PLACEMENT,)}}),
+        ("CephObjectStore", {"zone": {"name": "east"}}),
+    ],
+)
+def test_a_resource_needs_the_pools_of_others_too(kind_name, spec):
+    kind = next(kind for kind in CHILDREN if kind.name == kind_name)
+    child = Child(key=ObjectKey(kind_name, "rook-ceph", "x"), spec=kind.spec.model_validate(spec))
+    pools = (Pool(id=1, name="data", owner="CephObjectZone=east"), Pool(id=2, name="other"))
+    filesystems = (Filesystem(name="files", data_pools=("data",)),)
+    cluster = replace(pool_facts(*pools).cluster, filesystems=filesystems)
+    assert [pool.name for pool in used_pools.of_resource(kind, child, cluster)] == ["data"]
 
 
 def test_the_cluster_id_for_storage_classes_is_beside_the_other_information():

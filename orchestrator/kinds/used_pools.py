@@ -1,0 +1,49 @@
+"""Lists the pools that the clients of a resource need, also those of other resources."""
+
+from collections.abc import Callable, Iterator, Mapping
+from typing import Any
+
+from orchestrator.kinds import known
+from orchestrator.kinds.pools import owners
+from orchestrator.model.facts import Cluster, Pool
+from orchestrator.model.manifest.kind import Kind
+from orchestrator.model.objects import Child
+
+
+def of_resource(kind: Kind, child: Child[Any], cluster: Cluster) -> list[Pool]:
+    """Return the resource's own pools and the others that it uses, as far as they exist."""
+    own = (pool.name for pool in owners.managed_pools(kind.name, kind.name_in_ceph(child), cluster))
+    others = _OTHER_POOLS[kind.name](child, cluster) if kind.name in _OTHER_POOLS else ()
+    existing = known.pools(cluster)
+    return [existing[name] for name in dict.fromkeys((*own, *others)) if name in existing]
+
+
+def _of_filesystem(name: str, cluster: Cluster) -> Iterator[str]:
+    if filesystem := known.filesystems(cluster).get(name):
+        yield from (filesystem.metadata_pool, *filesystem.data_pools)
+
+
+def _of_nfs(child: Child[Any], cluster: Cluster) -> Iterator[str]:
+    yield ".nfs"
+    for export in child.spec.exports:
+        yield from _of_filesystem(export.filesystem_name, cluster)
+
+
+def _of_store(child: Child[Any], cluster: Cluster) -> Iterator[str]:
+    shared = child.spec.shared_pools
+    yield from (shared.metadata_pool_name, shared.data_pool_name)
+    for placement in shared.pool_placements:
+        yield from (placement.metadata_pool_name, placement.data_pool_name)
+    if zone := child.spec.zone.name:
+        yield from (pool.name for pool in owners.managed_pools("CephObjectZone", zone, cluster))
+
+
+_OTHER_POOLS: Mapping[str, Callable[[Child[Any], Cluster], Iterator[str]]] = {
+    "CephBlockPoolRadosNamespace": lambda child, _cluster: iter([child.spec.block_pool_name]),
+    "CephFilesystem": lambda child, cluster: _of_filesystem(child.key.name, cluster),
+    "CephFilesystemSubVolumeGroup": lambda child, cluster: _of_filesystem(
+        child.spec.filesystem_name, cluster
+    ),
+    "CephNFS": _of_nfs,
+    "CephObjectStore": _of_store,
+}
