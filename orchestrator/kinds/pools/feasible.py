@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from orchestrator.kinds.pools import crush_roots
 from orchestrator.kinds.pools.spec import PoolSpec, Replicated
 from orchestrator.model.facts import Cluster, Osd
+from orchestrator.model.formats.numbers import is_whole
 from orchestrator.model.plan import Reason
 from orchestrator.shared import wording
 
@@ -47,7 +48,7 @@ def _split_by_device_class(spec: PoolSpec) -> Iterator[PoolSpec]:
     ):
         if copies:
             part = {"device_class": device_class, "replicated": Replicated(size=copies)}
-            yield spec.model_copy(update=part)
+            yield spec.model_copy(update={**part, "parameters": {}})  # they are for all replicas
 
 
 def _check_failure_domains(name: str, spec: PoolSpec, cluster: Cluster) -> tuple[Reasons, Reasons]:
@@ -91,16 +92,18 @@ def _required_domain_counts(spec: PoolSpec) -> tuple[int, int]:
 
     The result is a pair: the number for full redundancy, and the minimum for I/O.
     """
+    given = spec.parameters.get("min_size", "")
+    given_min_size = int(given) if is_whole(given) else 0
     if spec.is_erasure_coded:
         coded = spec.erasure_coded
         per_domain = coded.crush_osds_per_failure_domain or 1
         chunks = coded.data_chunks + coded.coding_chunks
-        minimum = coded.data_chunks + min(1, coded.coding_chunks - 1)
+        minimum = max(given_min_size, coded.data_chunks + min(1, coded.coding_chunks - 1))
         full = coded.crush_num_failure_domains or _divide_rounding_up(chunks, per_domain)
         return full, _divide_rounding_up(minimum, per_domain)
     size = spec.replicated.size
     per_domain = spec.replicated.replicas_per_failure_domain or 1
-    min_size = size - size // 2
+    min_size = max(given_min_size, size - size // 2)
     return _divide_rounding_up(size, per_domain), _divide_rounding_up(min_size, per_domain)
 
 

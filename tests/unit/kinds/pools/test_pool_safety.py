@@ -11,6 +11,8 @@ from datetime import UTC, datetime
 import pytest
 
 from orchestrator.kinds import all_resources, states
+from orchestrator.kinds.pools import feasible
+from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.applications import redundancy
 from orchestrator.model.facts import CrushRule, Filesystem, Setting
@@ -221,3 +223,17 @@ def test_a_pool_that_left_data_pools_gets_a_note(attached, way_out):
     (note,) = notes
     assert note.message.startswith("pool images-old is no longer in the dataPools")
     assert way_out in note.message
+
+
+@pytest.mark.parametrize(
+    "layout", [{"replicated": {"size": 4}}, {"erasureCoded": {"dataChunks": 2, "codingChunks": 2}}]
+)
+@pytest.mark.parametrize(("min_size", "codes"), [("3", []), ("4", ["PoolImpossible"])])
+def test_a_new_pool_needs_failure_domains_for_its_min_size(layout, min_size, codes):
+    cluster = facts_with_pools(crush_rules=RULES).cluster
+    hosts = {osd.host: {"root": "default"} for osd in cluster.osds}
+    spec = PoolSpec.model_validate(
+        {**layout, "crushRoot": "default", "parameters": {"min_size": min_size}}
+    )
+    blocked, _ = feasible.check_pool("four", spec, replace(cluster, crush_hosts=hosts))
+    assert [why.code for why in blocked] == codes
