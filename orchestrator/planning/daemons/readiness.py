@@ -60,6 +60,8 @@ def _messages(view: View, state: str, daemons: Iterable[tuple[Host, Daemon]]) ->
         if supervisor.awaits_process(host, daemon):
             if daemon.not_serving:
                 return f"the API server refuses their pods ({daemon.not_serving})"
+            if daemon.drifted:
+                return f"these have no running pod ({'; '.join(daemon.drifted)})"
             return "these have no running pod yet, and `kubectl describe pod` says why"
         if daemon.uptime > _LONGEST_START_SECONDS:
             return (

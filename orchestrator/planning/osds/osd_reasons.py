@@ -239,19 +239,29 @@ def still_starting_reason(context: Context, host: Host, daemon: Daemon) -> Reaso
     )
 
 
-def taint_wait(context: Context, host: Host, daemon: Daemon, change: Change) -> Reason | None:
-    """Return why an OSD's change waits, if only a taint or a cordon excludes its node."""
+def excluded_host_wait(
+    context: Context, host: Host, daemon: Daemon, change: Change
+) -> Reason | None:
+    """Return why an OSD's change waits on a host that the placement or a taint excludes.
+
+    If only a taint does, the manifest still means the host, so every change counts. Otherwise only
+    a repair does.
+    """
     inventory = context.disk_inventory
-    cause = host_rules.osd_exclusion_reason(context.spec, host)
-    if (
-        host.name not in inventory.assignment.selectors
-        or cause != inventory.exclusion_reason(host)
-        or host_rules.osd_exclusion_reason(context.spec, replace(host, taints=()))
-    ):
-        return None
-    remedy = "remove the taint or the cordon, or tolerate it"
+    cause = inventory.exclusion_reason(host)
+    is_only_tainted = (
+        host.name in inventory.assignment.selectors
+        and cause == host_rules.osd_exclusion_reason(context.spec, host)
+        and not host_rules.osd_exclusion_reason(context.spec, replace(host, taints=()))
+    )
     subject = f"{daemon.name} on {host.name} ({change.reason})"
-    return postponed_edits.reason(subject, f"of the {cause}; {remedy}")
+    if is_only_tainted:
+        remedy = "remove the taint or the cordon, or tolerate it"
+        return postponed_edits.reason(subject, f"of the {cause}; {remedy}")
+    if daemon.drifted and supervisor.awaits_process(host, daemon):
+        text = f"the manifest excludes its host ({cause}); let it include the host again"
+        return postponed_edits.reason(subject, text)
+    return None
 
 
 def volumes_unknown_reason(host: Host) -> Reason:

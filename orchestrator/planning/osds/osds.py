@@ -513,7 +513,8 @@ def _needs(
         if restarts and not is_demanded and context.disk_inventory.selector(host) is None:
             # A host that the manifest omits restarts its OSDs only for an upgrade or a
             # redeployment. One with a taint restarts them when that has gone.
-            if repair and (why := osd_reasons.taint_wait(context, host, daemon, repair.change)):
+            why = repair and osd_reasons.excluded_host_wait(context, host, daemon, repair.change)
+            if why:
                 yield Need(osd=osd, blocked=why)
             continue
         if _is_retried_by_systemd(daemon, known.get(osd), expected) and osd not in outdated_keys:
