@@ -16,6 +16,7 @@ from orchestrator.ansible.kubernetes.backups import OPERATOR
 from orchestrator.ansible.kubernetes.disks import is_running
 from orchestrator.kinds.object_stores.rgw import frontends
 from orchestrator.model.daemons.roster import Process, Row
+from orchestrator.model.facts import DaemonType
 from orchestrator.model.formats.raw import Raw, text_at
 from orchestrator.model.formats.times import parse_time
 from orchestrator.model.names import HostName
@@ -90,7 +91,9 @@ class PodShell:
         completed_rows: list[Row] = []
         for row in rows:
             pod_rows = list(self._rows_of_pods(row))
-            completed_rows += pod_rows or [row]
+            # Without a pod, only a mon or an OSD has a node.
+            is_placed = row.type in {DaemonType.MON, DaemonType.OSD}
+            completed_rows += pod_rows or [row if is_placed else replace(row, host=None)]
         return completed_rows
 
     def _rows_of_pods(self, row: Row) -> Iterator[Row]:
