@@ -6,6 +6,8 @@ from orchestrator.model.disks import full_osds
 from orchestrator.model.facts import Cluster, Pool
 from orchestrator.shared.wording import join_limited
 
+_PAUSE_FLAGS = frozenset({"pauserd", "pausewr"})
+
 
 def describe(pools: Iterable[Pool], cluster: Cluster) -> str:
     """Return what keeps clients from these pools, or "" if nothing is known to."""
@@ -19,5 +21,7 @@ def _outages(pools: tuple[Pool, ...], cluster: Cluster) -> Iterator[str]:
         down = join_limited([f"osd.{osd.id}" for osd in cluster.osds if not osd.up])
         cause = f"these OSDs are down: {down}" if down else "`ceph health detail` says why"
         yield f"clients cannot use some PGs of {join_limited(names)}; {cause}"
+    if pools and (flags := [*_PAUSE_FLAGS.intersection(cluster.osd_flags.get("", ()))]):
+        yield f"clients are paused ({', '.join(sorted(flags))}); `ceph osd unpause` ends that"
     if any(pool.full for pool in pools) and (text := full_osds.describe(cluster)):
         yield text

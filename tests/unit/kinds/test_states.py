@@ -114,6 +114,13 @@ def test_a_resource_needs_the_pools_of_others_too(kind_name, spec):
     assert [pool.name for pool in used_pools.of_resource(kind, child, cluster)] == ["data"]
 
 
+def test_a_paused_pool_is_not_ready():
+    facts = pool_facts(Pool(id=7, name="images", owner="CephBlockPool=images"))
+    facts = replace(facts, cluster=replace(facts.cluster, osd_flags={"": ("noout", "pausewr")}))
+    state = states.compute_after_run(BLOCK_POOL, make_pool("images"), ObjectPlan(), facts, ())
+    assert state.message.startswith("clients are paused (pausewr); ")
+
+
 def test_the_cluster_id_for_storage_classes_is_beside_the_other_information():
     profile = ClientProfile(cluster_id="team-a", section="rbd", fields={})
     kind = replace(BLOCK_POOL, csi_profile=lambda _child: profile)
