@@ -108,11 +108,14 @@ def to_remove(
 ) -> Iterator[ExportChange]:
     """Yield a change for each export that was removed from the manifest."""
     wanted = {export.pseudo_path for export in wanted_exports}
+    in_ceph = facts.cluster.files.nfs.get(name) if facts.cluster else None
     for path, record in stored_hashes(name, facts).items():
         if path not in wanted:
             action, reason = Action.REMOVE, "it is no longer wanted; its files stay"
             if record.startswith(TAKEN_PREFIX):
                 action, reason = Action.RELEASE, "somebody else created it, so it stays"
+            elif in_ceph and path not in in_ceph.exports:
+                action, reason = Action.RELEASE, "it is no longer wanted, and Ceph does not have it"
             change = Change(action=action, subject=_subject(name, path), reason=reason)
             yield ExportChange(change, {"cluster": name, "pseudo_path": path, "state": "absent"})
 
