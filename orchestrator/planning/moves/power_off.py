@@ -49,6 +49,11 @@ def _services_without_spare(facts: Facts, cluster: Cluster, host: HostName) -> I
     if local_mds and sum(daemon.type is DaemonType.MDS for daemon in on_other_hosts) < ranks:
         yield f"CephFS needs {join_limited(local_mds)}, as no other MDS could take over"
 
+    if DaemonType.MGR in {daemon.type for daemon in on_this_host} and not any(
+        daemon.type is DaemonType.MGR for daemon in on_other_hosts
+    ):
+        yield "it has the only mgr that runs, without which there are no metrics"
+
     # A set is a group of redundant daemons, such as the gateways of one object store.
     remaining_sets = {daemon.set_name for daemon in on_other_hosts}
     for daemon in on_this_host:
