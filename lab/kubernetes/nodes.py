@@ -99,6 +99,7 @@ def create_command(lab: Lab, node: str, image: str, net: IPv4Network) -> list[st
         *("--label", f"{LABEL}={lab.id}", "--privileged", "--systemd=always"),
         # Without this, the kubelets would remove each other's control groups.
         *("--cgroupns", "private", *podman.limits()),
+        "--pids-limit=8192",  # one node may get all pods of the others
         *("--network", lab.id, "--ip", network.address(net, node)),
         *("--mac-address", settings.mac_address(lab.id, node)),
         *("--env", f"LAB_PODS={addresses.inner(net)}"),
