@@ -101,7 +101,8 @@ def compute_after_run(
 def _pool_outage(kind: Kind, child: Child[Any], facts: Facts) -> str:
     if facts.cluster is None:
         return ""
-    return pool_outages.describe(used_pools.of_resource(kind, child, facts.cluster), facts.cluster)
+    pools = used_pools.of_resource(kind.name, child, facts.cluster, kind.name_in_ceph(child))
+    return pool_outages.describe(pools, facts.cluster)
 
 
 def ready_state(kind: Kind, child: Child[Any], facts: Facts) -> State:

@@ -6,14 +6,16 @@ from typing import Any
 from orchestrator.kinds import known
 from orchestrator.kinds.pools import owners
 from orchestrator.model.facts import Cluster, Pool
-from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.objects import Child
 
 
-def of_resource(kind: Kind, child: Child[Any], cluster: Cluster) -> list[Pool]:
-    """Return the resource's own pools and the others that it uses, as far as they exist."""
-    own = (pool.name for pool in owners.managed_pools(kind.name, kind.name_in_ceph(child), cluster))
-    others = _OTHER_POOLS[kind.name](child, cluster) if kind.name in _OTHER_POOLS else ()
+def of_resource(kind: str, child: Child[Any], cluster: Cluster, name: str = "") -> list[Pool]:
+    """Return the resource's own pools and the others that it uses, as far as they exist.
+
+    `name` is its name in Ceph, if that is not its own.
+    """
+    own = (pool.name for pool in owners.managed_pools(kind, name or child.key.name, cluster))
+    others = _OTHER_POOLS[kind](child, cluster) if kind in _OTHER_POOLS else ()
     existing = known.pools(cluster)
     return [existing[name] for name in dict.fromkeys((*own, *others)) if name in existing]
 

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping
 from enum import Enum, auto
 from typing import Any
 
-from orchestrator.kinds import sites
+from orchestrator.kinds import sites, used_pools
 from orchestrator.kinds.daemon_sets.wanted import host_variables
 from orchestrator.kinds.joining import merge_plans
 from orchestrator.kinds.object_stores import external, zone_blockers, zone_pools
@@ -108,9 +108,24 @@ def usability_by_store(wanted: Objects, view: View) -> Mapping[str, Usability]:
         for store in wanted.of(KIND)
         if is_external(store.spec) and not store.deleting
     }
-    return external_stores | {
-        store.name: _usability(store) for store in _compare_stores(wanted, view)
+    own_stores = {store.name: _usability(store) for store in _compare_stores(wanted, view)}
+    stopped = (store.key.name for store in wanted.of(KIND) if _has_stopped_metadata(store, view))
+    waiting = {
+        name: Usability.COMING for name in stopped if own_stores.get(name) is Usability.USABLE
     }
+    return external_stores | own_stores | waiting
+
+
+def _has_stopped_metadata(store: Child[ObjectStoreSpec], facts: Facts) -> bool:
+    """Return whether `radosgw-admin` would hang, and with it the step of all resources."""
+    if not (facts.cluster and facts.cluster.stopped_pgs):
+        return False
+    shared_data_pool = store.spec.shared_pools.data_pool_name
+    return any(
+        pool.id in facts.cluster.stopped_pgs
+        for pool in used_pools.of_resource(KIND, store, facts.cluster)
+        if pool.name != shared_data_pool and not pool.name.endswith(zone_pools.DATA)
+    )
 
 
 def _usability(store: ComparedStore) -> Usability:
@@ -144,6 +159,7 @@ def waiting_text(subject: str, store: Child[ObjectStoreSpec], facts: Facts) -> s
         (
             f"{subject} waits for its object store {store.key.name}",
             *(notice.message for notice in missing_secret_notices),
+            *(["PGs of its pools have stopped"] if _has_stopped_metadata(store, facts) else ()),
         )
     )
 

@@ -111,7 +111,7 @@ def test_a_resource_needs_the_pools_of_others_too(kind_name, spec):
     pools = (Pool(id=1, name="data", owner="CephObjectZone=east"), Pool(id=2, name="other"))
     filesystems = (Filesystem(name="files", data_pools=("data",)),)
     cluster = replace(pool_facts(*pools).cluster, filesystems=filesystems)
-    assert [pool.name for pool in used_pools.of_resource(kind, child, cluster)] == ["data"]
+    assert [pool.name for pool in used_pools.of_resource(kind_name, child, cluster)] == ["data"]
 
 
 def test_a_paused_pool_is_not_ready():

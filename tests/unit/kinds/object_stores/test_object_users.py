@@ -109,6 +109,20 @@ def test_no_run_waits_for_the_user_of_a_refused_store():
     assert (reason.code, reason.transient) == ("ObjectUserWaits", False)
 
 
+@pytest.mark.parametrize(("pool_name", "waits"), [("meta", True), ("buckets.data", False)])
+def test_a_user_waits_while_pgs_of_the_metadata_have_stopped(pool_name, waits):
+    cluster_facts = store_facts(*STORE_POOLS)
+    stopped = {pool.id: 1 for pool in STORE_POOLS if pool.name == f"objects.rgw.{pool_name}"}
+    cluster_facts = replace(
+        cluster_facts, cluster=replace(cluster_facts.cluster, made={}, stopped_pgs=stopped)
+    )
+    children = (make_store("objects", MINIMAL_STORE_SPEC), user_alice())
+    plan = users.plan(Objects(cluster=make_ceph_cluster(), children=children), cluster_facts)
+    expected = "user alice waits for its object store objects; PGs of its pools have stopped"
+    assert [reason.message for reason in plan.blocked] == [expected] * waits
+    assert (len(stopped), bool(plan.changes)) == (1, not waits)
+
+
 def test_the_stores_are_looked_at_once_for_all_users(monkeypatch):
     """The number of lookups with `Objects.of` must not grow with the number of users."""
     lookups = []
