@@ -14,6 +14,7 @@ import pytest
 from orchestrator.cli.maintenance import restart
 from orchestrator.workstation.procedures import mon_playbooks
 from tests.simulation import lives, promises
+from tests.simulation.with_clients import SimulationWithClients
 
 THREE_HOSTS, FOUR_HOSTS, THROTTLED = (3, 2, 3, False), (4, 1, 3, False), (3, 2, 3, True)
 NODES = (*THREE_HOSTS, "nodes")
@@ -172,3 +173,20 @@ def test_a_restart_of_all_osds_leaves_out_one_that_waits_for_its_new_disk():
     workstation = lives.play_scenario(NODES, lives.parse_events("replace_osd:0")).workstation()
     chosen = restart._choose(workstation, mon_playbooks.gather_facts(workstation), (), ["osd"])
     assert chosen == [f"osd.{number}" for number in range(1, 6)]
+
+
+@pytest.mark.parametrize("kind", range(3))
+def test_no_server_is_added_ahead_of_its_turn_in_an_upgrade(kind):
+    with mock.patch.object(lives.maps, "CrushMap", lives.Crush):
+        life = SimulationWithClients(4, 1, 3, gently=False)
+        life.pace["ceph-orchestrator/pause-upgrade"] = "osd"
+        life.play(lives.parse_events("upgrade run"))
+        before = {name for host in life.ceph.machines.values() for name in host.units}
+        life.play(lives.parse_events(f"edit_server_count:{kind} run"))
+
+        assert {name for host in life.ceph.machines.values() for name in host.units} == before
+        plan = life.run().plan
+        assert not any("max_mds" in change.subject for change in plan.changes)
+        assert any("the creation of" in why.message for why in plan.blocked)
+        life.pace.clear()
+        life.end()

@@ -31,7 +31,7 @@ from orchestrator.planning.mons import mon_members
 from orchestrator.planning.placement import host_choice, host_rules
 from orchestrator.planning.placement.host_rules import Rules
 from orchestrator.planning.users import caps
-from orchestrator.shared.wording import pluralize
+from orchestrator.shared.wording import join_limited, pluralize
 
 
 def ids_with_keys(kind: DaemonType, prefix: str, facts: Facts) -> list[str]:
@@ -101,10 +101,14 @@ class HostSet:
         # A key alone does not prove that a daemon is missing: keys of former daemons remain, for
         # example after a host was reinstalled.
         missing_ids = self._unreachable_ids if len(members) < wanted.count else ()
-        removals = list(self._removals())
-        rollout_plan = self._with_removals_gated(
-            rollout.plan(wanted, members, creations, removals, missing_ids)
-        )
+        if creations and any(map(self._serves_old_version, members)):
+            # The removals wait too, as the new daemons may be meant to replace those.
+            rollout_plan = rollout.plan(wanted, members, (), (), missing_ids)
+            rollout_plan = _with_waiting_creations(rollout_plan, creations)
+        else:
+            rollout_plan = self._with_removals_gated(
+                rollout.plan(wanted, members, creations, list(self._removals()), missing_ids)
+            )
         placed_count = len(self._well_placed) + len(self._unreachable_ids) + len(self._new_hosts)
         count_without_host = max(0, wanted.count - placed_count)
         no_daemon_left = tuple(self._no_daemon_left_warnings(members, missing_ids))
@@ -124,6 +128,11 @@ class HostSet:
             unreachable_ids=self._unreachable_ids,
             has_port_conflict=bool(self._port_conflicts),
         )
+
+    def _serves_old_version(self, member: rollout.Member) -> bool:
+        """Return whether it serves, and awaits its turn in an upgrade. A new one would be ahead."""
+        host = next(host for host, daemon in self._not_surplus if daemon is member.daemon)
+        return member.serves and self.view.directive(host, member.daemon).is_pinned
 
     @property
     def view_with_ports(self) -> View:
@@ -453,3 +462,15 @@ class HostSet:
 
 def _is_down(daemon: Daemon) -> bool:
     return not daemon.running or daemon.stuck
+
+
+def _with_waiting_creations(plan: SetPlan, creations: Sequence[DaemonChange]) -> SetPlan:
+    changes = [creation.change for creation in creations]
+    text = (
+        f"the creation of {join_limited([change.subject for change in changes])} waits until the "
+        "upgrade of Ceph reaches such daemons, because a new one would get the new version"
+    )
+    why = Reason(code="RestartWaits", message=text, transient=True)
+    return replace(
+        plan, later_changes=(*plan.later_changes, *changes), blocked=(*plan.blocked, why)
+    )

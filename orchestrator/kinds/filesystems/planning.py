@@ -186,7 +186,7 @@ class _ComparedFilesystem:
             wanted=1 if self.mds.is_upgrade else self.spec.metadata_server.active_count,
             cluster=view.cluster,
             accepted=self.mds.is_upgrade and health_checks.are_accepted(wanted.cluster.spec),
-            lacks_standbys=self._lacks_standbys(view),
+            increase_waits_for=self._what_new_ranks_wait_for(view),
         )
         self._takeover_errors = () if takeover.is_allowed(child) else self._takeover_blockers()
         # We do not undo it if an admin has taken the filesystem offline, or has removed it and
@@ -205,17 +205,22 @@ class _ComparedFilesystem:
         self.settings = tuple(self.mds.differing_settings())
         self.differences = () if self.is_blocked else tuple(self._differences())
 
-    def _lacks_standbys(self, view: View) -> bool:
-        if not any(mds.change.action is Action.CREATE for mds in self.mds.plan.to_set_up):
-            return False
-        daemons = by_resource(DaemonType.MDS, "-", view).get(self.name, ())
-        return any(view.directive(host, daemon).suspension for host, daemon in daemons)
+    def _what_new_ranks_wait_for(self, view: View) -> str:
+        directives = [view.directive(host, mds) for host, mds in self.mds.existing.values()]
+        if any(directive.is_pinned for directive in directives):
+            # A new rank on a newer MDS raises the filesystem's features, and the mons then abort.
+            return "its MDS are upgraded"
+        is_growing = any(mds.change.action is Action.CREATE for mds in self.mds.plan.to_set_up)
+        if is_growing and any(directive.suspension for directive in directives):
+            return "its new MDS serve"  # the only standby may be switched off at any moment
+        return ""
 
     @property
     def postponed(self) -> Iterator[Change]:
         yield from self.mds.plan.later_changes
         if self.ranks.is_postponed:
-            reason = f"{self.ranks.wanted} instead of {self.ranks.present}, when its new MDS serve"
+            reason = f"{self.ranks.wanted} instead of {self.ranks.present}, when "
+            reason += self.ranks.increase_waits_for
             yield Change(action=Action.SET, subject=self.subject.part("max_mds"), reason=reason)
 
     def _pool_plan(self, cluster: Cluster | None, crush_root: str) -> ObjectPlan:

@@ -20,8 +20,8 @@ from orchestrator.planning.upgrades import health_checks, known_versions, releas
 class RankChange:
     """The present and the wanted `max_mds` of a filesystem.
 
-    `accepted` is true if the manifest accepts all warnings. `lacks_standbys` is true while new MDS
-    are still to be created and an old one is on a host in maintenance.
+    `accepted` is true if the manifest accepts all warnings. `increase_waits_for` says
+    until when no rank may be added, such as "its new MDS serve"; it is empty if one may.
     """
 
     filesystem: str
@@ -29,12 +29,12 @@ class RankChange:
     wanted: int
     cluster: Cluster | None
     accepted: bool = False
-    lacks_standbys: bool = False
+    increase_waits_for: str = ""
 
     @property
     def is_postponed(self) -> bool:
-        """Whether this is an increase that could give a rank to an MDS about to be switched off."""
-        return self.wanted > self.present and self.lacks_standbys
+        """Whether this is an increase that could give a rank to the wrong MDS."""
+        return self.wanted > self.present and bool(self.increase_waits_for)
 
     @property
     def must_wait(self) -> bool:
