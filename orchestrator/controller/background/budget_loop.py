@@ -149,7 +149,11 @@ class BudgetLoop:
         is_wanted = spec.disruption_management.manage_pod_budgets
         if not (is_wanted or connection.get(CONFIG_MAP, key.namespace, PDB_STATE)):
             return None
-        return spec if owns_ceph_cluster(connection, key.namespace, self.managed.uid) else None
+        if not owns_ceph_cluster(connection, key.namespace, self.managed.uid):
+            # A new cluster owns nothing yet, and no watch tells when it does.
+            self._next_check = self.clock() + FAILURE_SECONDS
+            return None
+        return spec
 
     def _write(self, spec: CephClusterSpec) -> float:
         """Gather facts and write the budgets. Return the seconds until the next check."""

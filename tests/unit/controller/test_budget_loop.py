@@ -10,6 +10,7 @@ from types import SimpleNamespace
 
 import pytest
 
+from orchestrator.controller.background import budget_loop
 from orchestrator.controller.background.budget_loop import BudgetLoop
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.tokens import Cancellation
@@ -182,3 +183,14 @@ def test_the_budgets_follow_while_a_deletion_is_blocked_and_not_otherwise(scene)
     scene.now += 10
     scene.loop.update_budgets()
     assert scene.written == ["", "store-b"]
+
+
+def test_a_new_cluster_gets_its_budgets_without_being_woken(monkeypatch):
+    scene = Scene()
+    owns = iter([False, True])
+    monkeypatch.setattr(budget_loop, "owns_ceph_cluster", lambda *_: next(owns))
+    scene.loop.update_budgets()
+    assert scene.written == []
+    scene.now += budget_loop.FAILURE_SECONDS
+    scene.loop.update_budgets()
+    assert scene.written == [""]
