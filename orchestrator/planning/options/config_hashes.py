@@ -25,6 +25,8 @@ Then all daemons are set up again.
 _GROUPING_KEYS = frozenset({"settings", "object", "gateway", "own", "resources", "cluster"})
 """Keys that only group other settings. They are omitted from the names of flattened settings."""
 _IDENTITY_KEYS = frozenset({"type", "id", "service", "kind", "name", "uid"})
+_SHOWN_NAMES = {"staying": "minAvailable"}
+"""Stored names that users would not know, with those of Kubernetes."""
 _KEYS_IN_BYTES = frozenset({"memory_limit", "memory_request"})
 
 
@@ -83,7 +85,7 @@ def setting_deltas(wanted: Mapping[str, str], stored: Mapping[str, str]) -> tupl
             differences.append(Delta(name, redact.UNSHOWN, was=None))
         else:
             old_value = stored.get(name, "") if stored else None
-            differences.append(Delta(name, wanted.get(name, ""), old_value))
+            differences.append(Delta(_SHOWN_NAMES.get(name, name), wanted.get(name, ""), old_value))
     return tuple(differences)
 
 

@@ -48,11 +48,11 @@ def test_an_owner_is_told_with_the_settings_of_its_pods_alone():
     [
         (None, "create mds.files-a: one is wanted"),
         ({"record": mds_description()["record"]}, None),
-        ({"record": "old"}, "update mds.files-a: staying 1 (earlier settings unknown)"),
+        ({"record": "old"}, "update mds.files-a: minAvailable 1 (earlier settings unknown)"),
         (
             {"record": "old", "drifted": ("x was edited",)},
             (
-                "repair mds.files-a: x was edited; it restarts with new settings: staying 1 "
+                "repair mds.files-a: x was edited; it restarts with new settings: minAvailable 1 "
                 "(earlier settings unknown)"
             ),
         ),
