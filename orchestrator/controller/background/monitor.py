@@ -188,8 +188,12 @@ class Monitor:
                 )
             ),
         )
-        if data_state.unusable_pools != self._last_data_state.unusable_pools:
-            self.wake_resources()  # their statuses say whether their pools serve
+        last = self._last_data_state
+        if (data_state.unusable_pools, data_state.down_osds) != (
+            last.unusable_pools,
+            last.down_osds,
+        ):
+            self.wake_resources()  # their statuses say whether their pools serve, and how safely
         if data_state != self._last_data_state:
             self._last_data_state = data_state
             down = sorted(data_state.down_osds)
