@@ -33,6 +33,8 @@ class ManagedCluster:
     tenant_reads: TenantReads = field(default_factory=TenantReads)
     restarting: tuple[Token, frozenset[str]] = field(default_factory=lambda: (Token(), frozenset()))
     """The token of the pass that began the last step, and the nodes where it stops daemons."""
+    unready_generations: dict[str, int] = field(default_factory=dict)
+    """The generation of each resource that is not ready, by uid. Its status does not have it."""
 
     @property
     def key(self) -> ClusterKey:

@@ -328,6 +328,17 @@ def _apply_and_remove(
     if not step:
         return _report_and_schedule(work, before, (), set(), deleted_count)
 
+    # The step may take minutes, so first report the admin's resources that it does not change.
+    unchanged = [
+        resource
+        for resource in before.valid
+        if not (
+            resource.kind.cluster_namespace or before.plan.resources[resource.child.key].changes
+        )
+    ]
+    plans = invalid_references.explain(before.plan.resources, work.invalid)
+    work.reporter.write_statuses(unchanged, plans, before.facts, ())
+
     # Only new facts show what the playbook has achieved.
     outcome = work.run_playbook(before, step)
     after = work.plan_again(before, step, outcome)

@@ -14,7 +14,7 @@ from orchestrator.ansible.arguments import variables
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.resources.object_removals import Removals
 from orchestrator.controller.resources.object_reports import Reporter, write_replication
-from orchestrator.controller.resources.object_writer import ObjectWriter
+from orchestrator.controller.resources.object_writer import BEGUN, ObjectWriter
 from orchestrator.kinds import all_resources, replicated, states, upgrading
 from orchestrator.kinds.states import Phase
 from orchestrator.model import terms
@@ -78,9 +78,21 @@ class ObjectWork:
             for resource in resources
             if self.writer.validate(resource) and self.writer.add_finalizer(resource)
         ]
+        self._withdraw_old_failures(resources)
         return self.writer.without_failing(
             valid, self.cluster, lambda wanted: all_resources.secret_names(wanted.children)
         )
+
+    def _withdraw_old_failures(self, resources: Sequence[ChildResource]) -> None:
+        """Reset the status of each edited resource whose message is about its former spec."""
+        generations = self.managed.unready_generations
+        for resource in resources:
+            earlier = generations.pop(resource.child.uid, resource.generation)
+            if resource.ready and not resource.has_outdated_status:
+                continue
+            generations[resource.child.uid] = resource.generation
+            if earlier != resource.generation and not resource.problems:
+                self.writer.write_status(resource, BEGUN)
 
     def gather_and_plan(
         self, valid: Sequence[ChildResource], removable: Sequence[ChildResource]

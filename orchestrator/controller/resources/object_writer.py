@@ -53,6 +53,7 @@ class ObjectWriter:
     write_event: EventWriter
     to_retry: set[ObjectKey] = field(default_factory=set)
     oversized: list[ChildResource] = field(default_factory=list)
+    _rewritten: set[ObjectKey] = field(default_factory=set)
 
     def validate(self, resource: ChildResource) -> bool:
         """Return True if the resource is valid. Otherwise write the problems to its status."""
@@ -102,8 +103,11 @@ class ObjectWriter:
 
         If the status has changed, write an Event too.
         """
+        if resource.child.key in self._rewritten:  # the status that the pass has read is outdated
+            resource = replace(resource, raw={**resource.raw, "status": {}})
         if not self.try_write(resource, lambda current: self.objects.write_status(current, state)):
             return
+        self._rewritten.add(resource.child.key)
         name = f'{resource.kind.name} "{key_of(resource.raw)}"'
         if state.phase is Phase.READY:
             self.write_event(

@@ -4,6 +4,7 @@
 claim by kind, and `store_on_fake_api` a store that reads them. `tell` writes an Event.
 """
 
+from dataclasses import replace
 from types import SimpleNamespace
 from unittest import mock
 
@@ -167,6 +168,27 @@ def test_during_health_err_a_resource_is_checked_but_not_changed(needs_change):
     assert [state.message for state in written] == [waits] * needs_change
     assert write_statuses.call_args.args[0] == ([] if needs_change else [pool])
     run_playbook.assert_not_called()
+
+
+@pytest.mark.parametrize(("generation", "expected"), [(1, []), (2, [object_writer.BEGUN])])
+def test_an_edit_ends_the_failure_of_the_former_spec(generation, expected):
+    writer, managed = mock.MagicMock(), SimpleNamespace(unready_generations={})
+    work = ObjectWork(writer=writer, removals=None, reporter=None, managed=managed, cluster=None)
+    failed = pool_with_status("Failure", "its image cannot be pulled")
+    edited = replace(failed, raw={**failed.raw, "metadata": {"generation": generation}})
+
+    for resource in (failed, edited, edited):
+        work.validate_and_add_finalizers([resource])
+
+    assert [call.args[1] for call in writer.write_status.call_args_list] == expected
+
+
+def test_a_second_status_of_one_pass_is_not_compared_with_the_one_that_was_read():
+    store, pool = mock.Mock(), pool_with_status("Ready")
+    writer = ObjectWriter(objects=store, write_event=mock.Mock())
+    for state in (object_passes.WAITING, State(phase=Phase.READY)):
+        writer.write_status(pool, state)
+    assert [call.args[0].phase for call in store.write_status.call_args_list] == ["Ready", ""]
 
 
 def states_written_by_a_pass(cluster, resource):
