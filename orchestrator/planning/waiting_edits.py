@@ -90,7 +90,7 @@ def _restarts_daemon(view: View, change: Change) -> bool:
 
 
 def _restarts_mgrs(view: View, change: Change) -> bool:
-    is_switch = change.action in {Action.ENABLE, Action.DISABLE}
+    is_switch = change.action in {Action.ENABLE, Action.DISABLE, Action.RESTART}
     has_mgr = view.cluster is not None and view.cluster.mgr.available
     return is_switch and change.subject.noun is Noun.MGR_MODULE and has_mgr
 
@@ -131,8 +131,17 @@ def _cannot_wait(view: View) -> frozenset[str]:
 
 
 def _expiring_secrets(view: View) -> set[str]:
+    """Return the Secrets whose served certificate ends soon, and has a successor.
+
+    A Secret that the facts lack has left the manifest, where another has taken its place.
+    """
     soon = timestamp(view.terms.now + _EXPIRY_WARNING) if view.terms.now else ""
-    return {secret for secret, end in certificates.expiries(view).items() if end < soon}
+    given = certificates.by_secret(view)
+    return {
+        secret
+        for secret, end in certificates.expiries(view).items()
+        if end < soon and (secret not in given or given[secret].expires > end)
+    }
 
 
 @derived

@@ -77,6 +77,15 @@ def test_no_daemon_restarts_for_an_edit_that_waits(life, hold, edit):
     assert life.run().plan.converged
 
 
+def test_a_new_port_of_a_mgr_module_waits_because_it_restarts_the_mgrs(on_hosts):
+    play(on_hosts, "require_approval")
+    on_hosts.spec["monitoring"] = {"port": 9284}
+    (reason,) = on_hosts.run().plan.blocked
+    assert "waits for approval: it restarts all mgrs" in reason.message
+    play(on_hosts, "approve run")
+    assert on_hosts.run().plan.converged
+
+
 class ClientsWithTerms(WithTerms, SimulationWithClients):
     pass
 
