@@ -30,6 +30,7 @@ from orchestrator.controller.operator import (
 )
 from orchestrator.controller.passes import Passes
 from orchestrator.controller.process.lease import NAME, Lease
+from orchestrator.controller.resources import ceph_health
 from orchestrator.controller.resources.object_passes import NEXT_PART_SECONDS, ObjectPasses
 from orchestrator.controller.tokens import CanceledError, Token
 from orchestrator.kinds.all_resources import secret_names
@@ -39,7 +40,7 @@ from orchestrator.model.manifest import parse_object
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.objects import Children
 from orchestrator.model.outcome import Outcome
-from orchestrator.model.plan import Plan, Reason
+from orchestrator.model.plan import ObjectStep, Plan, Reason
 from orchestrator.model.spec import CephCluster
 from orchestrator.reconcile.converge import PAUSE_SECONDS
 from orchestrator.reconcile.one_round import Result
@@ -150,7 +151,14 @@ class KubernetesWorkstation(Workstation):
             Reason(code="ObjectNotReady", message=f"{key} is not in this plan: {why}")
             for key, why in unready.items()
         )
-        return replace(plan, notices=(*plan.notices, *notices)), gathering
+        return replace(plan, notices=(*plan.notices, *notices, *self._health_wait(plan))), gathering
+
+    def _health_wait(self, plan: Plan) -> Iterator[Reason]:
+        """Say so if the operator holds the plan's changes of resources back."""
+        status = self.managed.statuses.get(self.cluster.key)
+        errors = () if ceph_health.is_unanswered(status) else ceph_health.blocking_errors(status)
+        if errors and any(isinstance(step, ObjectStep) for step in plan.steps):
+            yield Reason(code="ObjectNotReady", message=ceph_health.describe_errors(errors))
 
     def run(self, *, timeout_seconds: float, lock_seconds: float) -> Result:
         """Change the cluster to match its CephCluster, as the operator does."""

@@ -1,7 +1,9 @@
 """Decides whether Ceph is healthy enough for changes to pools and other child resources."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
+
+from orchestrator.shared.wording import join_limited
 
 USABLE = frozenset({"HEALTH_OK", "HEALTH_WARN"})
 HARMLESS = frozenset(
@@ -43,6 +45,13 @@ def blocking_errors(cluster_status: Mapping[str, Any]) -> list[str]:
         for code in _errors(cluster_status.get("ceph") or {})
         if not (code in HARMLESS or code.startswith(OF_FILESYSTEMS))
     ]
+
+
+def describe_errors(errors: Sequence[str]) -> str:
+    return (
+        "pools and other resources are neither changed nor repaired while Ceph reports HEALTH_ERR "
+        f"for {join_limited(errors)}"
+    )
 
 
 def _errors(ceph: Mapping[str, Any]) -> list[str]:

@@ -22,6 +22,7 @@ from orchestrator.controller.resources import invalid_references
 from orchestrator.controller.resources.affected_claims import Claims
 from orchestrator.controller.resources.ceph_health import (
     blocking_errors,
+    describe_errors,
     is_ceph_usable,
     is_unanswered,
 )
@@ -39,6 +40,7 @@ from orchestrator.model.facts import USUAL_QUERY, FactsQuery
 from orchestrator.model.manifest import SpecError, parse_object
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.outcome import Failure
+from orchestrator.model.plan import ObjectPlan, Reason
 from orchestrator.model.spec import CephCluster, CephClusterSpec
 from orchestrator.planning.keys import members
 from orchestrator.shared.well_known import SHUT_DOWN
@@ -242,19 +244,27 @@ def _check_without_changes(
     errors: Sequence[str],
 ) -> float | None:
     """Keep the statuses true while HEALTH_ERR forbids changes, which can last for days."""
-    text = f"nothing is changed in Ceph while it reports HEALTH_ERR for {join_limited(errors)}"
+    text = describe_errors(errors)
     for resource in deleted:
         work.writer.write_status(resource, State(phase=Phase.DELETING, message=text))
     work, valid = _validate(work, to_apply)
     planned = work.gather_and_plan(valid, ()) if valid else None
     if planned is None:
         return _wait_for_ceph(work, valid)
-    waiting = {key for key, plan in planned.plan.resources.items() if plan.changes}
-    for resource in planned.valid:
-        if resource.child.key in waiting:
-            work.writer.write_status(resource, State(phase=Phase.PROGRESSING, message=text))
-    delay = _report_and_schedule(work, planned, (), waiting, 0)
-    return WAITING_SECONDS if waiting or deleted else delay
+    plans = {key: _as_waiting(plan, text) for key, plan in planned.plan.resources.items()}
+    planned = replace(planned, plan=replace(planned.plan, resources=plans))
+    delay = _report_and_schedule(work, planned, (), set(), 0)
+    return WAITING_SECONDS if deleted else delay
+
+
+def _as_waiting(plan: ObjectPlan, why: str) -> ObjectPlan:
+    if not plan.changes:
+        return plan
+    work = join_limited(
+        [f"{change.action} {change.subject} ({change.reason})" for change in plan.changes]
+    )
+    reason = Reason(code="ObjectNotReady", message=f"{why}; this waits: {work}", transient=True)
+    return replace(plan, changes=(), blocked=(*plan.blocked, reason))
 
 
 def _wait_for_ceph(work: ObjectWork, resources: Sequence[ChildResource]) -> float:

@@ -24,7 +24,8 @@ from orchestrator.kinds import states
 from orchestrator.kinds.buckets import CLAIM
 from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.kinds.states import Phase, State
-from orchestrator.model.plan import ObjectPlan
+from orchestrator.model.plan import Action, Change, ObjectPlan, Plan
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.shared import well_known
 from orchestrator.stores.kubernetes.objects import ChildResource
 from tests.fakes.bucket_claims import objects_bound_by_rook
@@ -152,8 +153,8 @@ def test_a_resource_says_when_its_cluster_holds_it_up(cluster, resource, expecte
 @pytest.mark.parametrize("needs_change", [True, False])
 def test_during_health_err_a_resource_is_checked_but_not_changed(needs_change):
     pool = pool_with_status("Ready")
-    plans = {pool.child.key: ObjectPlan(changes=(mock.Mock(),) * needs_change)}
-    plan = mock.Mock(resources=plans, approvals=())
+    change = Change(action=Action.CREATE, subject=Subject(Noun.POOL, "images"), reason="it is new")
+    plan = Plan(resources={pool.child.key: ObjectPlan(changes=(change,) * needs_change)})
     planned = Planned(valid=[pool], removable=(), wanted=None, facts=mock.MagicMock(), plan=plan)
     full = {"status": {"ceph": {"health": "HEALTH_ERR", "details": {"OSD_FULL": {}}}}}
 
@@ -162,11 +163,11 @@ def test_during_health_err_a_resource_is_checked_but_not_changed(needs_change):
         mock.patch.object(ObjectWork, "run_playbook") as run_playbook,
         mock.patch.object(Reporter, "write_statuses", return_value=set()) as write_statuses,
     ):
-        written = states_written_by_a_pass(full, pool)
+        states_written_by_a_pass(full, pool)
 
-    waits = "nothing is changed in Ceph while it reports HEALTH_ERR for OSD_FULL"
-    assert [state.message for state in written] == [waits] * needs_change
-    assert write_statuses.call_args.args[0] == ([] if needs_change else [pool])
+    (remaining,) = write_statuses.call_args.args[1].values()
+    waits = "HEALTH_ERR for OSD_FULL; this waits: create pool images (it is new)"
+    assert [why.message.endswith(waits) for why in remaining.blocked] == [True] * needs_change
     run_playbook.assert_not_called()
 
 
