@@ -381,6 +381,7 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
             *_shared_object_drift(snapshot, kind, name),
             *_lost_programs(snapshot, deployment),
             *_supporting_object_drift(snapshot, supporting_objects),
+            *_outdated_budget(snapshot, deployment),
             *old_ports.drift(deployment, supporting_objects.split(","), snapshot.services),
         ],
         "left_alone": in_maintenance,
@@ -701,6 +702,28 @@ def _supporting_object_drift(snapshot: Snapshot, annotation: str) -> list[str]:
             kind, [name], live_by_kind.get(kind, {})
         )
     ]
+
+
+def _outdated_budget(snapshot: Snapshot, deployment: Mapping[str, Any]) -> list[str]:
+    """Report a budget that fits none of its daemons. Daemons that are gone may have written it."""
+    name, wanted = _budget_of(deployment)
+    live = snapshot.budgets.get(name)
+    if not (live and wanted):
+        return []
+    present = str(live["spec"].get("minAvailable"))
+    if present == wanted or (name, present) in map(_budget_of, snapshot.deployments):
+        return []
+    return [f"{kubernetes_cluster.BUDGET} {name} has minAvailable {present} instead of {wanted}"]
+
+
+def _budget_of(deployment: Mapping[str, Any]) -> tuple[str, str]:
+    """Return the name of an MDS's or RGW's budget and its `minAvailable`; empty if unknown."""
+    annotations = deployment["metadata"].get("annotations") or {}
+    listed = str(annotations.get(kubernetes_cluster.SUPPORTING_OBJECTS) or "").split(",")
+    prefix = f"{kubernetes_cluster.BUDGET}/"
+    name = next((entry[len(prefix) :] for entry in listed if entry.startswith(prefix)), "")
+    settings = kubernetes_cluster.described(deployment, "own") if name else None
+    return name, str((settings or {}).get("staying", ""))
 
 
 def _stale_endpoints(snapshot: Snapshot) -> list[str]:
