@@ -23,7 +23,7 @@ def describe(child: Child[NfsSpec], _wanted: Objects, facts: Facts) -> Access:
         if daemon.serves
     ]
     if not serving:
-        return Access(problem="none of its servers runs; `orchestrator run` starts them")
+        return Access(problem="none of its servers runs; `orchestrator plan` says why")
     virtual_ip = addon_requests.address(child.annotations)
     on_virtual_ip_host = [
         (host, daemon)

@@ -94,7 +94,7 @@ def of_resources(
     store = next((child for child in resources if child.key.kind == STORE), None)
     endpoint = access.store_endpoint(store, facts) if store else ""
     if store and not endpoint:
-        raise BlockedError(f"Error: no RGW of {store.key} serves; `orchestrator run` starts them")
+        raise BlockedError(f"Error: no RGW of {store.key} serves; `orchestrator plan` says why")
     wanted = {
         (child.key.kind, pools.pool_name(child) if child.key.kind == POOL else child.key.name)
         for child in resources
