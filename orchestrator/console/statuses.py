@@ -193,7 +193,8 @@ def _services(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[tu
             f"{mgr['active']}{host}{absent}{_staleness_suffix('', outdated=_is_unreachable(ceph))}",
         )
     for name, url in (mgr.get("services") or {}).items():
-        yield "mgr metrics" if name == "prometheus" else name, str(url)
+        age = _staleness_suffix("", outdated=_is_unreachable(ceph) or not mgr.get("available"))
+        yield "mgr metrics" if name == "prometheus" else name, f"{url}{age}"
 
 
 def _capacity(ceph: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
