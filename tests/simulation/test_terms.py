@@ -96,7 +96,9 @@ class ClientsWithTerms(WithTerms, SimulationWithClients):
 @pytest.mark.parametrize("hold", ["require_approval", "close_hours"])
 def test_no_server_of_a_resource_restarts_for_an_edit_that_waits(hold, edit):
     life = ClientsWithTerms(3, 1, 3, gently=False)
+    options = dict(life.ceph.config)
     assert play(life, f"{hold} {edit} run") == set()
+    assert dict(life.ceph.config) == options
     assert HOLDS[hold] in codes(life)
     assert play(life, "approve run" if hold == "require_approval" else f"{hold} run")
 

@@ -23,7 +23,7 @@ from orchestrator.kinds.pools.planning import WantedPool
 from orchestrator.model import adoption
 from orchestrator.model.facts import Cluster, DaemonType, Filesystem
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, assign_to
+from orchestrator.model.plan import WANTED_WAITS, Action, Change, ObjectPlan, Reason, assign_to
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.view import View
 from orchestrator.planning.upgrades import health_checks
@@ -202,8 +202,15 @@ class _ComparedFilesystem:
         self.mds_to_set_up = self.mds.plan.to_set_up
         self.is_blocked = bool(self.blocked or self.pool_plan.blocked)
         self.mds_to_remove = () if self.is_blocked else self.mds.plan.to_remove
-        self.settings = tuple(self.mds.differing_settings())
+        self.settings = tuple(self._settings_for_now())
         self.differences = () if self.is_blocked else tuple(self._differences())
+
+    def _settings_for_now(self) -> Iterator[tuple[str, str, str]]:
+        """Yield the MDS options to set. They wait with an MDS that waits for the admin's terms."""
+        plan = self.mds.plan
+        is_held = any(why.code in WANTED_WAITS for why in plan.blocked)
+        held = {change.subject for change in plan.later_changes if is_held}
+        return (setting for setting in self.mds.differing_settings() if setting[0] not in held)
 
     def _what_new_ranks_wait_for(self, view: View) -> str:
         directives = [view.directive(host, mds) for host, mds in self.mds.existing.values()]
