@@ -1,8 +1,9 @@
 """The gate's rules for the admin's terms: which changes wait for approval, hours or a limit.
 
-Only an edit waits, and only if it costs something: it restarts a daemon that serves, moves data, or
-destroys. Repairs, mon failover, budgets, and what a command such as `osd remove` has asked for
-never wait. A planner that chooses between daemons asks `blocker` too, to pick one that may go.
+Only an edit waits, and only if it costs something: it restarts a daemon that serves, moves data or
+a virtual IP, or destroys. Repairs, mon failover, budgets, and what a command such as `osd remove`
+has asked for never wait. A planner that chooses between daemons asks `blocker` too, to pick one
+that may go.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -39,6 +40,7 @@ from orchestrator.shared.wording import format_bytes, join_limited, pluralize
 
 _EXPIRY_WARNING = timedelta(days=14)  # as the alert CephCertificateExpires
 _TENANTS_DATA = frozenset({Noun.BUCKET, Noun.BUCKET_CLAIM})
+_ADDRESS_SETTINGS = frozenset({"address", "port", "secure_port"})
 _SHOWN_CHANGES = 4
 
 
@@ -64,7 +66,7 @@ def blocker(view: View, change: Change) -> Reason | None:
             or next(filter(None, limits), None)
             or view.terms.outside_hours()
         )
-    is_costly = _moves(view, change) or _destroys(view, change)
+    is_costly = _moves(view, change) or _destroys(view, change) or _moves_address(view, change)
     return view.terms.lacks_approval(signature) if is_costly else None
 
 
@@ -104,6 +106,17 @@ def _moves(view: View, change: Change) -> bool:
     if change.moves:
         return not all("osd" in edit for edit in change.moves)
     return not any(request.claim and not request.done for request in view.requests.osds.values())
+
+
+def _moves_address(view: View, change: Change) -> bool:
+    """Return whether it takes a virtual IP or its port from clients. A renewal must not wait."""
+    is_proxy = change.subject.name.startswith(("haproxy.", "keepalived."))
+    return (
+        change.subject.noun is Noun.SERVICE
+        and is_proxy
+        and any(delta.name in _ADDRESS_SETTINGS and delta.was != "0" for delta in change.differs)
+        and not _expiring_secrets(view)
+    )
 
 
 def _destroys(view: View, change: Change) -> bool:
@@ -303,5 +316,7 @@ def _costs(plan: Plan, view: View, changes: Sequence[Change]) -> Iterator[str]:
         forecast = plan.forecast or (view.cluster.forecast if view.cluster else None)
         moved = sum(pool.moved_bytes for pool in forecast.pools) if forecast else 0
         yield f"moves {format_bytes(moved) if forecast and forecast.pools else 'data'}"
+    if any(_moves_address(view, change) for change in changes):
+        yield "changes the address of clients"
     if destroyed := [change.subject for change in changes if _destroys(view, change)]:
         yield f"DESTROYS {join_limited(destroyed)}"

@@ -1,4 +1,4 @@
-"""Only the renewal of a certificate that ends soon passes the admin's terms."""
+"""Which edits of certificates and virtual IPs wait for the admin's terms."""
 
 from datetime import UTC, datetime
 from unittest import mock
@@ -6,7 +6,10 @@ from unittest import mock
 import pytest
 
 from orchestrator.model import certificates
+from orchestrator.model.deltas import Delta
 from orchestrator.model.facts import Certificate
+from orchestrator.model.plan import Action, Change
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning import waiting_edits
 
 SOON, LATE = "2030-01-05T00:00:00Z", "2030-06-01T00:00:00Z"
@@ -27,3 +30,22 @@ def test_a_short_certificate_alone_lets_no_edit_pass(monkeypatch, served, given,
     monkeypatch.setattr(certificates, "expiries", lambda _view: {"tls": served})
     view = mock.Mock(**{"terms.now": datetime(2030, 1, 1, tzinfo=UTC)})
     assert waiting_edits._expiring_secrets(view) == ({"tls"} if passes else set())
+
+
+@pytest.mark.parametrize(
+    ("addon", "delta", "waits"),
+    [
+        ("keepalived.nfs.shares", Delta("address", "192.0.2.9", "192.0.2.8"), True),
+        ("haproxy.rgw.s3", Delta("port", "81", "80"), True),
+        ("haproxy.rgw.s3", Delta("secure_port", "0", "443"), True),
+        ("haproxy.rgw.s3", Delta("secure_port", "443", "0"), False),  # no client has it yet
+        ("haproxy.rgw.s3", Delta("gateway_port", "8081", "8080"), False),
+        ("prometheus", Delta("port", "81", "80"), False),
+    ],
+)
+def test_an_address_of_clients_changes_only_with_approval(monkeypatch, addon, delta, waits):
+    monkeypatch.setattr(waiting_edits, "_expiring_secrets", lambda _view: set())
+    view = mock.Mock(cluster=None, **{"terms.conflicts": {}, "terms.is_saved_plan": False})
+    subject = Subject(Noun.SERVICE, addon)
+    change = Change(action=Action.UPDATE, subject=subject, reason="", differs=(delta,))
+    assert bool(waiting_edits.blocker(view, change)) is waits
