@@ -246,7 +246,8 @@ def _check_without_changes(
     """Keep the statuses true while HEALTH_ERR forbids changes, which can last for days."""
     text = describe_errors(errors)
     for resource in deleted:
-        work.writer.write_status(resource, State(phase=Phase.DELETING, message=text))
+        if resource.phase != Phase.DELETING:  # otherwise it names what else blocks its deletion
+            work.writer.write_status(resource, State(phase=Phase.DELETING, message=text))
     work, valid = _validate(work, to_apply)
     planned = work.gather_and_plan(valid, ()) if valid else None
     if planned is None:
