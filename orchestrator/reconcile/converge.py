@@ -213,7 +213,7 @@ def _repeat_rounds(key: ClusterKey, dependencies: Dependencies, timeout: WaitLim
             )
             has_refreshed_all_hosts = False
             repeats.clear()
-        elif result.step and _keys(result.plan.first) == _keys(result.step):
+        elif result.step and _change_keys(result.plan.first) == _change_keys(result.step):
             # The step succeeded but is planned again. The facts may be outdated, so gather them
             # once more before this counts as a failure.
             if has_regathered:
@@ -224,14 +224,14 @@ def _repeat_rounds(key: ClusterKey, dependencies: Dependencies, timeout: WaitLim
             if has_refreshed_all_hosts or not expire_old_facts(key, dependencies):
                 return result
             has_refreshed_all_hosts = True
-        elif repeats[_keys(result.plan.first)] >= MOST_REPEATS:
+        elif repeats[_change_keys(result.plan.first)] >= MOST_REPEATS:
             return _no_progress_failure(result)
         else:
             has_regathered = has_refreshed_all_hosts = False
             if _is_progress(result.step, applied_changes):
                 waited = 0.0
                 repeats.clear()
-            repeats[_keys(result.step)] += 1
+            repeats[_change_keys(result.step)] += 1
             applied_changes.update(skipped_steps.change_keys(result.step))
             hosts_of_last_step = {change.host for change in result.step.changes if change.host}
 
@@ -258,7 +258,7 @@ def _is_progress(step: Step, applied_changes: Collection[skipped_steps.ChangeKey
     return is_new or is_upgrade or isinstance(step, MoveStep)
 
 
-def _keys(step: Step | None) -> tuple[skipped_steps.ChangeKey, ...] | None:
+def _change_keys(step: Step | None) -> tuple[skipped_steps.ChangeKey, ...] | None:
     return skipped_steps.change_keys(step) if step else None
 
 

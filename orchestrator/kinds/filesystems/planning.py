@@ -208,9 +208,11 @@ class _ComparedFilesystem:
     def _settings_for_now(self) -> Iterator[tuple[str, str, str]]:
         """Yield the MDS options to set. They wait with an MDS that waits for the admin's terms."""
         plan = self.mds.plan
-        is_held = any(why.code in WANTED_WAITS for why in plan.blocked)
-        held = {change.subject for change in plan.later_changes if is_held}
-        return (setting for setting in self.mds.differing_settings() if setting[0] not in held)
+        waits_for_terms = any(why.code in WANTED_WAITS for why in plan.blocked)
+        waiting_mds = {change.subject for change in plan.later_changes if waits_for_terms}
+        for section, name, value in self.mds.differing_settings():
+            if section not in waiting_mds:
+                yield section, name, value
 
     def _what_new_ranks_wait_for(self, view: View) -> str:
         directives = [view.directive(host, mds) for host, mds in self.mds.existing.values()]

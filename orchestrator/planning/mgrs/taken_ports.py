@@ -41,29 +41,29 @@ def _conflicts(module: str, port: int, facts: Facts) -> list[Reason]:
         Reason(
             code="PortInUse",
             host=host.name,
-            message=f"mgr module {module}: {held.daemon or held.program} uses port {port}; "
+            message=f"mgr module {module}: {listener.daemon or listener.program} uses port {port}; "
             f"choose another port in {_FIELDS[module]}, or free this one",
         )
         for host, _ in facts.daemons(DaemonType.MGR)
-        for held in host.held_ports
-        if held.port == port and _is_foreign(held)
+        for listener in host.held_ports
+        if listener.port == port and _is_foreign(listener)
     ]
 
 
-def _is_foreign(held: HeldPort) -> bool:
-    """A listener whose program is unknown may be the mgr itself."""
-    if held.daemon:
-        return not held.daemon.startswith("mgr.")
-    return held.program not in {"", DaemonType.MGR.traits.program}
+def _is_foreign(listener: HeldPort) -> bool:
+    """Return whether another program than a mgr has the port. An unknown one may be the mgr."""
+    if listener.daemon:
+        return not listener.daemon.startswith("mgr.")
+    return listener.program not in {"", DaemonType.MGR.traits.program}
 
 
-def _option(name: str, cluster: Cluster) -> str:
+def _mgr_option(name: str, cluster: Cluster) -> str:
     values = (row.value for row in cluster.config if (row.who, row.name) == ("mgr", name))
     return next(values, "")
 
 
 def _has_https(cluster: Cluster) -> bool:
-    return (_option("mgr/dashboard/ssl", cluster) or "true").lower() in option_values.TRUE
+    return (_mgr_option("mgr/dashboard/ssl", cluster) or "true").lower() in option_values.TRUE
 
 
 def _current_port(module: str, cluster: Cluster) -> int:
@@ -72,7 +72,7 @@ def _current_port(module: str, cluster: Cluster) -> int:
         return 0
     is_https = module == DASHBOARD and _has_https(cluster)
     name = f"mgr/{module}/{'ssl_' if is_https else ''}server_port"
-    value = _option(name, cluster)
+    value = _mgr_option(name, cluster)
     return int(value) if is_whole(value) else _CEPH_DEFAULTS[name]
 
 

@@ -64,17 +64,17 @@ def _trial_pod(template: Object, old_pod: Object, containers: list[Object]) -> d
         "ownerReferences": [owner],
     }
     spec = {
-        **_picked(template["spec"], _POD_FIELDS),
+        **_only_fields(template["spec"], _POD_FIELDS),
         "nodeName": old_pod["spec"]["nodeName"],
         "restartPolicy": "Never",
         "containers": [
-            {**_picked(entry, _CONTAINER_FIELDS), "command": ["true"]} for entry in containers
+            {**_only_fields(entry, _CONTAINER_FIELDS), "command": ["true"]} for entry in containers
         ],
     }
     return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}
 
 
-def _picked(fields: Object, names: tuple[str, ...]) -> dict[str, Any]:
+def _only_fields(fields: Object, names: tuple[str, ...]) -> dict[str, Any]:
     return {name: fields[name] for name in names if name in fields}
 
 
