@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from orchestrator.model.facts import Cluster, DaemonType, Facts
-from orchestrator.model.formats.raw import text_at
+from orchestrator.model.formats.raw import mapping_at, text_at
 
 
 def report(facts: Facts, previous: Mapping[str, Any]) -> dict[str, Any]:
@@ -33,7 +33,9 @@ def report(facts: Facts, previous: Mapping[str, Any]) -> dict[str, Any]:
 
 def _services(cluster: Cluster) -> dict[str, str]:
     """Return the URLs of the modules. Ceph keeps that of a module whose web server has failed."""
-    failure = text_at(cluster.status, "health", "checks", "MGR_MODULE_ERROR", "summary", "message")
+    check = mapping_at(cluster.status, "health", "checks", "MGR_MODULE_ERROR")
+    entries = (check.get("summary"), *(check.get("detail") or ()))
+    failure = " ".join(text_at(entry, "message") for entry in entries)
     urls = sorted(cluster.mgr.services.items())
     return {name: url for name, url in urls if f"Module '{name}' has failed" not in failure}
 

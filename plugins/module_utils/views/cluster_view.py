@@ -223,6 +223,7 @@ def _queries(
         command: partial(client.command, command, **_ARGUMENTS.get(command, {}))
         for command in _COMMANDS
     }
+    queries["status"] = partial(failed_modules.status_with_details, client)
     queries[config_dump.COMMAND] = partial(config_dump.read_options, client)
     queries[MANAGED_RESOURCES] = partial(managed_resources.dump_records, client)
     queries[STORED_REQUESTS] = partial(stored_requests.dump, client)

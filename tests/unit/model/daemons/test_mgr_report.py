@@ -4,7 +4,10 @@ In `facts.healthy_cluster()`, mgr a runs on store-a and mgr b on store-b. `unans
 queries that Ceph did not answer.
 """
 
+from types import SimpleNamespace
+
 import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import failed_modules
 
 from orchestrator.model.daemons import mgr_report
 from orchestrator.model.facts import DaemonType, Mgr
@@ -79,3 +82,28 @@ def test_the_host_is_that_of_the_active_mgr():
         facts.healthy_cluster(), "store-a", DaemonType.MGR, active="inactive"
     )
     assert "host" not in mgr_report.report(cluster_facts, {})
+
+
+@pytest.mark.parametrize(
+    ("failed", "expected"),
+    [
+        (["dashboard"], ["prometheus"]),
+        (["dashboard", "prometheus"], []),
+        (["dashboard", "balancer"], ["prometheus"]),
+        (["devicehealth", "balancer"], ["dashboard", "prometheus"]),
+    ],
+)
+def test_the_url_of_a_failed_module_is_not_published(failed, expected):
+    details = [{"message": f"Module '{name}' has failed: no socket"} for name in failed]
+    message = details[0]["message"] if len(failed) == 1 else "2 mgr modules have failed"
+    summary = {"summary": {"message": message, "count": len(failed)}}
+    answers = {
+        "status": {"health": {"checks": {"MGR_MODULE_ERROR": summary}}},
+        "health": {"checks": {"MGR_MODULE_ERROR": {**summary, "detail": details}}},
+    }
+    client = SimpleNamespace(command=lambda command, **_arguments: answers[command])
+    mgr = Mgr(available=True, active="a", services={"dashboard": "/", "prometheus": "/"})
+
+    section = mgr_status_section(mgr, {}, status=failed_modules.status_with_details(client))
+
+    assert list(section.get("services", {})) == expected
