@@ -53,8 +53,8 @@ def announce(tell: EventWriter, raw: Raw, reasons: Iterable[Reason]) -> None:
         are_waits = code != "NoQuorum" and all(reason.is_harmless for reason in topic_reasons)
         harmless = code in EXPECTED or are_waits
         host_prefix = f"{host}: " if host else ""
-        text = "; ".join(reason.message for reason in topic_reasons)
-        parts = textwrap.wrap(text, LONGEST_MESSAGE - len(host_prefix), break_on_hyphens=False)
+        messages = (reason.message for reason in topic_reasons)
+        parts = _packed(messages, LONGEST_MESSAGE - len(host_prefix))
         for number, part in enumerate(parts):
             tell(
                 raw,
@@ -63,3 +63,16 @@ def announce(tell: EventWriter, raw: Raw, reasons: Iterable[Reason]) -> None:
                 host_prefix + part,
                 f"{host_prefix}{number}",
             )
+
+
+def _packed(messages: Iterable[str], width: int) -> list[str]:
+    """Join the messages into few texts. Only a message that is longer than `width` is split."""
+    texts: list[str] = []
+    for message in messages:
+        if texts and len(joined := f"{texts[-1]}; {message}") <= width:
+            texts[-1] = joined
+        else:
+            texts += textwrap.wrap(
+                message, width, subsequent_indent="(continued) ", break_on_hyphens=False
+            )
+    return texts

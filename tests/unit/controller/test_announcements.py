@@ -39,7 +39,15 @@ def test_many_notes_share_few_events_and_none_is_lost():
         notices=tuple(Reason(code="ClaimUnused", message=text) for text in texts)
     )
     assert len(written) == 2
-    assert " ".join(text for _, _, text in written).split("; ") == texts
+    assert "; ".join(text for _, _, text in written).split("; ") == texts
+
+
+def test_the_rest_of_a_note_that_is_too_long_is_marked():
+    text = " ".join(["word"] * 300)
+    written = announced_events(notices=(Reason(code="ClaimUnused", message=text),))
+    first, rest = (text for _, _, text in written)
+    assert f"{first} {rest.removeprefix('(continued) ')}" == text
+    assert rest.startswith("(continued) word")
 
 
 def test_a_lasting_note_is_one_event_that_is_written_when_it_changes_or_ages():
