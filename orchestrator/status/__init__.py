@@ -246,7 +246,9 @@ def _pass_condition(plan: Plan, outcome: Outcome | None, *, deleting: bool) -> C
     if plan.steps:
         return running_step_condition(plan.steps[0])
     if plan.blocked:
-        worst_first = sorted(plan.blocked, key=lambda reason: reason.code != "NoQuorum")
+        worst_first = sorted(
+            plan.blocked, key=lambda reason: (reason.code != "NoQuorum", reason.is_harmless)
+        )
         text = "; ".join(map(format_reason, worst_first))
         if all(reason.is_harmless for reason in plan.blocked):
             return _progressing_condition(text[:LONGEST_TEXT], Cause.WAITING)
