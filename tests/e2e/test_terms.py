@@ -210,6 +210,7 @@ def test_a_shutdown_outlasts_a_power_cut_and_another_workstation_starts_it(anna)
     site.ssh("ceph-1", "ceph osd unset noscrub")
     carl("run")
     site.wait_until_healthy(300)
+    wait_until_clean(site)  # Ceph warns of an undersized PG only after a minute
     assert [pg["acting"] for pg in site.ceph("pg ls")["pg_stats"]] == [
         pg["acting"] for pg in places
     ]
