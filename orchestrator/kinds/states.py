@@ -80,7 +80,7 @@ def compute_after_run(
     kind: Kind, child: Child[Any], remaining: ObjectPlan, facts: Facts, failures: Sequence[Failure]
 ) -> State:
     """Compute a resource's state from a run's failures and from its `remaining` plan."""
-    ready = ready_state(kind, child, facts)
+    ready, outage = ready_state(kind, child, facts), _pool_outage(kind, child, facts)
     if remaining.blocked:
         is_waiting = all(reason.is_harmless for reason in remaining.blocked)
         phase = Phase.PROGRESSING if is_waiting else Phase.FAILURE
@@ -91,11 +91,11 @@ def compute_after_run(
     elif remaining.postponed:
         phase = Phase.PROGRESSING
         text = _explain(causes=(), failures=(), remaining=remaining.postponed)
-    elif outage := _pool_outage(kind, child, facts):
+    elif outage:
         return replace(ready, phase=Phase.PROGRESSING, message=outage)
     else:
         return replace(ready, message=_join_messages(remaining.notices))
-    return replace(ready, phase=phase, message=text, risks=None)
+    return replace(ready, phase=phase, message="; ".join(filter(None, (text, outage))), risks=None)
 
 
 def _pool_outage(kind: Kind, child: Child[Any], facts: Facts) -> str:

@@ -18,7 +18,7 @@ from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.next_pass import RESYNC_SECONDS
 from orchestrator.controller.object_changes import cluster_view
 from orchestrator.controller.process.logs import log
-from orchestrator.controller.resources import invalid_references
+from orchestrator.controller.resources import invalid_references, step_checks
 from orchestrator.controller.resources.affected_claims import Claims
 from orchestrator.controller.resources.ceph_health import (
     blocking_errors,
@@ -31,6 +31,16 @@ from orchestrator.controller.resources.object_removals import Removals
 from orchestrator.controller.resources.object_reports import Reporter, write_replication
 from orchestrator.controller.resources.object_work import ObjectWork, Planned, is_new_work
 from orchestrator.controller.resources.object_writer import ObjectWriter
+from orchestrator.controller.resources.outages import (
+    CLUSTER_INVALID,
+    CLUSTER_SHUT_DOWN,
+    OUTAGE_MESSAGES,
+    UNANSWERED,
+    WAITING,
+    WAITING_SECONDS,
+    report_outage,
+    report_wait,
+)
 from orchestrator.controller.resources.tenant_reads import BackgroundCall
 from orchestrator.kinds.buckets import CLAIM
 from orchestrator.kinds.states import Phase, State
@@ -49,10 +59,7 @@ from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes import objects
 from orchestrator.stores.kubernetes.clusters import key_of, uid_of
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER
-from orchestrator.stores.kubernetes.objects import TENANT_KINDS, ChildResource
-
-WAITING_SECONDS = 10.0
-"""The retry interval for child resources while the CephCluster is not ready, as in Rook."""
+from orchestrator.stores.kubernetes.objects import ChildResource
 
 WRITE_RETRY_SECONDS = 30.0
 """The retry interval after the API server has refused a write to one resource."""
@@ -62,19 +69,6 @@ OVERSIZED_SECONDS = 10.0
 
 NEXT_PART_SECONDS = 1.0
 """The pause between two stages of an upgrade, such as the MDS stage and the gateway stage."""
-
-WAITING = State(phase=Phase.PROGRESSING, message="the CephCluster is not ready yet")
-UNANSWERED = State(
-    phase=Phase.PROGRESSING,
-    message="the mons do not answer, so the other fields are as last seen; see the CephCluster",
-)
-CLUSTER_SHUT_DOWN = State(phase=Phase.PROGRESSING, message="the cluster is shut down")
-CLUSTER_INVALID = State(
-    phase=Phase.PROGRESSING,
-    message="the CephCluster has a mistake, which its status names; until it is corrected, this "
-    "resource is neither checked nor repaired",
-)
-_OUTAGE_MESSAGES = (UNANSWERED.message, CLUSTER_SHUT_DOWN.message, CLUSTER_INVALID.message)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -117,7 +111,7 @@ class ObjectPasses:
         if raw is None or uid_of(raw) != managed.uid:
             return RESYNC_SECONDS
         if SHUT_DOWN in dict(cluster_view(raw).annotations):
-            return _report_outage(writer, self._read_without_spec(managed), CLUSTER_SHUT_DOWN)
+            return report_outage(writer, self._read_without_spec(managed), CLUSTER_SHUT_DOWN)
         if cluster_view(raw).do_not_reconcile:
             return WAITING_SECONDS  # nothing wakes this thread when the label is removed
         try:
@@ -126,8 +120,8 @@ class ObjectPasses:
         except SpecError:  # the pass over the CephCluster reports this error
             unchecked = self._read_without_spec(managed)
             unedited = [resource for resource in unchecked if not resource.has_outdated_status]
-            _report_outage(writer, unedited, CLUSTER_INVALID)
-            return _report_wait(writer, unchecked, CLUSTER_INVALID)
+            report_outage(writer, unedited, CLUSTER_INVALID)
+            return report_wait(writer, unchecked, CLUSTER_INVALID)
         usable = is_ceph_usable(raw.get("status") or {})
         is_external = cluster.spec.external.enable
         if not is_external and (
@@ -142,7 +136,7 @@ class ObjectPasses:
             resources, list_error = self._read_all(managed, cluster)
         errors = blocking_errors(raw.get("status") or {})
         if not is_external and is_unanswered(raw.get("status") or {}):
-            _report_outage(writer, resources, UNANSWERED)
+            report_outage(writer, resources, UNANSWERED)
             errors = []  # without an answer, nothing can be checked
         if is_external:
             resources, usable = reconcile_without_ceph(writer, cluster, resources), True
@@ -161,7 +155,7 @@ class ObjectPasses:
     def _read_without_spec(self, managed: ManagedCluster) -> Sequence[ChildResource]:
         """Return the resources that are not tenants', only to write their statuses."""
         cluster = CephCluster(key=managed.key, spec=CephClusterSpec())
-        return self.objects.found(cluster, {kind.name: () for kind in TENANT_KINDS})
+        return self.objects.found_without_tenants(cluster)
 
     def _read_only_changed_claims(
         self, managed: ManagedCluster, cluster: CephCluster, claims: Claims
@@ -190,8 +184,7 @@ class ObjectPasses:
             listed = managed.tenant_reads.fetch(list_tenants, self.list_timeout)
         except StoreError as error:
             log.warning("the pass goes on without the objects of tenants", why=str(error))
-            others = self.objects.found(cluster, {kind.name: () for kind in TENANT_KINDS})
-            return others, str(error)
+            return self.objects.found_without_tenants(cluster), str(error)
         return self.objects.found(cluster, listed), ""
 
 
@@ -272,33 +265,9 @@ def _wait_for_ceph(work: ObjectWork, resources: Sequence[ChildResource]) -> floa
     """Say that Ceph is not ready, also where a status names an outage that has ended."""
     if not is_unanswered(work.managed.statuses.get(work.managed.key)):
         for resource in resources:
-            if resource.message in _OUTAGE_MESSAGES:
+            if resource.message in OUTAGE_MESSAGES:
                 work.writer.write_status(resource, WAITING)
-    return _report_wait(work.writer, resources, WAITING)
-
-
-def _report_wait(writer: ObjectWriter, resources: Sequence[ChildResource], why: State) -> float:
-    """Tell new and edited resources why they wait. Returns the seconds to wait."""
-    for resource in filter(_is_reconciled, resources):
-        if resource.has_outdated_status:
-            writer.write_status(resource, why)
-    return WAITING_SECONDS
-
-
-def _report_outage(writer: ObjectWriter, resources: Sequence[ChildResource], why: State) -> float:
-    """Take `Ready` from the resources, as none is known to serve. Returns the seconds to wait.
-
-    Tenants' resources keep their status: there may be thousands, and an OBC stays bound.
-    """
-    for resource in filter(_is_reconciled, resources):
-        is_tenants = resource.kind.cluster_namespace is not None
-        if not is_tenants and (resource.ready or resource.message in _OUTAGE_MESSAGES):
-            writer.write_status(resource, why)
-    return WAITING_SECONDS
-
-
-def _is_reconciled(resource: ChildResource) -> bool:
-    return not (resource.deleting or cluster_view(resource.raw).do_not_reconcile)
+    return report_wait(work.writer, resources, WAITING)
 
 
 def _validate(
@@ -350,8 +319,9 @@ def _apply_and_remove(
     plans = invalid_references.explain(before.plan.resources, work.invalid)
     work.reporter.write_statuses(unchanged, plans, before.facts, ())
 
+    with step_checks.repeating(partial(step_checks.check, work, before)):
+        outcome = work.run_playbook(before, step)
     # Only new facts show what the playbook has achieved.
-    outcome = work.run_playbook(before, step)
     after = work.plan_again(before, step, outcome)
     if after is None:
         return WAITING_SECONDS

@@ -48,6 +48,13 @@ class Reporter:
 
         `ran` is the step that has just run, with its outcome.
         """
+        self.write_counts(wanted, facts)
+        if self.progress_view:
+            step, outcome = ran or (None, None)
+            self.progress_view.on_result(Result(plan=plan, facts=facts, step=step, outcome=outcome))
+
+    def write_counts(self, wanted: Objects, facts: Facts) -> None:
+        """Write to the CephCluster's status how many daemons of the resources serve."""
         wanted_counts = overview.wanted_by_resources(wanted)
         stamp = timestamp(self.managed.dependencies.now())
         dashboard_certificate = certificates.dashboard_secret_name(wanted.cluster.spec)
@@ -58,9 +65,6 @@ class Reporter:
             return old if is_unchanged else new
 
         self.managed.statuses.change(self.managed.key, with_new_counts)
-        if self.progress_view:
-            step, outcome = ran or (None, None)
-            self.progress_view.on_result(Result(plan=plan, facts=facts, step=step, outcome=outcome))
 
     def announce_notices(
         self,

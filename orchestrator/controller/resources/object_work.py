@@ -102,9 +102,7 @@ class ObjectWork:
             if resource.phase != Phase.DELETING:
                 state = states.deleting_state(resource.kind, resource.child)
                 self.writer.write_status(resource, state)
-        runner = self.managed.child_runner
-        runner.inner.use_secrets(all_resources.secret_names(_children(valid)))
-        gathered = runner.facts(self.query)
+        gathered = self._gather(valid)
         valid = self.writer.without_failing(
             valid, self.cluster, partial(_try_computations, gathered)
         )
@@ -122,6 +120,22 @@ class ObjectWork:
         self.reporter.report_plan(wanted, facts, plan)
         self.reporter.announce_notices(valid, wanted, facts, plan)
         return Planned(valid=valid, removable=removable, wanted=wanted, facts=facts, plan=plan)
+
+    def look(self, valid: Sequence[ChildResource]) -> Planned | None:
+        """Like `gather_and_plan`, but run no playbook and announce nothing."""
+        gathered = self._gather(valid)
+        wanted = Objects(cluster=self.cluster, children=_children(valid))
+        facts = upgrading.mark_daemons(wanted, gathered)
+        plan = make_plan(self.managed, wanted, (), gathered, self.query)
+        if plan.admin_host is None:
+            return None
+        self.reporter.write_counts(wanted, facts)
+        return Planned(valid=valid, removable=(), wanted=wanted, facts=facts, plan=plan)
+
+    def _gather(self, valid: Sequence[ChildResource]) -> Facts:
+        runner = self.managed.child_runner
+        runner.inner.use_secrets(all_resources.secret_names(_children(valid)))
+        return runner.facts(self.query)
 
     def _store_approvals(self, plan: Plan, facts: Facts) -> Facts | None:
         """Store the approval that the annotation gives. Return the facts with it, or None."""
@@ -143,7 +157,7 @@ class ObjectWork:
 
     def plan_again(self, before: Planned, step: Step, outcome: Outcome) -> Planned | None:
         """Plan what is left after a playbook run. Return None if no host can reach Ceph."""
-        gathered = self.managed.child_runner.facts(self.query)
+        gathered = self._gather(before.valid)
         facts = upgrading.mark_daemons(before.wanted, gathered)
         plans = before.plan.resources
         changed = [resource for resource in before.valid if plans[resource.child.key].changes]

@@ -119,7 +119,7 @@ class ObjectWriter:
                 resource.raw, NORMAL, "ReconcileStarted", f"starting the deletion of {name}"
             )
         elif state.phase is Phase.PROGRESSING:
-            if state is not BEGUN:
+            if state.message != BEGUN.message:
                 self.write_event(
                     resource.raw, NORMAL, "ReconcileRequeuing", f"{name} waits: {state.message}"
                 )

@@ -151,15 +151,21 @@ class Objects:
         `listed` has the kinds that the caller has already listed. The others are read here. Only
         resources that have changed since the last call are validated again.
         """
+        resources = self._read(cluster, listed or {})
+        self._remember(cluster, resources)
+        return resources
+
+    def found_without_tenants(self, cluster: CephCluster) -> tuple[ChildResource, ...]:
+        """Like `found`, without the kinds that tenants write. Their cached resources are kept."""
+        return self._read(cluster, {kind.name: () for kind in TENANT_KINDS})
+
+    def _read(self, cluster: CephCluster, listed: Listed) -> tuple[ChildResource, ...]:
         finder = self._finder(cluster.key.namespace)
-        listed = listed or {}
         lists = (
             listed[kind.name] if kind.name in listed else finder.resources(kind)
             for kind in CHILDREN
         )
-        resources = self._parsed(cluster, chain.from_iterable(lists))
-        self._remember(cluster, resources)
-        return resources
+        return self._parsed(cluster, chain.from_iterable(lists))
 
     def list_tenants(self, namespace: str) -> Listed:
         """Return the cluster's resources of the kinds that tenants write. Raises StoreError."""

@@ -15,7 +15,7 @@ from itertools import product
 import pytest
 from kubernetes.client.exceptions import ApiException
 
-from orchestrator.controller.resources import object_passes, tenant_reads
+from orchestrator.controller.resources import object_passes, outages, tenant_reads
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.plan import ObjectPlan
 from orchestrator.status import condition_times
@@ -222,7 +222,8 @@ def test_pools_are_served_and_stores_stay_while_a_kind_of_tenants_cannot_be_list
     request.addfinalizer(mended.set)
     monkeypatch.setattr(Connection, "list", failing_list)
     monkeypatch.setattr(tenant_reads, "TIMEOUT_SECONDS", 1.0)
-    monkeypatch.setattr(object_passes, "WAITING_SECONDS", 0.5)
+    for module in (object_passes, outages):
+        monkeypatch.setattr(module, "WAITING_SECONDS", 0.5)
     site = scene.site
     store = "CephObjectStore"
     scene.create(store, "s3")

@@ -15,6 +15,7 @@ from orchestrator.controller.resources import (
     external_objects,
     object_passes,
     object_writer,
+    outages,
 )
 from orchestrator.controller.resources.object_removals import Removals
 from orchestrator.controller.resources.object_reports import Reporter
@@ -46,7 +47,7 @@ STAYS = (
     [
         (object_writer.BEGUN, []),
         (
-            object_passes.WAITING,
+            outages.WAITING,
             [("Normal", "ReconcileRequeuing", f"{NAME} waits: the CephCluster is not ready yet")],
         ),
         (
@@ -131,19 +132,19 @@ INVALID = {"spec": {"mon": {"count": "many"}}}
 @pytest.mark.parametrize(
     ("cluster", "resource", "expected"),
     [
-        (SHUT_DOWN, pool_with_status("Ready"), [object_passes.CLUSTER_SHUT_DOWN]),
-        (NO_ANSWER, pool_with_status("Ready"), [object_passes.UNANSWERED]),
+        (SHUT_DOWN, pool_with_status("Ready"), [outages.CLUSTER_SHUT_DOWN]),
+        (NO_ANSWER, pool_with_status("Ready"), [outages.UNANSWERED]),
         (NO_ANSWER, pool_with_status("Failure", "its own mistake"), []),
         (NO_ANSWER, pool_with_status("Bound", kind=CLAIM), []),
         (UNCHECKED, pool_with_status("Ready"), []),
         (
             UNCHECKED,
-            pool_with_status("Progressing", object_passes.UNANSWERED.message),
-            [object_passes.WAITING],
+            pool_with_status("Progressing", outages.UNANSWERED.message),
+            [outages.WAITING],
         ),
-        (INVALID, pool_with_status("Ready"), [object_passes.CLUSTER_INVALID]),
+        (INVALID, pool_with_status("Ready"), [outages.CLUSTER_INVALID]),
         (INVALID, pool_with_status("Failure", "its own mistake"), []),
-        (INVALID, pool_with_status("Ready", observed=0), [object_passes.CLUSTER_INVALID]),
+        (INVALID, pool_with_status("Ready", observed=0), [outages.CLUSTER_INVALID]),
     ],
 )
 def test_a_resource_says_when_its_cluster_holds_it_up(cluster, resource, expected):
@@ -187,7 +188,7 @@ def test_an_edit_ends_the_failure_of_the_former_spec(generation, expected):
 def test_a_second_status_of_one_pass_is_not_compared_with_the_one_that_was_read():
     store, pool = mock.Mock(), pool_with_status("Ready")
     writer = ObjectWriter(objects=store, write_event=mock.Mock())
-    for state in (object_passes.WAITING, State(phase=Phase.READY)):
+    for state in (outages.WAITING, State(phase=Phase.READY)):
         writer.write_status(pool, state)
     assert [call.args[0].phase for call in store.write_status.call_args_list] == ["Ready", ""]
 
@@ -198,6 +199,7 @@ def states_written_by_a_pass(cluster, resource):
     raw["metadata"] = {"namespace": "rook-ceph", "name": "c", "uid": "1", **raw.get("metadata", {})}
     store, managed = mock.MagicMock(), mock.MagicMock(uid="1")
     store.connection.get.return_value, store.found.return_value = raw, [resource]
+    store.found_without_tenants.return_value = [resource]
     managed.source.as_planned, managed.statuses.get.return_value = dict, raw.get("status", {})
 
     with mock.patch.object(Removals, "indirect_deletions") as deletions:

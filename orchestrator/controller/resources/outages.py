@@ -1,0 +1,48 @@
+"""Tells child resources that their CephCluster holds them up, as when the mons do not answer."""
+
+from collections.abc import Sequence
+
+from orchestrator.controller.object_changes import cluster_view
+from orchestrator.controller.resources.object_writer import ObjectWriter
+from orchestrator.kinds.states import Phase, State
+from orchestrator.stores.kubernetes.objects import ChildResource
+
+WAITING_SECONDS = 10.0
+"""The retry interval for child resources while the CephCluster is not ready, as in Rook."""
+
+WAITING = State(phase=Phase.PROGRESSING, message="the CephCluster is not ready yet")
+UNANSWERED = State(
+    phase=Phase.PROGRESSING,
+    message="the mons do not answer, so the other fields are as last seen; see the CephCluster",
+)
+CLUSTER_SHUT_DOWN = State(phase=Phase.PROGRESSING, message="the cluster is shut down")
+CLUSTER_INVALID = State(
+    phase=Phase.PROGRESSING,
+    message="the CephCluster has a mistake, which its status names; until it is corrected, this "
+    "resource is neither checked nor repaired",
+)
+OUTAGE_MESSAGES = (UNANSWERED.message, CLUSTER_SHUT_DOWN.message, CLUSTER_INVALID.message)
+
+
+def report_wait(writer: ObjectWriter, resources: Sequence[ChildResource], why: State) -> float:
+    """Tell new and edited resources why they wait. Returns the seconds to wait."""
+    for resource in filter(is_reconciled, resources):
+        if resource.has_outdated_status:
+            writer.write_status(resource, why)
+    return WAITING_SECONDS
+
+
+def report_outage(writer: ObjectWriter, resources: Sequence[ChildResource], why: State) -> float:
+    """Take `Ready` from the resources, as none is known to serve. Returns the seconds to wait.
+
+    Tenants' resources keep their status: there may be thousands, and an OBC stays bound.
+    """
+    for resource in filter(is_reconciled, resources):
+        is_tenants = resource.kind.cluster_namespace is not None
+        if not is_tenants and (resource.ready or resource.message in OUTAGE_MESSAGES):
+            writer.write_status(resource, why)
+    return WAITING_SECONDS
+
+
+def is_reconciled(resource: ChildResource) -> bool:
+    return not (resource.deleting or cluster_view(resource.raw).do_not_reconcile)
