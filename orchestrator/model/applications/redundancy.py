@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from math import ceil
 
+from orchestrator.model.derived import derived
 from orchestrator.model.disks import rule_places
 from orchestrator.model.facts import Cluster, CrushRule, Osd, Pool
 from orchestrator.shared import wording
@@ -136,17 +137,14 @@ def condition(pools: Iterable[Pool], cluster: Cluster) -> tuple[str, bool, str, 
     these are listed. The result is None if no pool has data.
     """
     groups: dict[tuple[bool, str], list[str]] = {}
-    placed: dict[tuple[str, int], int] = {}
     for pool in pools:
         if has_data(pool, cluster):
             redundancy = pool_redundancy(pool, cluster)
-            layout = (pool.rule, pool.size)
-            if layout not in placed:
-                placed[layout] = _placed_replicas(pool, cluster)
-            redundancy = replace(redundancy, size=max(redundancy.needed, placed[layout]))
+            placed = _placed_replicas(pool.rule, pool.size, cluster)
+            redundancy = replace(redundancy, size=max(redundancy.needed, placed))
             risks = ", and ".join(_risks(pool, redundancy))
-            if placed[layout] < pool.size:
-                risks += f" (a PG may have only {placed[layout]} of {pool.size} replicas now)"
+            if placed < pool.size:
+                risks += f" (a PG may have only {placed} of {pool.size} replicas now)"
             groups.setdefault((redundancy.survives_one_failure, risks), []).append(pool.name)
     if not groups:
         return None
@@ -159,20 +157,20 @@ def condition(pools: Iterable[Pool], cluster: Cluster) -> tuple[str, bool, str, 
     return CONDITION, safe, "SurvivesOneFailure" if safe else "OneFailureCanLoseData", text
 
 
-def _placed_replicas(pool: Pool, cluster: Cluster) -> int:
+@derived
+def _placed_replicas(rule_name: str, size: int, cluster: Cluster) -> int:
     """Return the fewest replicas that a PG may have on OSDs that are up.
 
     That is less than the pool's size if OSDs are down, or if there are too few failure domains.
     """
-    rule = find_rule(pool.rule, cluster)
-    takes = list(rule_places.takes(rule, pool.size)) if rule else []
+    rule = find_rule(rule_name, cluster)
+    takes = list(rule_places.takes(rule, size)) if rule else []
 
     def replicas_on(osds: Iterable[Osd]) -> int:
-        leaves = [rule_places.leaf(osd, cluster) for osd in osds]
-        return sum(min(take.copies, take.places(leaves)) for take in takes)
+        return rule_places.copies_on(takes, [rule_places.leaf(osd, cluster) for osd in osds])
 
     # An OSD that is out has had its replicas made again elsewhere, if there was a place.
-    placed = replicas_on(osd for osd in cluster.osds if osd.up or osd.in_) or pool.size
+    placed = replicas_on(osd for osd in cluster.osds if osd.up or osd.in_) or size
     return placed - replicas_on(osd for osd in cluster.osds if osd.in_ and not osd.up)
 
 

@@ -89,8 +89,7 @@ class PoolGroup:
         return self.takes[0].levels[0][1] if self.takes else ""
 
     def copies_on(self, osds: Sequence[Leaf]) -> int:
-        """Return how many replicas of one PG the rule can place on these OSDs at most."""
-        return sum(min(take.copies, take.places(osds)) for take in self.takes)
+        return rule_places.copies_on(self.takes, osds)
 
 
 class Rules:

@@ -80,6 +80,11 @@ def takes(rule: CrushRule, size: int) -> Iterator[Take]:
             yield Take(root=root, device_class=device_class, levels=levels, copies=copies)
 
 
+def copies_on(blocks: Sequence[Take], osds: Sequence[Leaf]) -> int:
+    """Return how many replicas of one PG a rule with these blocks can place on the OSDs at most."""
+    return sum(min(take.copies, take.places(osds)) for take in blocks)
+
+
 def _take_blocks(rule: CrushRule) -> Iterator[tuple[str, str, Levels]]:
     """Yield the root, the device class and the `choose` steps of each `take` block.
 
