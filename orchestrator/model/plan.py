@@ -127,6 +127,7 @@ class Reason:
     - `object`: the resource that it is about, as in `Change`. It is ignored in comparisons, so a
       reason shared by several resources is reported only once.
     - `dangling`: the manifests refer to a resource that they do not define
+    - `missing`: the kind and name of each resource that such a reference may mean
     - `is_isolated`: `host` or one of its disks is broken, and the work on other hosts goes on
     """
 
@@ -137,6 +138,7 @@ class Reason:
     object: ObjectKey | None = field(default=None, compare=False)
     subject: Subject | None = field(default=None, compare=False)
     dangling: bool = field(default=False, compare=False)
+    missing: tuple[tuple[str, str], ...] = field(default=(), compare=False)
     is_isolated: bool = field(default=False, compare=False)
 
     @property

@@ -367,7 +367,8 @@ def _store_blockers(
     """Yield why the claim's store cannot be used now. `Usability.COMING` means that it will be."""
     if store is None:
         text = f"no valid CephObjectStore describes its object store {store_name}"
-        yield replace(_impossible_reason(claim, text), dangling=True)
+        missing = ((stores.KIND, store_name),)
+        yield replace(_impossible_reason(claim, text), dangling=True, missing=missing)
     elif foreign_gateways.is_realm_unknown(store, facts):
         text = f"no adopted RGW of the zone {store_name} is found: bring the RGW's host back"
         yield _impossible_reason(claim, text)

@@ -198,7 +198,8 @@ def _pool_blockers(child: Child[GroupSpec], wanted: Objects, facts: Facts) -> It
             f"group {group_name(child)}: spec.dataPoolName is {pool}, which is no data pool of "
             f"filesystem {name}. Write one of {', '.join(sorted(pools))}"
         )
-        yield Reason(code="SubVolumeGroupWaits", message=text, dangling=True)
+        missing = ((planning.KIND, name),)
+        yield Reason(code="SubVolumeGroupWaits", message=text, dangling=True, missing=missing)
 
 
 def _unread_notices(children: Sequence[Child[GroupSpec]], facts: Facts) -> Iterator[Reason]:
@@ -229,7 +230,8 @@ def _wait_reason(child: Child[GroupSpec], wanted: Objects, facts: Facts) -> Reas
         return Reason(code="SubVolumeGroupWaits", message=text, transient=True)
     remedy = immutable.remedy_for_typo("filesystemName", facts.platform)
     text += f", which is not there. Add a CephFilesystem of that name, or {remedy}"
-    return Reason(code="SubVolumeGroupWaits", message=text, dangling=True)
+    missing = ((planning.KIND, filesystem),)
+    return Reason(code="SubVolumeGroupWaits", message=text, dangling=True, missing=missing)
 
 
 def _ignored_field_notices(child: Child[GroupSpec]) -> Iterator[Reason]:

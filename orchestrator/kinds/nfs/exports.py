@@ -137,6 +137,7 @@ def missing_filesystem_blockers(
                 transient=facts.platform.missing_objects_may_appear,
                 # The manifests refer to a resource that they do not define.
                 dangling=True,
+                missing=(("CephFilesystem", export.filesystem_name),),
             )
 
 

@@ -199,9 +199,8 @@ def _store_blockers(
     if store is None or name not in usability:
         remedy = immutable.remedy_for_typo("objectStoreName", facts.platform)
         # `dangling` marks a reason that refers to a missing resource.
-        yield replace(
-            _impossible_reason(topic, f"no manifest describes this store; {remedy}"), dangling=True
-        )
+        reason = _impossible_reason(topic, f"no manifest describes this store; {remedy}")
+        yield replace(reason, dangling=True, missing=((stores.KIND, name),))
     elif is_external(store.spec):
         yield _impossible_reason(topic, "topics are not supported in an external store")
     elif foreign_gateways.is_realm_unknown(store, facts):

@@ -60,7 +60,10 @@ def _blocking_reasons(
     if child.spec.pool not in known.pools(facts.cluster):
         text = f"{label} waits for the pool {child.spec.pool}; a CephBlockPool makes it"
         dangling = child.spec.pool not in _described_pools(wanted)
-        yield Reason(code="WorkloadWaits", message=text, transient=True, dangling=dangling)
+        missing = ((pools.KIND, child.spec.pool),)
+        yield Reason(
+            code="WorkloadWaits", message=text, transient=True, dangling=dangling, missing=missing
+        )
 
 
 @derived

@@ -149,6 +149,7 @@ def pool_blockers(
             message=text,
             transient=lacks_shared_pool and facts.platform.missing_objects_may_appear,
             dangling=True,
+            missing=tuple((pools.KIND, name) for name in missing),
         )
 
 
@@ -185,6 +186,7 @@ def wait_for(subject: str, kind: str, name: str, wanted: Objects, facts: Facts) 
             message=text,
             transient=facts.platform.missing_objects_may_appear,
             dangling=True,
+            missing=((kind, name),),
         )
         return
     check = {REALM: find_realm_blockers, GROUP: find_group_blockers, ZONE: find_zone_blockers}[kind]

@@ -204,7 +204,12 @@ def _blocking_reasons(
     if parent is None:
         text = f"{_subject(pool, name)}: no CephBlockPool describes its pool. Add one with the "
         text += f"name {pool}, or {immutable.remedy_for_typo('blockPoolName', facts.platform)}"
-        yield Reason(code="RadosNamespaceWaits", message=text, dangling=True)
+        yield Reason(
+            code="RadosNamespaceWaits",
+            message=text,
+            dangling=True,
+            missing=((planning.KIND, pool),),
+        )
     elif (
         parent.spec.name  # only built-in pools, such as `.mgr`, have this field
         or parent.spec.is_erasure_coded

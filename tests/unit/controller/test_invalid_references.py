@@ -1,12 +1,16 @@
 """A user whose object store is invalid must not be told to correct the store's name."""
 
+import pytest
+
 from orchestrator.controller.resources import invalid_references
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.plan import ObjectPlan, Reason
 
 STORE = ObjectKey("CephObjectStore", "rook-ceph", "s3")
 USER = ObjectKey("CephObjectStoreUser", "rook-ceph", "alice")
-MISSING = Reason(code="ObjectUserImpossible", message="no such store", dangling=True)
+MISSING = Reason(
+    code="ObjectUserImpossible", message="no such store", missing=((STORE.kind, "s3"),)
+)
 OTHER = Reason(code="ObjectUserWaits", message="it waits")
 PLANS = {USER: ObjectPlan(blocked=(MISSING, OTHER))}
 
@@ -20,5 +24,13 @@ def test_only_a_reason_about_a_missing_resource_names_the_invalid_one():
     assert other == OTHER
 
 
-def test_without_invalid_resources_nothing_is_added():
-    assert invalid_references.explain(PLANS, []) == PLANS
+@pytest.mark.parametrize(
+    "invalid",
+    [
+        [],
+        [ObjectKey("CephBlockPool", "rook-ceph", "s3")],
+        [ObjectKey(STORE.kind, "rook-ceph", "b")],
+    ],
+)
+def test_other_invalid_resources_are_not_blamed(invalid):
+    assert invalid_references.explain(PLANS, invalid) == PLANS

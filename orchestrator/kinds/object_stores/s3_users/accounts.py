@@ -125,7 +125,8 @@ def blocking_reasons(
     elif spec.store not in usable:
         remedy = immutable.remedy_for_typo("store", facts.platform)
         text = f"{subject}: no manifest describes its object store {spec.store}; {remedy}"
-        yield Reason(code="ObjectUserImpossible", message=text, dangling=True)
+        missing = (("CephObjectStore", spec.store),)
+        yield Reason(code="ObjectUserImpossible", message=text, dangling=True, missing=missing)
     elif usable[spec.store] is not Usability.USABLE:
         text = f"{subject} waits for its object store {spec.store}"
         yield Reason(

@@ -262,6 +262,7 @@ def _blocking_reasons(
             code="ObjectUserImpossible",
             message=f"{text}; correct spec.store",
             dangling=bool(spec.store),
+            missing=((planning.KIND, spec.store),),
         )
     elif is_external(store.spec) and spec.keys:
         text = f"{label}: external RGWs would log its spec.keys; set them in their own cluster"
@@ -311,7 +312,10 @@ def _account_blockers(
     if account is None or account.spec.store != spec.store:
         text = f"{label}: no manifest describes the account {spec.account_ref.name} of its store"
         text += "; correct spec.accountRef"
-        yield Reason(code="ObjectUserImpossible", message=text, dangling=account is None)
+        missing = ((accounts.KIND, spec.account_ref.name),)
+        yield Reason(
+            code="ObjectUserImpossible", message=text, dangling=account is None, missing=missing
+        )
     elif not re.fullmatch(IAM_NAME, spec.display_name or child.key.name, re.ASCII):
         text = (
             f"{label}: in an account, displayName may only have letters, digits and _ + = , . @ -"
