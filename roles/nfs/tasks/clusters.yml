@@ -24,6 +24,7 @@
       ceph_orchestrator.ceph.ceph_nfs_export:
         fsid: "{{ ceph_fsid | default('') }}"
         exports: "{{ nfs_exports }}"
+        timeout: 60  # the mgr mounts the filesystem and writes to a pool that may still be peering
       delegate_to: "{{ _cluster_quorum_host }}"
       run_once: true
   rescue:
