@@ -83,5 +83,6 @@ def _reasons(
 ) -> Iterator[Reason]:
     for step in dropped_steps:
         for change, key in zip(step.changes, change_keys(step), strict=True):
-            text = f"{change.action} {change.subject} was tried in this run: {failed_changes[key]}"
+            text = f"{change.action} {change.subject} is left out, as its step has failed: "
+            text += failed_changes[key]
             yield Reason(code="StepFailed", host=change.host, message=text, subject=change.subject)

@@ -11,6 +11,8 @@ from collections import Counter
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, replace
 
+from orchestrator.model.daemons import overview
+from orchestrator.model.facts import DaemonType
 from orchestrator.model.names import ClusterKey, HostName
 from orchestrator.model.outcome import Failure, Outcome, causes_of
 from orchestrator.model.plan import Action, Change, ConfigStep, MoveStep, ObjectStep, Step
@@ -163,8 +165,22 @@ def _skip_failed_changes(
     }
     if causes.keys() <= dependencies.memory.failed_changes.keys():
         return False
-    dependencies.memory.failed_changes.update(causes)
+    done = _created_daemons(failed_step, result)
+    dependencies.memory.failed_changes.update({key: causes[key] for key in causes.keys() - done})
     return True
+
+
+def _created_daemons(step: Step, result: Result) -> set[skipped_steps.ChangeKey]:
+    """Return the step's new daemons that serve. Their later changes have not been tried."""
+    serving = overview.serving(result.facts) if result.facts else {}
+    still_new = {change.subject for change in result.plan.changes if change.action is Action.CREATE}
+    return {
+        key
+        for key, change in zip(skipped_steps.change_keys(step), step.changes, strict=True)
+        if change.action is Action.CREATE and change.subject not in still_new
+        if isinstance(kind := change.subject.noun, DaemonType)
+        if serving.get(kind, {}).get(change.subject.name)
+    }
 
 
 def _error_of(change: Change, failures: Sequence[Failure]) -> str:

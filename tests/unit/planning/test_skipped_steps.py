@@ -52,5 +52,7 @@ def test_a_step_that_was_given_up_is_reported_with_its_cause():
         Plan(steps=(OPTION,)), dict.fromkeys(skipped_steps.change_keys(OPTION), "it is taken back")
     ).blocked
 
-    assert reason.message == "set config osd/x was tried in this run: it is taken back"
+    assert (
+        reason.message == "set config osd/x is left out, as its step has failed: it is taken back"
+    )
     assert not reason.transient
