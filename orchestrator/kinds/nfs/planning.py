@@ -188,12 +188,16 @@ class _ComparedNfs:
 
     def _count_serving_if_settled(self) -> int:
         """Count the servers that should have loaded the exports, or 0 while any starts or stops."""
+        is_changing = self.servers.changes or self.servers.later_changes
+        is_settled = self._has_same_pool() and not is_changing
+        return servers.count_serving(self._child, self._facts) if is_settled else 0
+
+    def _has_same_pool(self) -> bool:
+        """Return whether the pool `.nfs` is the one in which we have prepared this CephNFS."""
         # Our config-key entry for a CephNFS is `<settings hash>-<id of the pool .nfs>`.
         # `valid_text` returns None unless the pool with that id still exists.
         record = takeover.stored_record(f"{KIND}/{self._name}", self._facts.cluster)
-        has_pool = known.valid_text(record, shared_pool.existing(self._facts)) is not None
-        is_settled = has_pool and not self.servers.changes and not self.servers.later_changes
-        return servers.count_serving(self._child, self._facts) if is_settled else 0
+        return known.valid_text(record, shared_pool.existing(self._facts)) is not None
 
     @property
     def module_input(self) -> dict[str, Any]:
@@ -239,6 +243,11 @@ class _ComparedNfs:
         stored = takeover.stored_record(f"{KIND}/{self._name}", self._facts.cluster)
         if stored != shared_pool.record(self.module_input["record"], self._facts):
             reason = f"its settings are in the pool {shared_pool.NAME}; existing exports stay"
+            if stored and not self._has_same_pool():
+                reason = (
+                    f"its pool {shared_pool.NAME} was deleted with all exports; only those of the "
+                    "manifest are made again, and then its servers restart"
+                )
             action = Action.UPDATE if stored else Action.CREATE
             yield Change(action=action, subject=subject, reason=reason)
         elif why := self._in_ceph.damage(existing.keys() & self._remaining_ids):

@@ -128,3 +128,13 @@ def test_an_export_stays_while_its_successor_is_blocked():
 def test_a_new_export_above_another_one_announces_a_restart():
     (change,) = plan_nfs(facts_with_exports({"/docs/sub": STORED_EXPORT}), SHARES).changes
     assert "the servers restart afterwards" in change.reason
+
+
+@pytest.mark.parametrize("is_made_again", [False, True])
+def test_the_plan_says_that_the_exports_were_lost_with_their_pool(is_made_again):
+    facts = facts_with_exports()
+    pools = tuple(replace(pool, id=99) for pool in facts.cluster.pools if is_made_again)
+    reasons = [
+        change.reason for change in plan_nfs(with_ceph_state(facts, pools=pools), SHARES).changes
+    ]
+    assert [why for why in reasons if "was deleted with all exports" in why]
