@@ -220,6 +220,14 @@ def _blocking_reasons(
     elif existing_pool is None and _is_pool_blocked(parent, wanted, facts):
         text = f"{_subject(pool, name)} waits for its pool"
         yield Reason(code="RadosNamespaceWaits", message=text, transient=True)
+    elif existing_pool and existing_pool.full and _is_missing(child, facts):
+        # Its creation would hang until the timeout, and hold up all other resources.
+        text = f"{_subject(pool, name)} cannot be made while its pool is full; raise the quota, "
+        yield Reason(code="RadosNamespaceWaits", message=f"{text}or free some space")
+
+
+def _is_missing(child: Child[NamespaceSpec], facts: Facts) -> bool:
+    return _is_named(child) and pool_and_namespace(child) not in _finished_namespaces(facts.cluster)
 
 
 def _is_pool_blocked(parent: Child[BlockPoolSpec], wanted: Objects, facts: Facts) -> bool:

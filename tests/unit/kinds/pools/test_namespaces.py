@@ -132,3 +132,11 @@ def test_one_that_somebody_else_made_is_taken_over_and_not_created():
     (change,) = plan_resources(facts).changes
 
     assert (change.action, change.takes_over) == ("update", True)
+
+
+@pytest.mark.parametrize(
+    ("made", "codes"), [({}, ["RadosNamespaceWaits"]), (NAMESPACE_MARKERS, [])]
+)
+def test_a_full_pool_blocks_only_a_new_namespace(made, codes):
+    plan = plan_resources(facts_with_markers(replace(IMAGES, full=True), made=made))
+    assert (blocker_codes(plan), plan.changes) == (codes, ())
