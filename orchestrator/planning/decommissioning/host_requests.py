@@ -151,16 +151,21 @@ def maintenance(
 
 def _other_cordon_lines(facts: Facts, host: Host) -> Iterator[str]:
     """Warn of other cordoned nodes with mons or OSDs. Ceph's checks assume that they stay up."""
-    names = [
-        other.name
-        for other in facts.hosts.values()
-        if other is not host and other.cordon
-        if other.daemons_of(DaemonType.MON) or other.daemons_of(DaemonType.OSD)
-    ]
-    if names:
+    running: list[str] = []
+    drained: list[str] = []
+    for other in facts.hosts.values():
+        daemons = (*other.daemons_of(DaemonType.MON), *other.daemons_of(DaemonType.OSD))
+        if other is not host and other.cordon and daemons:
+            (running if any(daemon.running for daemon in daemons) else drained).append(other.name)
+    if running:
         yield (
-            f"  WARNING: the checks count on {wording.join_limited(names)}, although cordoned; "
+            f"  WARNING: the checks count on {wording.join_limited(running)}, although cordoned; "
             f"do not drain or stop that before {host.name} is back"
+        )
+    if drained:
+        yield (
+            f"  the daemons of {wording.join_limited(drained)} stay down while that is cordoned; "
+            "`kubectl uncordon` lets them start"
         )
 
 

@@ -9,6 +9,7 @@ from datetime import UTC, datetime
 import pytest
 
 from orchestrator.model.facts import DaemonType, Filesystem, Outage, StopAnswer
+from orchestrator.model.facts.host import UNSCHEDULABLE, Taint
 from orchestrator.planning.decommissioning import host_requests
 from orchestrator.planning.decommissioning.request_change import RefusedError
 from tests.fakes import facts
@@ -63,6 +64,19 @@ def test_maintenance_ends_after_a_reboot_once_the_daemons_are_back():
     assert planned_changes(with_store_c(cluster_facts, boot_id="second")) == [
         "release host store-c"
     ]
+
+
+@pytest.mark.parametrize(
+    ("unit", "words"), [("active", "the checks count on store-c"), ("inactive", "kubectl uncordon")]
+)
+def test_maintenance_tells_a_cordoned_node_from_a_drained_one(unit, words):
+    daemons = three_host_facts().hosts["store-c"].daemons
+    cordoned = with_store_c(
+        three_host_facts(),
+        taints=(Taint(key=UNSCHEDULABLE, effect="NoSchedule"),),
+        daemons=tuple(replace(daemon, active=unit) for daemon in daemons),
+    )
+    assert words in host_requests.maintenance(cordoned, "store-a").lines[-1]
 
 
 def test_the_last_mgr_may_not_stop():
