@@ -18,6 +18,7 @@ if TYPE_CHECKING:
 
 _SOURCES = Path(__file__).parents[1]
 _UNPACK = "cat > code.zip && python3 -m zipfile -e code.zip ."
+_KILLED = 128 + 9  # by SIGKILL
 
 
 def call(place: Mapping[str, str], program: str, parameters: Mapping[str, Any]) -> dict[str, Any]:
@@ -41,6 +42,8 @@ def _output(place: Mapping[str, str], script: str, stdin: bytes) -> bytes:
     result = pod_commands.run(**place, script=script, stdin=stdin)
     if result.code:
         why = result.stderr.decode(errors="replace").strip().rpartition("\n")[2]
+        if result.code == _KILLED and not why:
+            why = "it was killed, as by a drain or for lack of memory; repeat the command"
         raise api.KubernetesError(f"exit code {result.code} in the pod {place['pod']}: {why}")
     return result.stdout
 
