@@ -232,7 +232,12 @@ def _present_state(
         except ConnectionRefusedError:
             return "stopped"
         except OSError:
-            pass  # a firewall may be the cause, so the last run knows better
+            # If the host is up, a firewall may be the cause, and the last run knows better.
+            kinds = ("mon", "osd")  # Ceph notices their end first
+            if not any(
+                one["id"] in up[one["type"]] for one in host["daemons"] if one["type"] in kinds
+            ):
+                return "no answer"
     return "not serving" if row["state"] == "running" and not row["serves"] else row["state"]
 
 
