@@ -252,6 +252,7 @@ def _node_exporter(host: Host, expiry_dates: dict[str, str]) -> Addon:
             f"{folder}/certificates.prom": f"# TYPE {certificates.METRIC} gauge\n{''.join(lines)}"
         },
         shown_settings={"expiry": expiry_dates},
+        only_watches=True,
     )
 
 
@@ -308,6 +309,7 @@ def _probe_exporters(hosts: Sequence[Host], objects: Objects, facts: Facts) -> I
             shown_settings={"targets": probe_targets.to_text(probed), "mgrs": " ".join(mgr_urls)},
             probe=f"http://localhost:{probe.PORT}/",
             ports=(probe.PORT,),
+            only_watches=True,
         )
 
 

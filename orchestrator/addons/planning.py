@@ -184,6 +184,12 @@ def _is_usable(view: View, host: Host) -> bool:
     )
 
 
+def _may_change(view: View, addon: Addon) -> bool:
+    installed = _installed(addon)
+    is_watching = addon.only_watches and addon.host.reachable and installed and installed.running
+    return bool(is_watching) or _is_usable(view, addon.host)
+
+
 def _with_port_conflicts(group: Group, reserved: Mapping[HostName, Sequence[HeldPort]]) -> Group:
     """Return the group, with validation errors if another program has the port of an add-on."""
     conflicts = []
@@ -274,7 +280,7 @@ def _now_and_later(view: View, group: Group) -> tuple[list[AddonChange], list[Ad
     pending = [
         (change, addon)
         for addon in group.addons
-        if _is_usable(view, addon.host) and (change := _change(addon))
+        if _may_change(view, addon) and (change := _change(addon))
     ]
     # An add-on with `changes_last` waits until the others of its group need no more work.
     early: list[AddonChange] = [

@@ -26,6 +26,8 @@ class Addon:
       Secrets
     - `changes_last`: the add-on is changed only when the other add-ons of its `Group` need no more
       work
+    - `only_watches`: it reports on the cluster. While it runs, it is kept current even on a host in
+      maintenance, where it would otherwise raise false alerts.
 
     Among the module's options, `given_files` maps each secret file to the values in Secrets that
     form its content. `check` is a command that validates the files, `probe` a URL that must
@@ -39,6 +41,7 @@ class Addon:
     shown_settings: Mapping[str, object] = field(default_factory=dict)
     secret_changes_text: str = ""
     changes_last: bool = False
+    only_watches: bool = False
     packages: Sequence[str] = ()
     unit: str = ""
     files: Mapping[str, str] = field(default_factory=dict)

@@ -223,3 +223,17 @@ def test_operations_are_unknown_without_a_quorum():
         alerts.open_operations(facts.make_spec(), replace(facts.healthy_cluster(), cluster=None))
         is None
     )
+
+
+@pytest.mark.parametrize(("unit", "is_updated"), [("active", True), ("inactive", False)])
+def test_a_running_probe_follows_an_edit_on_a_host_in_maintenance(unit, is_updated):
+    state = converged_facts(ON_TWO_HOSTS)
+    addons = tuple(replace(addon, active=unit) for addon in state.hosts["store-c"].addons)
+    state = with_gateways(with_host(state, "store-c", addons=addons), "c")
+    state = with_request(state, HostRequest(host="store-c", goal=HostGoal.MAINTENANCE))
+
+    lines = change_lines(plan_addons(ON_TWO_HOSTS, state))
+
+    assert {line for line in lines if "store-c" in line} == (
+        {"update probe store-c"} if is_updated else set()
+    )
