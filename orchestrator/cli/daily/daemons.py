@@ -50,9 +50,8 @@ def daemons(target: options.Target, types: tuple[str, ...], output: str) -> None
     facts = gather_facts(workstation)
     with opened_shell(target, workstation) as shell:
         # `add_details` adds to each row what the facts lack, and only the shell can find out.
-        ceph_daemons = shell.add_details(
-            [row for row in roster.rows(facts) if row.type in (types or TYPES)]
-        )
+        detailed = shell.add_details(roster.rows(facts))
+    ceph_daemons = [row for row in detailed if row.type in (types or TYPES)]
     rows = [*ceph_daemons, *(() if types else roster.auxiliary_processes(facts))]
     if output == "table":
         styled.console(width=None if sys.stdout.isatty() else WIDE).print(lists.table(rows))

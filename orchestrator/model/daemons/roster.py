@@ -1,6 +1,6 @@
 """Lists all daemons and add-ons with their host and state, for display to the user."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from orchestrator.model import addon_requests
@@ -118,6 +118,10 @@ def rows(facts: Facts) -> list[Row]:
         replace(row, adopted_by=adopted_by[row.name]) if row.name in adopted_by else row
         for row in (*on_hosts, *only_in_ceph.values())
     )
+    return in_order(all_rows)
+
+
+def in_order(all_rows: Iterable[Row]) -> list[Row]:
     order = list(DaemonType)
     return sorted(
         all_rows,

@@ -15,7 +15,7 @@ from orchestrator.ansible.kubernetes.api import Api
 from orchestrator.ansible.kubernetes.backups import OPERATOR
 from orchestrator.ansible.kubernetes.disks import is_running
 from orchestrator.kinds.object_stores.rgw import frontends
-from orchestrator.model.daemons.roster import Process, Row
+from orchestrator.model.daemons.roster import Process, Row, in_order
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.formats.raw import Raw, text_at
 from orchestrator.model.formats.times import parse_time
@@ -89,12 +89,25 @@ class PodShell:
     def add_details(self, rows: Sequence[Row]) -> list[Row]:
         """Replace each daemon's row with one row for each of its pods, if it has any."""
         completed_rows: list[Row] = []
-        for row in rows:
+        for row in in_order([*rows, *self._unlisted(rows)]):
             pod_rows = list(self._rows_of_pods(row))
             # Without a pod, only a mon or an OSD has a node.
             is_placed = row.type in {DaemonType.MON, DaemonType.OSD}
             completed_rows += pod_rows or [row if is_placed else replace(row, host=None)]
         return completed_rows
+
+    def _unlisted(self, rows: Sequence[Row]) -> set[Row]:
+        """Return the daemons that only their pods reveal: of dead nodes, without a quorum."""
+        kinds = {
+            f"rook-ceph-{kind}": kind for kind in (DaemonType.MON, DaemonType.MGR, DaemonType.OSD)
+        }
+        names = {row.name for row in rows}
+        of_pods = (
+            Row(type=kinds[labels["app"]], id=labels["ceph_daemon_id"])
+            for labels in map(_labels, self._daemon_pods)
+            if labels["app"] in kinds
+        )
+        return {row for row in of_pods if row.name not in names and self._pods_of(row)}
 
     def _rows_of_pods(self, row: Row) -> Iterator[Row]:
         """Yield a row for each pod of the daemon. The gateways of a store share one name."""
@@ -115,13 +128,14 @@ class PodShell:
             else:
                 state = text_at(status, "state", "waiting", "reason") or row.state
             is_ready = state == "running" and kube_objects.is_pod_ready(pod)
+            # Ceph's view covers all pods of one name. With several, each pod's readiness counts,
+            # but it proves nothing while Ceph does not answer.
+            pod_serves = None if is_ready and row.serves is None else is_ready
             yield replace(
                 row,
                 host=node,
                 state=state,
-                # Ceph's view covers all pods of one name. With several, each pod's readiness
-                # counts.
-                serves=is_ready if len(pods) > 1 else row.serves,
+                serves=pod_serves if len(pods) > 1 else row.serves,
                 ports=_ports(pod),
                 memory_bytes=self._memory.get(pod["metadata"]["uid"]) or None,
                 age_seconds=int((datetime.now(UTC) - began).total_seconds()) if began else None,

@@ -87,3 +87,15 @@ def test_the_old_pod_on_a_lost_node_is_not_listed_as_running(shell_with_pods_on,
     assert (old.host, old.state, old.serves, old.age_seconds) == (lost_node, "unknown", False, None)
     assert old.detail.startswith(f"its pod is on {lost_node}, and the node")
     assert (new.host, new.state, new.serves, new.detail) == ("up", "running", True, "active")
+
+
+def test_a_daemon_that_only_its_pod_reveals_is_listed(shell_with_pods_on):
+    (row,) = shell_with_pods_on("off").add_details([])
+    assert (row.name, row.host, row.state) == ("osd.0", "off", "unknown")
+
+
+def test_a_ready_pod_is_not_said_to_serve_while_ceph_does_not_answer(shell_with_pods_on):
+    assert [row.serves for row in shell_with_pods_on("up", "off").add_details([OSD])] == [
+        None,
+        False,
+    ]
