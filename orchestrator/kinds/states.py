@@ -19,9 +19,15 @@ from typing import Any
 
 from orchestrator.kinds import used_pools
 from orchestrator.kinds.pools import owners
-from orchestrator.model.applications import losses, pool_outages, redundancy, replication
+from orchestrator.model.applications import (
+    losses,
+    mds_outages,
+    pool_outages,
+    redundancy,
+    replication,
+)
 from orchestrator.model.applications.replication import Replication
-from orchestrator.model.facts import Facts
+from orchestrator.model.facts import Facts, Pool
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.objects import Child
 from orchestrator.model.outcome import NOT_EMPTY, Cause, Failure, causes_of
@@ -32,6 +38,8 @@ from orchestrator.status import condition_times
 READY = "Ready"
 DEPENDENTS = "DeletionIsBlocked"
 """The type of the condition that says whether something, such as a dependent, blocks a deletion."""
+BEING_REMOVED = "it is being removed from Ceph"
+UNDER_WAY = Reason(code="ObjectNotReady", message="it is being configured", transient=True)
 
 
 class Phase(StrEnum):
@@ -62,6 +70,7 @@ class State:
     - `risks`: the condition that says which failures can lose the data of its pools
     - `replications`: the state of its mirroring or multisite sync
     - `is_removal_starting`: True when its removal from Ceph begins
+    - `is_under_way`: True if it is being changed, and waits for nothing else
     - `recent_losses`: its recent data losses, such as a pool that had to be re-created; None if
       unknown
     """
@@ -73,6 +82,7 @@ class State:
     risks: tuple[str, bool, str, str] | None = None
     replications: tuple[Replication, ...] = ()
     is_removal_starting: bool = False
+    is_under_way: bool = False
     recent_losses: Sequence[Loss] | None = None
 
 
@@ -80,7 +90,8 @@ def compute_after_run(
     kind: Kind, child: Child[Any], remaining: ObjectPlan, facts: Facts, failures: Sequence[Failure]
 ) -> State:
     """Compute a resource's state from a run's failures and from its `remaining` plan."""
-    ready, outage = ready_state(kind, child, facts), _pool_outage(kind, child, facts)
+    ready, pools = ready_state(kind, child, facts), _used_pools(kind, child, facts)
+    outage = _outage(kind, child, pools, facts)
     if remaining.blocked:
         is_waiting = all(reason.is_harmless for reason in remaining.blocked)
         phase = Phase.PROGRESSING if is_waiting else Phase.FAILURE
@@ -94,15 +105,33 @@ def compute_after_run(
     elif outage:
         return replace(ready, phase=Phase.PROGRESSING, message=outage)
     else:
-        return replace(ready, message=_join_messages(remaining.notices))
-    return replace(ready, phase=phase, message="; ".join(filter(None, (text, outage))), risks=None)
+        notes = (_join_messages(remaining.notices), pool_outages.at_quota(pools, facts.cluster))
+        return replace(ready, message="; ".join(filter(None, notes)))
+    return replace(
+        ready,
+        phase=phase,
+        message="; ".join(filter(None, (text, outage))),
+        risks=None,
+        is_under_way=remaining.blocked == (UNDER_WAY,) and not outage,
+    )
 
 
-def _pool_outage(kind: Kind, child: Child[Any], facts: Facts) -> str:
+def _used_pools(kind: Kind, child: Child[Any], facts: Facts) -> Sequence[Pool]:
+    if facts.cluster is None:
+        return ()
+    return used_pools.of_resource(kind.name, child, facts.cluster, kind.name_in_ceph(child))
+
+
+def _outage(kind: Kind, child: Child[Any], pools: Sequence[Pool], facts: Facts) -> str:
+    """Return why the resource's clients wait for its pools, or for the filesystem of another."""
     if facts.cluster is None:
         return ""
-    pools = used_pools.of_resource(kind.name, child, facts.cluster, kind.name_in_ceph(child))
-    return pool_outages.describe(pools, facts.cluster)
+    filesystems = used_pools.filesystems_of_others(kind.name, child)
+    texts = (
+        pool_outages.describe(pools, facts.cluster),
+        *(mds_outages.describe(name, facts) for name in filesystems),
+    )
+    return "; ".join(filter(None, texts))
 
 
 def ready_state(kind: Kind, child: Child[Any], facts: Facts) -> State:
@@ -188,7 +217,7 @@ def deleting_state(kind: Kind, child: Child[Any]) -> State:
     condition = (DEPENDENTS, False, "ObjectHasNoDependents", text)
     return State(
         phase=Phase.DELETING,
-        message="it is being removed from Ceph",
+        message=BEING_REMOVED,
         deletion_conditions=(condition,),
         is_removal_starting=True,
     )

@@ -1,4 +1,4 @@
-"""Lists the pools that the clients of a resource need, also those of other resources."""
+"""Lists the pools and filesystems that the clients of a resource need, also those of others."""
 
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any
@@ -18,6 +18,13 @@ def of_resource(kind: str, child: Child[Any], cluster: Cluster, name: str = "") 
     others = _OTHER_POOLS[kind](child, cluster) if kind in _OTHER_POOLS else ()
     existing = known.pools(cluster)
     return [existing[name] for name in dict.fromkeys((*own, *others)) if name in existing]
+
+
+def filesystems_of_others(kind: str, child: Child[Any]) -> list[str]:
+    """Return the filesystems that the resource's clients use, if it is not one itself."""
+    if kind == "CephNFS":
+        return sorted({export.filesystem_name for export in child.spec.exports})
+    return [child.spec.filesystem_name] if kind == "CephFilesystemSubVolumeGroup" else []
 
 
 def _of_filesystem(name: str, cluster: Cluster) -> Iterator[str]:

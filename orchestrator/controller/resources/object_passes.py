@@ -38,6 +38,7 @@ from orchestrator.controller.resources.outages import (
     UNANSWERED,
     WAITING,
     WAITING_SECONDS,
+    names_a_blocker,
     report_outage,
     report_wait,
 )
@@ -239,7 +240,7 @@ def _check_without_changes(
     """Keep the statuses true while HEALTH_ERR forbids changes, which can last for days."""
     text = describe_errors(errors)
     for resource in deleted:
-        if resource.phase != Phase.DELETING:  # otherwise it names what else blocks its deletion
+        if not names_a_blocker(resource):
             work.writer.write_status(resource, State(phase=Phase.DELETING, message=text))
     work, valid = _validate(work, to_apply)
     planned = work.gather_and_plan(valid, ()) if valid else None
@@ -308,17 +309,7 @@ def _apply_and_remove(
     if not step:
         return _report_and_schedule(work, before, (), set(), deleted_count)
 
-    # The step may take minutes, so first report the admin's resources that it does not change.
-    unchanged = [
-        resource
-        for resource in before.valid
-        if not (
-            resource.kind.cluster_namespace or before.plan.resources[resource.child.key].changes
-        )
-    ]
-    plans = invalid_references.explain(before.plan.resources, work.invalid)
-    work.reporter.write_statuses(unchanged, plans, before.facts, ())
-
+    step_checks.report_beginning(work, before)
     with step_checks.repeating(partial(step_checks.check, work, before)):
         outcome = work.run_playbook(before, step)
     # Only new facts show what the playbook has achieved.
@@ -332,6 +323,7 @@ def _apply_and_remove(
     upgrade_advanced = before.facts.upgrade and before.facts.upgrade != after.facts.upgrade
     if not outcome.failures and (upgrade_advanced or is_new_work(after.plan.first, tried)):
         work.removals.release_removed(after.removable, after.facts)
+        step_checks.withdraw_failures(work, before)
         return NEXT_PART_SECONDS
     untried = {key for key, plan in after.plan.resources.items() if is_new_work(plan, tried)}
     return _report_and_schedule(work, after, outcome.failures, untried, deleted_count)

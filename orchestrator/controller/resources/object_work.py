@@ -12,9 +12,11 @@ from functools import partial
 
 from orchestrator.ansible.arguments import variables
 from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.controller.process.logs import log
 from orchestrator.controller.resources.object_removals import Removals
 from orchestrator.controller.resources.object_reports import Reporter, write_replication
 from orchestrator.controller.resources.object_writer import BEGUN, ObjectWriter
+from orchestrator.controller.resources.outages import OUTAGE_MESSAGES
 from orchestrator.kinds import all_resources, replicated, states, upgrading
 from orchestrator.kinds.states import Phase
 from orchestrator.model import terms
@@ -99,7 +101,7 @@ class ObjectWork:
     ) -> Planned | None:
         """Gather facts, plan, and report the plan. Return None if no host can reach Ceph."""
         for resource in removable:
-            if resource.phase != Phase.DELETING:
+            if resource.phase != Phase.DELETING or resource.message in OUTAGE_MESSAGES:
                 state = states.deleting_state(resource.kind, resource.child)
                 self.writer.write_status(resource, state)
         gathered = self._gather(valid)
@@ -150,6 +152,8 @@ class ObjectWork:
         """Warn of the risks of a step, and run it. One playbook run makes all its changes."""
         if self.reporter.progress_view:
             self.reporter.progress_view.on_step(planned.plan, step)
+        else:
+            log.info("step begins", step="objects", changes=len(step.changes))
         self.reporter.warn_of_risks(step)
         self.reporter.warn_of_losses(planned.valid, planned.plan.resources)
         arguments = variables.for_step(step, planned.facts, step.fsid or Fsid(""))

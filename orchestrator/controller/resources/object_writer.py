@@ -17,7 +17,7 @@ from typing import TypeVar
 from orchestrator.controller.announcements import EventWriter
 from orchestrator.controller.process.logs import log
 from orchestrator.controller.tokens import CanceledError
-from orchestrator.kinds.states import Phase, State
+from orchestrator.kinds.states import UNDER_WAY, Phase, State
 from orchestrator.model import defects
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Objects
@@ -38,7 +38,7 @@ Value = TypeVar("Value")
 Profiles = Mapping[str, Object] | None
 """All ClientProfiles by name, or None if that kind is not installed in the API server."""
 
-BEGUN = State(phase=Phase.PROGRESSING, message="it is being configured")
+BEGUN = State(phase=Phase.PROGRESSING, message=UNDER_WAY.message, is_under_way=True)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -119,7 +119,7 @@ class ObjectWriter:
                 resource.raw, NORMAL, "ReconcileStarted", f"starting the deletion of {name}"
             )
         elif state.phase is Phase.PROGRESSING:
-            if state.message != BEGUN.message:
+            if not state.is_under_way:
                 self.write_event(
                     resource.raw, NORMAL, "ReconcileRequeuing", f"{name} waits: {state.message}"
                 )

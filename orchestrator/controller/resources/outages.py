@@ -1,10 +1,11 @@
 """Tells child resources that their CephCluster holds them up, as when the mons do not answer."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from orchestrator.controller.object_changes import cluster_view
 from orchestrator.controller.resources.object_writer import ObjectWriter
-from orchestrator.kinds.states import Phase, State
+from orchestrator.kinds.states import BEING_REMOVED, Phase, State
 from orchestrator.stores.kubernetes.objects import ChildResource
 
 WAITING_SECONDS = 10.0
@@ -37,12 +38,22 @@ def report_outage(writer: ObjectWriter, resources: Sequence[ChildResource], why:
 
     Tenants' resources keep their status: there may be thousands, and an OBC stays bound.
     """
-    for resource in filter(is_reconciled, resources):
-        is_tenants = resource.kind.cluster_namespace is not None
-        if not is_tenants and (resource.ready or resource.message in OUTAGE_MESSAGES):
+    for resource in resources:
+        if resource.kind.cluster_namespace or cluster_view(resource.raw).do_not_reconcile:
+            continue
+        if resource.deleting:
+            if resource.has_finalizer and not names_a_blocker(resource):
+                writer.write_status(resource, replace(why, phase=Phase.DELETING))
+        elif resource.ready or resource.message in OUTAGE_MESSAGES:
             writer.write_status(resource, why)
     return WAITING_SECONDS
 
 
 def is_reconciled(resource: ChildResource) -> bool:
     return not (resource.deleting or cluster_view(resource.raw).do_not_reconcile)
+
+
+def names_a_blocker(deleted: ChildResource) -> bool:
+    """Return whether the status says what blocks the deletion, which an outage must not hide."""
+    is_plain = deleted.message in (BEING_REMOVED, *OUTAGE_MESSAGES)
+    return deleted.phase == Phase.DELETING and not is_plain

@@ -17,16 +17,17 @@ from orchestrator.controller.resources.object_work import ObjectWork, Planned
 from orchestrator.controller.resources.object_writer import BEGUN
 from orchestrator.controller.resources.outages import UNANSWERED, is_reconciled, report_outage
 from orchestrator.controller.tokens import CanceledError
-from orchestrator.kinds.states import Phase
+from orchestrator.kinds.states import UNDER_WAY, Phase
 from orchestrator.model.facts import FactsQuery
 from orchestrator.model.plan import ObjectPlan, Reason
 from orchestrator.stores import StoreError
-from orchestrator.stores.kubernetes.objects import ChildResource
 
 CHECK_SECONDS = 10.0
 """The pause before each check. Most steps end sooner, and then cost none."""
 
-WAITS = "it waits for the end of a step that began earlier"
+WAITS = Reason(
+    code="ObjectNotReady", message="it waits for the end of an earlier step", transient=True
+)
 TRIED_AGAIN = "it is being tried again; the last try has failed: "
 
 
@@ -53,6 +54,27 @@ def repeating(function: Callable[[], None], seconds: float = CHECK_SECONDS) -> I
         thread.join()
 
 
+def report_beginning(work: ObjectWork, planned: Planned) -> None:
+    """Before a step, report the admin's resources: those that it changes are not ready."""
+    plans = dict(invalid_references.explain(planned.plan.resources, work.invalid))
+    reported = []
+    for resource in planned.valid:
+        plan = plans[resource.child.key]
+        if resource.kind.cluster_namespace or (plan.changes and not resource.ready):
+            continue
+        if plan.changes:
+            plans[resource.child.key] = _under_way(plan)
+        reported.append(resource)
+    work.reporter.write_statuses(reported, plans, planned.facts, ())
+
+
+def withdraw_failures(work: ObjectWork, succeeded: Planned) -> None:
+    """After a good step that others follow, end the failures of the resources that it changed."""
+    for resource in succeeded.valid:
+        if resource.phase == Phase.FAILURE and succeeded.plan.resources[resource.child.key].changes:
+            work.writer.write_status(resource, BEGUN)
+
+
 def check(work: ObjectWork, running: Planned) -> None:
     """Write the present state of each resource. The first step of `running` is under way."""
     listed = work.writer.objects.found_without_tenants(work.cluster)
@@ -68,27 +90,28 @@ def check(work: ObjectWork, running: Planned) -> None:
     now = replace(work, query=FactsQuery(only_claims=())).look(valid)
     if now is None:
         return
-    generations = {resource.child.uid: resource.generation for resource in running.valid}
+    planned = {(resource.child.uid, resource.generation): resource for resource in running.valid}
     plans = dict(invalid_references.explain(now.plan.resources, work.invalid))
     for resource in now.valid:
         key = resource.child.key
-        is_planned = generations.get(resource.child.uid) == resource.generation
-        if is_planned and running.plan.resources[key].changes:
-            plans[key] = _under_way(resource, plans[key])
-        elif plans[key].changes or not is_planned:
+        before = planned.get((resource.child.uid, resource.generation))
+        if before and running.plan.resources[key].changes:
+            # If it was edited just before this pass, the pass has withdrawn its failure.
+            failure = before.message if before.phase == resource.phase == Phase.FAILURE else ""
+            plans[key] = _under_way(plans[key], failure)
+        elif plans[key].changes or not before:
             plans[key] = _with_first_reason(plans[key], WAITS)
     work.reporter.write_statuses(now.valid, plans, now.facts, ())
 
 
-def _under_way(resource: ChildResource, plan: ObjectPlan) -> ObjectPlan:
+def _under_way(plan: ObjectPlan, last_failure: str = "") -> ObjectPlan:
     """Describe a resource that the step changes. Only the step's end tells whether it failed."""
-    if resource.phase == Phase.FAILURE:  # its cause must not vanish during each new try
-        text = TRIED_AGAIN + resource.message.removeprefix(TRIED_AGAIN)
+    if last_failure:  # its cause must not vanish during each new try
+        text = TRIED_AGAIN + last_failure
         return ObjectPlan(blocked=(Reason(code="ObjectNotReady", message=text),))
     waits = tuple(reason for reason in plan.blocked if reason.is_harmless)
-    return _with_first_reason(replace(plan, blocked=waits), BEGUN.message)
+    return _with_first_reason(replace(plan, blocked=waits), UNDER_WAY)
 
 
-def _with_first_reason(plan: ObjectPlan, text: str) -> ObjectPlan:
-    reason = Reason(code="ObjectNotReady", message=text, transient=True)
+def _with_first_reason(plan: ObjectPlan, reason: Reason) -> ObjectPlan:
     return replace(plan, changes=(), blocked=(reason, *plan.blocked))

@@ -14,6 +14,14 @@ def describe(pools: Iterable[Pool], cluster: Cluster) -> str:
     return "; ".join(_outages(tuple(pools), cluster))
 
 
+def at_quota(pools: Iterable[Pool], cluster: Cluster | None) -> str:
+    """Name the pools that take no writes because of their quota, or return ""."""
+    names = [pool.name for pool in pools if pool.full and (pool.max_bytes or pool.max_objects)]
+    if not (names and cluster) or full_osds.describe(cluster):
+        return ""
+    return f"the quota of {join_limited(names)} is reached, so writes wait"
+
+
 def _outages(pools: tuple[Pool, ...], cluster: Cluster) -> Iterator[str]:
     stopped = cluster.stopped_pgs or {}
     if names := [pool.name for pool in pools if stopped.get(pool.id)]:

@@ -151,6 +151,20 @@ def test_a_resource_says_when_its_cluster_holds_it_up(cluster, resource, expecte
     assert states_written_by_a_pass(cluster, resource) == expected
 
 
+@pytest.mark.parametrize(
+    ("phase", "message", "is_replaced"),
+    [("Ready", "", True), ("Deleting", states.BEING_REMOVED, True), ("Deleting", STAYS, False)],
+)
+def test_a_deletion_says_that_it_waits_for_the_mons(phase, message, is_replaced):
+    pool, writer = pool_with_status(phase, message), mock.Mock()
+    pool.raw["metadata"] |= {"deletionTimestamp": "now", "finalizers": [BLOCK_POOL.finalizer]}
+
+    outages.report_outage(writer, [pool], outages.UNANSWERED)
+
+    waits = State(phase=Phase.DELETING, message=outages.UNANSWERED.message)
+    assert [call.args[1] for call in writer.write_status.call_args_list] == [waits] * is_replaced
+
+
 @pytest.mark.parametrize("needs_change", [True, False])
 def test_during_health_err_a_resource_is_checked_but_not_changed(needs_change):
     pool = pool_with_status("Ready")

@@ -36,7 +36,7 @@ def planned(resource, plan):
     return Planned(valid=[resource], removable=(), wanted=None, facts=seen, plan=plans)
 
 
-def written_by_a_check(in_step, resource, plan_now, cluster_status=None):
+def written_by_a_check(in_step, resource, plan_now, cluster_status=None, write=step_checks.check):
     store, managed = mock.MagicMock(), mock.MagicMock()
     store.found_without_tenants.return_value = [resource]
     managed.statuses.get.return_value = cluster_status or {}
@@ -47,7 +47,7 @@ def written_by_a_check(in_step, resource, plan_now, cluster_status=None):
     )
 
     with mock.patch.object(ObjectWork, "look", return_value=planned(resource, plan_now)):
-        step_checks.check(work, planned(READY, in_step))
+        write(work, planned(FAILED if resource is FAILED else READY, in_step))
 
     states = [call.args[1] for call in store.write_status.call_args_list]
     return [(state.phase, state.message) for state in states]
@@ -58,25 +58,33 @@ def written_by_a_check(in_step, resource, plan_now, cluster_status=None):
     [
         (NOTHING, READY, NOTHING, ("Ready", "")),
         (NOTHING, READY, DOWN, ("Progressing", "a is down")),
-        (NOTHING, READY, CHANGES, ("Progressing", WAITS)),
+        (NOTHING, READY, CHANGES, ("Progressing", WAITS.message)),
         (NOTHING, FAILED, NOTHING, ("Ready", "")),
-        (NOTHING, edited(READY), NOTHING, ("Progressing", WAITS)),
-        (NOTHING, edited(READY), REFUSED, ("Failure", f"{WAITS}; no room")),
+        (NOTHING, edited(READY), NOTHING, ("Progressing", WAITS.message)),
+        (NOTHING, edited(READY), REFUSED, ("Failure", f"{WAITS.message}; no room")),
         (CHANGES, READY, NOTHING, ("Progressing", BEGUN.message)),
         (CHANGES, READY, DOWN, ("Progressing", f"{BEGUN.message}; a is down")),
         (CHANGES, READY, REFUSED, ("Progressing", BEGUN.message)),
-        (CHANGES, edited(FAILED), CHANGES, ("Progressing", WAITS)),
+        (CHANGES, edited(FAILED), CHANGES, ("Progressing", WAITS.message)),
         (CHANGES, FAILED, CHANGES, ("Failure", f"{TRIED_AGAIN}no image")),
-        (
-            CHANGES,
-            pool_with_status("Failure", f"{TRIED_AGAIN}no image"),
-            CHANGES,
-            ("Failure", f"{TRIED_AGAIN}no image"),
-        ),
     ],
 )
 def test_a_status_follows_the_facts_during_a_step(in_step, resource, plan_now, expected):
     assert written_by_a_check(in_step, resource, plan_now) == [expected]
+
+
+@pytest.mark.parametrize(
+    ("plan", "expected"), [(NOTHING, ("Ready", "")), (CHANGES, ("Progressing", BEGUN.message))]
+)
+def test_a_resource_is_not_ready_when_its_repair_begins(plan, expected):
+    assert written_by_a_check(plan, READY, plan, write=step_checks.report_beginning) == [expected]
+
+
+@pytest.mark.parametrize(
+    ("plan", "expected"), [(NOTHING, []), (CHANGES, [("Progressing", BEGUN.message)])]
+)
+def test_a_good_step_ends_the_failure_of_what_it_changed(plan, expected):
+    assert written_by_a_check(plan, FAILED, plan, write=step_checks.withdraw_failures) == expected
 
 
 def test_a_quorum_that_is_lost_during_a_step_takes_ready_away():

@@ -16,12 +16,13 @@ from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.kinds.states import Phase, State
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.applications.client_profiles import ClientProfile
-from orchestrator.model.facts import CrushRule, Filesystem, Osd, Pool
+from orchestrator.model.facts import CrushRule, DaemonType, Filesystem, Osd, Pool
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.outcome import Cause, Failure
 from orchestrator.model.plan import ObjectPlan
 from tests.fakes.clusters import make_ceph_cluster
+from tests.fakes.facts import daemon, with_extra_daemons
 from tests.unit.kinds.pools.test_pool_planning import pool_facts
 
 NOON = datetime(2026, 1, 1, 12, tzinfo=UTC)
@@ -119,6 +120,52 @@ def test_a_paused_pool_is_not_ready():
     facts = replace(facts, cluster=replace(facts.cluster, osd_flags={"": ("noout", "pausewr")}))
     state = states.compute_after_run(BLOCK_POOL, make_pool("images"), ObjectPlan(), facts, ())
     assert state.message.startswith("clients are paused (pausewr); ")
+
+
+@pytest.mark.parametrize(
+    ("full", "message"), [(True, "the quota of images is reached, so writes wait"), (False, "")]
+)
+def test_a_pool_at_its_quota_is_ready_and_says_so(full, message):
+    facts = pool_facts(
+        Pool(id=7, name="images", owner="CephBlockPool=images", max_objects=2, full=full)
+    )
+    state = states.compute_after_run(BLOCK_POOL, make_pool("images"), ObjectPlan(), facts, ())
+    assert (state.phase, state.message) == (Phase.READY, message)
+
+
+@pytest.mark.parametrize(
+    ("kind_name", "spec"),
+    [
+        (
+            "CephNFS",
+            {
+                "server": {"active": 1},
+                "exports": ({"pseudoPath": "/a", "filesystemName": "files"},),
+            },
+        ),
+        ("CephFilesystemSubVolumeGroup", {"filesystemName": "files"}),
+    ],
+)
+@pytest.mark.parametrize(
+    ("state", "phase"),
+    [
+        ((1, ("files-a",), "active"), Phase.READY),
+        ((1, ("of-another-tool",), "inactive"), Phase.READY),
+        ((1, ("files-a",), "inactive"), Phase.PROGRESSING),
+        ((1, (), "active"), Phase.PROGRESSING),
+        ((2, ("files-a",), "active"), Phase.PROGRESSING),
+    ],
+)
+def test_a_resource_is_ready_only_while_its_filesystem_serves(kind_name, spec, state, phase):
+    ranks, active, unit = state
+    kind = next(kind for kind in CHILDREN if kind.name == kind_name)
+    child = Child(key=ObjectKey(kind_name, "rook-ceph", "x"), spec=kind.spec.model_validate(spec))
+    facts = with_extra_daemons(
+        pool_facts(), daemon(DaemonType.MDS, "files-a", active=unit, running_seconds=9)
+    )
+    filesystems = (Filesystem(name="files", ranks=ranks, active=active),)
+    facts = replace(facts, cluster=replace(facts.cluster, filesystems=filesystems))
+    assert states.compute_after_run(kind, child, ObjectPlan(), facts, ()).phase is phase
 
 
 def test_the_cluster_id_for_storage_classes_is_beside_the_other_information():
