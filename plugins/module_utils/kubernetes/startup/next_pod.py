@@ -6,6 +6,7 @@ policies. Scheduler and kubelet have no dry run, so `scheduler.py` predicts thei
 
 from __future__ import annotations
 
+import re
 from functools import cached_property, lru_cache
 from http import HTTPStatus
 from itertools import chain
@@ -236,8 +237,7 @@ class NextPinnedPods(NextPods):
 def _without_random_name(text: str, prefix: str) -> str:
     """Put `*` for the five random characters that the API server appends to `prefix`."""
     prefix = prefix[:_LONGEST_NAME_PREFIX]
-    first, *others = text.split(prefix)
-    return f"{prefix}*".join([first, *(part[5:] for part in others)])
+    return re.sub(f"{re.escape(prefix)}[a-z0-9]{{5}}", f"{prefix}*", text)
 
 
 def _node_name(pod: Object) -> str:
