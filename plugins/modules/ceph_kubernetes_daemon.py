@@ -235,11 +235,7 @@ class DaemonReconciler:
         osd_status_map = None if self._check else self._builder.status_map(daemons)
         if osd_status_map:
             self._api.ensure(osd_status_map)
-        for daemon in daemons:
-            if self._may_update_now(daemon):
-                self._ensure_deployment(daemon)
-            else:
-                self.run.waiting.append(f"{daemon['type']}.{daemon['id']}")
+        self._ensure_deployments(daemons)
         if osd_status_map:
             self._api.delete("ConfigMap", osd_status_map["metadata"]["name"])
         if not self._check:
@@ -247,6 +243,17 @@ class DaemonReconciler:
         self._change_ports_of_services()
         if self.run.refused:
             raise kubernetes_api.ObjectsError(self.run.refused)
+
+    def _ensure_deployments(self, daemons: Sequence[Mapping[str, Any]]) -> None:
+        without_service = {failure.object for failure in self.run.refused}
+        for daemon in daemons:
+            name = f"{daemon['type']}.{daemon['id']}"
+            if name in without_service:
+                continue
+            if self._may_update_now(daemon):
+                self._ensure_deployment(daemon)
+            else:
+                self.run.waiting.append(name)
 
     def _await_pods(self, daemons: Sequence[Mapping[str, Any]]) -> None:
         for daemon in daemons:
@@ -348,13 +355,22 @@ class DaemonReconciler:
 
         If the new pods are refused or fail, the old ones go on listening on the old ports. The
         Service's other fields cannot wait: on OpenShift, an annotation brings the new pods' Secret.
+        If the Service is refused, the daemon keeps its pods, and the other daemons go on.
         """
         is_service = body["kind"] == "Service"
         live = self._api.get("Service", body["metadata"]["name"]) if is_service else None
-        if live and _port_pairs(live) != _port_pairs(body):
-            self._services_with_new_ports.append((daemon, body))
-            body = old_ports.keep(body, live)
-        self._ensure_object(body)
+        try:
+            if live and _port_pairs(live) != _port_pairs(body):
+                if not self._check:  # pods must not move to ports that their Service cannot get
+                    moved = kubernetes_api.merged(live, body, kubernetes_api.SERVICE_KEEPS)
+                    self._api.try_replace(moved)
+                self._services_with_new_ports.append((daemon, body))
+                body = old_ports.keep(body, live)
+            self._ensure_object(body)
+        except kubernetes_api.KubernetesError as error:
+            if not is_service:
+                raise
+            self.run.refused.append(Failure(f"{daemon['type']}.{daemon['id']}", error))
 
     def _change_ports_of_services(self) -> None:
         """Give the Services their new ports, once all their pods are new."""

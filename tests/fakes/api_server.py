@@ -4,6 +4,7 @@ import copy
 import json
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
+from http import HTTPStatus
 from types import SimpleNamespace
 from typing import Any
 
@@ -130,7 +131,10 @@ class Resource:
         version = body["metadata"].get("resourceVersion")
         if version and version != stored["metadata"]["resourceVersion"]:
             raise Refusal(CONFLICT)
-        return _client_result(self.server.put(body))
+        ports = [port["port"] for port in (body.get("spec") or {}).get("ports") or ()]
+        if self.kind == "Service" and len(set(ports)) < len(ports):
+            raise Refusal(HTTPStatus.UNPROCESSABLE_ENTITY)
+        return _client_result(body if arguments.get("dry_run") else self.server.put(body))
 
     def delete(self, name: str, **arguments: Any) -> None:
         self._log_and_find(Question("delete", self.kind, name, arguments))

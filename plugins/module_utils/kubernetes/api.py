@@ -222,6 +222,15 @@ class Api:
         except Exception as error:
             raise _api_error(f"replace {kind} {name}", error) from error
 
+    def try_replace(self, body: Object) -> None:
+        """Send a replacement as a dry run. Raise KubernetesError if the server would refuse it."""
+        kind, name = body["kind"], body["metadata"]["name"]
+        try:
+            self._resource(kind).replace(body=body, name=name, dry_run="All", **self._write_options)
+        except Exception as error:
+            if not kube_requests.is_dry_run_impossible(kube_requests.server_message(error)):
+                raise _api_error(f"replace {kind} {name}", error) from error
+
     def apply(self, body: Object) -> None:
         """Create or update the object. Unlike `create`, RBAC can restrict this to certain names."""
         kind, name = body["kind"], body["metadata"]["name"]

@@ -264,6 +264,25 @@ def test_gateways_are_made_once_and_scaled_without_a_restart(apply_daemons, serv
     assert (pod_templates(server), result["daemons"][0]["restarted"]) == (before, False)
 
 
+def test_pods_stay_if_their_service_cannot_get_the_new_ports(apply_daemons, server):
+    apply_daemons(GATEWAYS)
+    before = pod_templates(server)
+    pair = {"tls.crt": "YQ==", "tls.key": "YQ=="}
+    server.put(
+        {"kind": "Secret", "metadata": {"name": "web"}, "type": "kubernetes.io/tls", "data": pair}
+    )
+    gateway = {**GATEWAYS["object"]["gateway"], "secure_port": 80, "certificate": "web"}
+
+    result = apply_daemons(
+        {**GATEWAYS, "record": "r2", "object": {**GATEWAYS["object"], "gateway": gateway}}
+    )
+
+    (failure,) = result["failures"]
+    assert failure["object"] == f"rgw.{GATEWAYS['id']}"
+    assert f"replace Service {STORE}" in failure["message"]
+    assert pod_templates(server) == before
+
+
 @pytest.mark.parametrize(("is_refused", "ports"), [(False, [80, 443]), (True, [80])])
 def test_a_service_gets_new_ports_only_with_its_pods(
     apply_daemons, server, monkeypatch, is_refused, ports
