@@ -78,7 +78,7 @@ def _cluster_settings(spec: NvmeofGatewaySpec, wanted: Objects, facts: Facts) ->
     return (
         cluster.ceph_version.image,
         cluster.ceph_version.image_pull_policy,
-        cluster.network.provider == "host" or cluster.network.host_network,
+        cluster.network.is_of_hosts,
         [
             option.value
             for option in options

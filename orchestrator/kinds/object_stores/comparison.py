@@ -19,7 +19,7 @@ from orchestrator.kinds.object_stores.rgw import addresses, foreign_gateways, op
 from orchestrator.kinds.object_stores.rgw.adopted_gateways import AdoptedGateways
 from orchestrator.kinds.object_stores.rgw.gateway_secrets import GatewaySecrets
 from orchestrator.kinds.object_stores.rgw.gateways import Gateways
-from orchestrator.kinds.object_stores.rgw.pod_gateways import PodGateways
+from orchestrator.kinds.object_stores.rgw.pod_gateways import PodGateways, port_clash_blockers
 from orchestrator.kinds.object_stores.s3_users import secrets
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.zone_pools import DATA
@@ -150,6 +150,8 @@ class ComparedStore:
         if unsupported := list(unbuilt.blocking_reasons(self.name, self.spec, self._platform)):
             yield from unsupported  # the other remedies would lead away from this one
             return
+        if self._platform.has_services:
+            yield from port_clash_blockers(self._child, self._wanted.cluster.spec)
         yield from self.pools_plan.blocked
         yield from zone_blockers.find_store_blockers(self._child, self._wanted, self._view)
         # The layout's `as_input` is empty unless the store uses shared pools.

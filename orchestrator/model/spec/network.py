@@ -69,3 +69,8 @@ class Network(Section):
     multi_cluster_service: MultiClusterService = MultiClusterService()
     provider: Literal["", "host", "multus"] = ""
     selectors: StringMap = Field(default_factory=dict)
+
+    @property
+    def is_of_hosts(self) -> bool:
+        """Whether pods use the network of their nodes. Rook has two fields that say so."""
+        return self.provider == "host" or self.host_network

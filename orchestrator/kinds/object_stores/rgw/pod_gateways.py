@@ -21,10 +21,12 @@ from orchestrator.model.facts import DaemonType
 from orchestrator.model.names import pod_gateway_id
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, Reason
+from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Subject
 from orchestrator.model.view import View
 from orchestrator.planning.daemons import postponed_edits
 from orchestrator.planning.options import option_values
+from orchestrator.shared.well_known import RGW_POD_PORT
 
 RGW = DaemonType.RGW
 
@@ -208,3 +210,15 @@ class PodGateways:
             yield from (
                 why for why in self.plan.blocked if why.code == self._no_pod_yet_reason.code
             )
+
+
+def port_clash_blockers(
+    store: Child[ObjectStoreSpec], cluster: CephClusterSpec
+) -> Iterator[Reason]:
+    """Refuse HTTPS on the port that HTTP has inside of a pod, whatever `gateway.port` says."""
+    gateway = store.spec.gateway
+    on_host = cluster.network.is_of_hosts if gateway.host_network is None else gateway.host_network
+    if gateway.port and gateway.secure_port == RGW_POD_PORT and not on_host:
+        text = f"object store {store.key.name}: spec.gateway.securePort is {RGW_POD_PORT}, which "
+        text += "HTTP has inside of the pod; choose another port, such as 443"
+        yield Reason(code="ObjectStoreImpossible", message=text)

@@ -57,8 +57,7 @@ def check_ip_families(spec: CephClusterSpec) -> Iterator[Finding]:
 
 def check_multiple_per_node(spec: CephClusterSpec) -> Iterator[Finding]:
     """Refuse `allowMultiplePerNode` on the host network, where the mons' ports would conflict."""
-    uses_host_network = spec.network.provider == "host" or spec.network.host_network
-    if uses_host_network and spec.mon.allow_multiple_per_node and spec.mon.count > 1:
+    if spec.network.is_of_hosts and spec.mon.allow_multiple_per_node and spec.mon.count > 1:
         yield Finding(
             ("mon", "allowMultiplePerNode"),
             f"cannot be used with the host network and {spec.mon.count} mons",

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 from ...common.managed_file import HostError
 from ...shared import arguments, daemon_types, rgw_frontends
+from ...shared.well_known import RGW_POD_PORT
 from .. import cluster as kubernetes_cluster
 from . import pod as kubernetes_pod
 from . import rgw_additions
@@ -24,12 +25,6 @@ if TYPE_CHECKING:
     from ..cluster import Cluster
 
     Object = dict[str, Any]
-
-INSIDE = 8080
-"""The plain HTTP port of a gateway on the pod network.
-
-As in Rook, clients use the port in the manifest, and the Service forwards it to this port.
-"""
 
 CERTIFICATE_AND_KEY = "cert"
 """The name of a Secret entry that can hold a certificate plus its private key, as in Rook."""
@@ -169,7 +164,7 @@ def _ports(cluster: Cluster, gateway: Mapping[str, Any]) -> dict[str, int]:
     on_host = kubernetes_pod.network(cluster, gateway.get("host_network"))
     ports = {}
     if plain:
-        ports["http"] = plain if on_host else INSIDE
+        ports["http"] = plain if on_host else RGW_POD_PORT
     if secure:
         ports["https"] = secure
     return ports

@@ -173,6 +173,11 @@ def test_an_option_of_the_manifest_reaches_running_gateways_through_the_mons():
     [
         (spec_with_gateway(securePort=443), STORE_NAME, "sslCertificateRef"),
         (MINIMAL_STORE_SPEC, "my.store", "dots"),
+        (
+            spec_with_gateway(securePort=8080, sslCertificateRef="web"),
+            STORE_NAME,
+            "inside of the pod",
+        ),
     ],
 )
 def test_what_kubernetes_could_never_serve_is_refused(spec, name, message):
