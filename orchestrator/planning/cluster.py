@@ -22,7 +22,7 @@ from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import deleted_pvcs, mon_release, readiness
 from orchestrator.planning.inputs import Inputs, needs_admin_host
 from orchestrator.planning.location import unreachable_host_reasons
-from orchestrator.planning.mgrs import dashboard, mgr_removal, mgrs
+from orchestrator.planning.mgrs import dashboard, mgr_removal, mgrs, modules
 from orchestrator.planning.mons import failover_notices, mon_members, mon_pvcs, mon_stores, mons
 from orchestrator.planning.options import full_ratios, mutes, resources
 from orchestrator.planning.osds import (
@@ -181,6 +181,7 @@ def propose_mgrs(inputs: Inputs, context: Context) -> Proposal:
             *mgrs.delayed_restarts(context),
             *dashboard.blockers(context),
             *dashboard.still_starting_reasons(context),
+            *modules.web_server_failures(context),
         ),
     )
 

@@ -33,11 +33,16 @@ def report(facts: Facts, previous: Mapping[str, Any]) -> dict[str, Any]:
 
 def _services(cluster: Cluster) -> dict[str, str]:
     """Return the URLs of the modules. Ceph keeps that of a module whose web server has failed."""
+    urls = sorted(cluster.mgr.services.items())
+    return {name: url for name, url in urls if not module_failure(name, cluster)}
+
+
+def module_failure(name: str, cluster: Cluster) -> str:
+    """Return Ceph's text if this module has loaded and then failed, or else ""."""
     check = mapping_at(cluster.status, "health", "checks", "MGR_MODULE_ERROR")
     entries = (check.get("summary"), *(check.get("detail") or ()))
-    failure = " ".join(text_at(entry, "message") for entry in entries)
-    urls = sorted(cluster.mgr.services.items())
-    return {name: url for name, url in urls if f"Module '{name}' has failed" not in failure}
+    texts = (text_at(entry, "message") for entry in entries)
+    return next((text for text in texts if text.startswith(f"Module '{name}' has failed")), "")
 
 
 def stopped_ids(facts: Facts) -> set[str]:

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from orchestrator.model import certificates, unreadable_secrets
+from orchestrator.model.daemons import mgr_report
 from orchestrator.model.facts import Cluster
 from orchestrator.model.facts import Dashboard as DashboardState
 from orchestrator.model.plan import Action, Change, DashboardSetup, Reason, SecretKey
@@ -189,7 +190,7 @@ def notices(context: Context) -> Iterator[Reason]:
     if cluster is None or not _is_not_yet_served(context, cluster):
         return
     fault = modules.health_error_text(cluster)
-    if fault:
+    if fault and not mgr_report.module_failure(NAME, cluster):  # that one blocks
         yield Reason(code="MgrModuleFailed", message=f"the dashboard is not served: {fault}")
 
 

@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterator, Mapping
 from urllib.parse import urlsplit
 
 from orchestrator.model import addon_requests
+from orchestrator.model.daemons import mgr_report
 from orchestrator.model.facts import Cluster, DaemonType, Facts, MgrModules
 from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.plan import Action, Change, ModuleSetting, Reason, Service
@@ -212,7 +213,7 @@ def notices(context: Context) -> Iterator[Reason]:
     future_states = dict.fromkeys(enabled_now, True) | states
     will_run = {name for name, is_enabled in future_states.items() if is_enabled}
     yield from failed_modules.notices(context.view, {*always_on, *will_run})
-    yield from _port_clashes(context.spec)
+    yield from port_clashes(context.spec)
     for name, is_enabled in sorted(states.items()):
         if name in always_on:
             if not is_enabled and name != module_options.BALANCER:
@@ -223,11 +224,24 @@ def notices(context: Context) -> Iterator[Reason]:
             yield Reason(code="UnknownMgrModule", message=text)
 
 
+def web_server_failures(context: Context) -> Iterator[Reason]:
+    """Yield a reason if the dashboard or the metrics are wanted, and their module has failed."""
+    cluster = context.view.cluster
+    for name in FIELDS:
+        if (
+            cluster
+            and is_wanted(context, name)
+            and (why := mgr_report.module_failure(name, cluster))
+        ):
+            text = f"{FIELDS[name]} is not served: {why}. Mend that, and restart the mgrs"
+            yield Reason(code="MgrModuleFailed", message=text)
+
+
 def _asks_for_rooks_module(spec: CephClusterSpec) -> bool:
     return any(module.enabled for module in spec.mgr.modules if module.name == ROOK_MODULE_NAME)
 
 
-def _port_clashes(spec: CephClusterSpec) -> Iterator[Reason]:
+def port_clashes(spec: CephClusterSpec) -> Iterator[Reason]:
     ports = [port for _, port in module_options.ports(spec).values()]
     if len(set(ports)) < len(ports):
         text = f"the dashboard and the mgr's metrics both want port {ports[0]}, so only one can "

@@ -1,4 +1,4 @@
-"""Keeps the dashboard and the mgr's metrics from moving to a port that another program has.
+"""Keeps the dashboard and the mgr's metrics from moving to a port that is taken, or to one port.
 
 Ceph would accept the option, and the module would then serve nothing.
 """
@@ -10,6 +10,7 @@ from orchestrator.model.formats.numbers import is_whole
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.mgrs import modules
 from orchestrator.planning.options import module_options, option_values
 from orchestrator.planning.options.module_options import DASHBOARD, PROMETHEUS
 
@@ -28,7 +29,9 @@ def without_taken_ports(objects: Objects, facts: Facts) -> tuple[Objects, tuple[
         return objects, ()
     reasons: list[Reason] = []
     for module, (_, port) in module_options.ports(spec).items():
-        if port != _current_port(module, cluster) and (taken := _conflicts(module, port, facts)):
+        if port == _current_port(module, cluster):
+            continue
+        if taken := _conflicts(module, port, facts) or list(modules.port_clashes(spec)):
             reasons += taken
             spec = _with_current_state(spec, module, cluster)
     if not reasons:

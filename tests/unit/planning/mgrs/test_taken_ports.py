@@ -38,3 +38,21 @@ def test_a_taken_port_changes_nothing(edit, user):
 def test_other_listeners_hold_nothing_up(edit, user, host):
     plan = plan_with(edit, HeldPort(port=9300, **user), host)
     assert (plan.blocked, bool(plan.changes)) == ((), True)
+
+
+def test_the_port_of_the_metrics_is_refused_for_the_dashboard():
+    plan = plan_with({"dashboard": {"enabled": True, "port": 9283}}, HeldPort(port=1))
+    assert ([why.code for why in plan.blocked], plan.changes) == (["MgrPortsClash"], ())
+
+
+@pytest.mark.parametrize(
+    ("module", "codes"), [("prometheus", ["MgrModuleFailed"]), ("balancer", [])]
+)
+def test_a_cluster_whose_metrics_have_failed_is_not_converged(module, codes):
+    healthy = facts.healthy_cluster()
+    check = {"summary": {"message": f"Module '{module}' has failed: no socket"}}
+    status = {**healthy.cluster.status, "health": {"checks": {"MGR_MODULE_ERROR": check}}}
+    failed = facts.with_changes(healthy, cluster=replace(healthy.cluster, status=status))
+    assert [
+        why.code for why in plan_for(facts.make_spec(mgr={"count": 2}), failed).blocked
+    ] == codes
