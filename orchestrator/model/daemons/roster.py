@@ -165,21 +165,34 @@ def is_reachable_by_clients(process: Process, facts: Facts) -> bool:
     """Return False for a haproxy or NFS server whose host could not take its virtual IP."""
     if process.type not in {"haproxy", DaemonType.NFS}:
         return True
-    hosts = _keepalived_hosts(facts).get(process.service.removeprefix("haproxy."))
-    return hosts is None or process.host in hosts
+    addresses = _virtual_ips(facts).get(process.service.removeprefix("haproxy."))
+    return addresses is None or process.host in addresses
+
+
+def failover_set(process: Process, facts: Facts) -> str:
+    """Return the name of the processes that can take its clients over.
+
+    A host that was off during an edit of the virtual IP still has the old one, and cannot.
+    """
+    addresses = _virtual_ips(facts).get(process.service.removeprefix("haproxy."), {})
+    is_split = process.type in {"haproxy", DaemonType.NFS} and len({*addresses.values()}) > 1
+    if is_split and process.host in addresses:
+        return f"{process.set_name} at {addresses[process.host]}"
+    return process.set_name
 
 
 @derived
-def _keepalived_hosts(facts: Facts) -> Mapping[str, set[HostName]]:
-    """Map each service with a virtual IP, such as `rgw.objects`, to the hosts that can take it."""
-    hosts: dict[str, set[HostName]] = {}
+def _virtual_ips(facts: Facts) -> Mapping[str, Mapping[HostName | None, str]]:
+    """Map each service with a virtual IP, such as `rgw.objects`, to what each host can take."""
+    by_service: dict[str, dict[HostName | None, str]] = {}
     for host in facts.hosts.values():
         for addon in host.addons:
             program, _, service = addon.name.partition(".")
             if program == "keepalived":
-                working = hosts.setdefault(service, set())
-                working.update([host.name] if addon.running and not addon.not_serving else [])
-    return hosts
+                addresses = by_service.setdefault(service, {})
+                if addon.running and not addon.not_serving:
+                    addresses[host.name] = addon.hashed_settings.get("address", "")
+    return by_service
 
 
 def auxiliary_processes(facts: Facts) -> list[Process]:

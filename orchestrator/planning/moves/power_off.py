@@ -55,10 +55,10 @@ def _services_without_spare(facts: Facts, cluster: Cluster, host: HostName) -> I
         yield "it has the only mgr that runs, without which there are no metrics"
 
     # A set is a group of redundant daemons, such as the gateways of one object store.
-    remaining_sets = {daemon.set_name for daemon in on_other_hosts}
+    remaining_sets = {roster.failover_set(daemon, facts) for daemon in on_other_hosts}
     for daemon in on_this_host:
         if (
             daemon.type in {DaemonType.RGW, DaemonType.NFS, "haproxy"}
-            and daemon.set_name not in remaining_sets
+            and roster.failover_set(daemon, facts) not in remaining_sets
         ):
             yield f"no other host serves the clients of {daemon.name}"

@@ -185,14 +185,15 @@ def _servers(facts: Facts) -> Iterator[_Server]:
     for row in roster.rows(facts):
         if row.type is not DaemonType.OSD:
             serves = bool(row.serves) and roster.is_reachable_by_clients(row, facts)
-            yield _Server(row.type, row.id, row.set_name, row.host, serves)
+            yield _Server(row.type, row.id, roster.failover_set(row, facts), row.host, serves)
     for addon in roster.addons(facts):
         if addon.type not in _CLIENT_FACING_DAEMON_TYPES or not addon.host:
             continue
         service = facts.hosts[HostName(addon.host)].containers.services.get(addon.name)
         serves = addon.state == "running" and addon.serves is not False
         serves = serves and roster.is_reachable_by_clients(addon, facts)
-        yield _Server(addon.type, addon.id, service or addon.service, addon.host, serves)
+        set_name = service or roster.failover_set(addon, facts)
+        yield _Server(addon.type, addon.id, set_name, addon.host, serves)
 
 
 def _osd_ids(host: Host) -> set[OsdId]:

@@ -217,6 +217,15 @@ def test_a_host_is_needed_while_the_other_could_not_serve_the_address(program):
     assert (expected in needs) is (program != "nothing")
 
 
+@pytest.mark.parametrize("host_name", ["store-a", "store-b"])
+def test_a_host_that_has_missed_an_edit_of_the_address_replaces_no_other(host_name):
+    old = with_hanging(converged_facts(make_objects("192.0.2.77")), "store-b", "nothing")
+    new = with_hanging(converged_facts(make_objects()), "store-a", "nothing")
+    mixed = facts.with_changes(new, old.hosts["store-b"])
+    needs = [*power_off.dependents(mixed, mixed.cluster, host_name)]
+    assert f"no other host serves the clients of haproxy.rgw.s3.{host_name}" in needs
+
+
 def test_a_hanging_haproxy_that_keeps_the_address_is_an_outage():
     cluster_facts = with_hanging(converged_facts(make_objects()), "store-a", "haproxy")
     host = cluster_facts.hosts["store-a"]
