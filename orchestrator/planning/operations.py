@@ -104,7 +104,11 @@ def _power_off_advice(host: HostName, state: _State) -> str:
     """Say whether a host in maintenance may still be switched off."""
     blocker = next(power_off.dependents(state.view, state.cluster, host), "")
     blocker = blocker or budgets.missing_guard(state.spec, state.view, host)
-    return f"keep it on for now: {blocker}" if blocker else "it may be switched off"
+    if blocker:
+        return f"keep it on for now: {blocker}"
+    # In Kubernetes, the facts do not say which node has the pods of resources.
+    needs_drain = state.view.platform.places_daemons and not state.view.hosts[host].cordon
+    return f"it may be switched off{' after `kubectl drain`' if needs_drain else ''}"
 
 
 def _osd_operations(state: _State) -> Iterator[Operation]:
