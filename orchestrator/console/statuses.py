@@ -108,7 +108,7 @@ def _count_text(type_summary: Mapping[str, Any], state: str) -> str:
     if wanted is None:
         return f"{running} {state}"
     if type_summary.get("running", 0) > wanted:
-        return f"{running} {state}, {wanted or 'none'} in the manifest"
+        return f"{running} {state}, {wanted or 'none'} wanted"
     return f"{running} of {wanted} {state}"
 
 

@@ -240,7 +240,8 @@ def blocked_by_dependents_state(
         f"until all dependents are removed: {listed}"
     )
     condition = (DEPENDENTS, True, "ObjectHasDependents", text)
-    return State(phase=Phase.DELETING, message=text, deletion_conditions=(condition,))
+    message = f"{text}. Meanwhile it is neither changed nor repaired"
+    return State(phase=Phase.DELETING, message=message, deletion_conditions=(condition,))
 
 
 def _join_messages(reasons: Iterable[Reason]) -> str:

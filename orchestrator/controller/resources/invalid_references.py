@@ -1,6 +1,6 @@
-"""Explains a reference to a resource that exists, but is invalid.
+"""Explains a reference to a resource that exists, but is invalid or being deleted.
 
-The planners get only the valid resources. So they treat an invalid one as missing, and would
+The planners get only the other resources. So they treat such a one as missing, and would
 advise the resources that refer to it to correct a name that is right.
 """
 
@@ -13,21 +13,29 @@ from orchestrator.shared.wording import join_limited
 
 
 def explain(
-    plans: Mapping[ObjectKey, ObjectPlan], invalid: Sequence[ObjectKey]
-) -> Mapping[ObjectKey, ObjectPlan]:
-    """Put the name of an invalid resource in front of each message that calls it missing."""
-    if not invalid:
-        return plans
-    invalid_names = {(key.kind, key.name) for key in invalid}
+    plans: Mapping[ObjectKey, ObjectPlan],
+    invalid: Sequence[ObjectKey],
+    deleted: Sequence[ObjectKey] = (),
+) -> dict[ObjectKey, ObjectPlan]:
+    """Correct each message that calls an invalid or deleted resource missing."""
+    invalid_names, deleted_names = (
+        {(key.kind, key.name) for key in keys} for keys in (invalid, deleted)
+    )
+
+    def explained(reason: Reason) -> Reason:
+        if names := _missing_among(reason, deleted_names):
+            text = f"it needs {names}, which is being deleted, so it is neither made nor changed"
+            return replace(reason, message=text)
+        if names := _missing_among(reason, invalid_names):
+            hint = f"an invalid resource counts as missing, so first correct {names}"
+            return replace(reason, message=f"{hint}. Otherwise: {reason.message}")
+        return reason
+
     return {
-        key: replace(plan, blocked=tuple(_explained(why, invalid_names) for why in plan.blocked))
+        key: replace(plan, blocked=tuple(map(explained, plan.blocked)))
         for key, plan in plans.items()
     }
 
 
-def _explained(reason: Reason, invalid: Container[tuple[str, str]]) -> Reason:
-    names = [f"{kind} {name}" for kind, name in reason.missing if (kind, name) in invalid]
-    if not names:
-        return reason
-    hint = f"an invalid resource counts as missing, so first correct {join_limited(names)}"
-    return replace(reason, message=f"{hint}. Otherwise: {reason.message}")
+def _missing_among(reason: Reason, names: Container[tuple[str, str]]) -> str:
+    return join_limited([" ".join(missing) for missing in reason.missing if missing in names])

@@ -18,7 +18,7 @@ from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.next_pass import RESYNC_SECONDS
 from orchestrator.controller.object_changes import cluster_view
 from orchestrator.controller.process.logs import log
-from orchestrator.controller.resources import invalid_references, step_checks
+from orchestrator.controller.resources import step_checks
 from orchestrator.controller.resources.affected_claims import Claims
 from orchestrator.controller.resources.ceph_health import (
     blocking_errors,
@@ -32,6 +32,7 @@ from orchestrator.controller.resources.object_reports import Reporter, write_rep
 from orchestrator.controller.resources.object_work import ObjectWork, Planned, is_new_work
 from orchestrator.controller.resources.object_writer import ObjectWriter
 from orchestrator.controller.resources.outages import (
+    CLUSTER_DELETED,
     CLUSTER_INVALID,
     CLUSTER_SHUT_DOWN,
     OUTAGE_MESSAGES,
@@ -214,6 +215,12 @@ def _reconcile(
     to_apply = removals.indirect_deletions.adopt(to_apply)
     # A deleted resource that has a duplicate only loses its finalizer.
     deleted = removals.without_duplicates(deleted, all_children)
+    # Tenants' resources are left out, because one tenant must not learn the names of another's.
+    of_admin = [resource for resource in active if not resource.kind.cluster_namespace]
+    work = replace(work, deleted=[resource.child.key for resource in of_admin if resource.deleting])
+    if cluster.deleting:
+        kept = [resource for resource in of_admin if not resource.deleting]
+        report_outage(work.writer, kept, CLUSTER_DELETED)
     if not (to_apply and (usable or errors)):
         # Nothing is applied below, so update the state of replication between sites in the
         # CephCluster's status here. None means that it is unknown, and () that there is none.
@@ -342,8 +349,9 @@ def _report_and_schedule(
     """
     facts, call_or_report_error = planned.facts, work.writer.call_or_report_error
     tried = [resource for resource in planned.valid if resource.child.key not in untried]
-    plans = invalid_references.explain(planned.plan.resources, work.invalid)
+    plans = work.plans_to_report(planned)
     phases = work.reporter.write_statuses(tried, plans, facts, failures)
+    work.removals.report_what_blocked_ones_serve(facts)
     unapproved = {
         name: approval.reason for approval in planned.plan.approvals for name in approval.signatures
     }

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from functools import partial
 
 from orchestrator.ansible.arguments import variables
@@ -32,6 +32,7 @@ class Removals:
 
     writer: ObjectWriter
     tenant_list_error: str = ""
+    _with_dependents: list[tuple[ChildResource, State]] = field(default_factory=list)
 
     @property
     def indirect_deletions(self) -> IndirectDeletions:
@@ -136,7 +137,7 @@ class Removals:
         """
         state = states.state_after_removal(resource.kind, resource.child, facts, failures)
         if state:
-            self.writer.write_status(resource, state)
+            self._write_with_fields(resource, state, facts)
         else:
             self.writer.remove_finalizer(resource)
         return state is None
@@ -175,11 +176,22 @@ class Removals:
             return False
         blocking = self.writer.objects.dependents(resource, all_children)
         if blocking:
-            self.writer.write_status(
-                resource,
-                states.blocked_by_dependents_state(resource.kind, resource.child, blocking),
-            )
+            state = states.blocked_by_dependents_state(resource.kind, resource.child, blocking)
+            self.writer.write_status(resource, state)
+            self._with_dependents.append((resource, state))
         return not blocking
+
+    def report_what_blocked_ones_serve(self, facts: Facts) -> None:
+        """Keep fields such as `endpoints` true while dependents block a deletion."""
+        for resource, state in self._with_dependents:
+            report = partial(self._write_with_fields, resource, state, facts)
+            self.writer.call_or_report_error(resource, report)
+
+    def _write_with_fields(self, resource: ChildResource, state: State, facts: Facts) -> None:
+        # Only a store publishes addresses. An invalid spec may not suffice to compute them.
+        is_store = resource.kind.name == "CephObjectStore" and not resource.problems
+        fields = states.status_fields(resource.kind, resource.child, facts) if is_store else {}
+        self.writer.write_status(resource, replace(state, fields=fields))
 
 
 def _may_be_the_same(deleted: ChildResource, other: ChildResource) -> bool:

@@ -13,6 +13,7 @@ from functools import partial
 from orchestrator.ansible.arguments import variables
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.process.logs import log
+from orchestrator.controller.resources import invalid_references
 from orchestrator.controller.resources.object_removals import Removals
 from orchestrator.controller.resources.object_reports import Reporter, write_replication
 from orchestrator.controller.resources.object_writer import BEGUN, ObjectWriter
@@ -57,6 +58,7 @@ class ObjectWork:
     """The work of one pass in Ceph. `query` says which facts are gathered.
 
     `invalid` names the resources that the planners do not get, because their spec has mistakes.
+    They do not get those in `deleted` either.
     """
 
     writer: ObjectWriter
@@ -66,6 +68,10 @@ class ObjectWork:
     cluster: CephCluster
     query: FactsQuery = USUAL_QUERY
     invalid: Sequence[ObjectKey] = ()
+    deleted: Sequence[ObjectKey] = ()
+
+    def plans_to_report(self, planned: Planned) -> dict[ObjectKey, ObjectPlan]:
+        return invalid_references.explain(planned.plan.resources, self.invalid, self.deleted)
 
     def validate_and_add_finalizers(
         self, resources: Sequence[ChildResource]

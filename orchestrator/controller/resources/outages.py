@@ -22,7 +22,13 @@ CLUSTER_INVALID = State(
     message="the CephCluster has a mistake, which its status names; until it is corrected, this "
     "resource is neither checked nor repaired",
 )
-OUTAGE_MESSAGES = (UNANSWERED.message, CLUSTER_SHUT_DOWN.message, CLUSTER_INVALID.message)
+CLUSTER_DELETED = State(
+    phase=Phase.PROGRESSING,
+    message="the CephCluster is being deleted, so this resource is neither checked nor repaired",
+)
+OUTAGE_MESSAGES = tuple(
+    state.message for state in (UNANSWERED, CLUSTER_SHUT_DOWN, CLUSTER_INVALID, CLUSTER_DELETED)
+)
 
 
 def report_wait(writer: ObjectWriter, resources: Sequence[ChildResource], why: State) -> float:

@@ -11,7 +11,6 @@ from contextlib import contextmanager
 from dataclasses import replace
 
 from orchestrator.controller.process.logs import log
-from orchestrator.controller.resources import invalid_references
 from orchestrator.controller.resources.ceph_health import is_unanswered
 from orchestrator.controller.resources.object_work import ObjectWork, Planned
 from orchestrator.controller.resources.object_writer import BEGUN
@@ -56,7 +55,7 @@ def repeating(function: Callable[[], None], seconds: float = CHECK_SECONDS) -> I
 
 def report_beginning(work: ObjectWork, planned: Planned) -> None:
     """Before a step, report the admin's resources: those that it changes are not ready."""
-    plans = dict(invalid_references.explain(planned.plan.resources, work.invalid))
+    plans = work.plans_to_report(planned)
     reported = []
     for resource in planned.valid:
         plan = plans[resource.child.key]
@@ -91,7 +90,7 @@ def check(work: ObjectWork, running: Planned) -> None:
     if now is None:
         return
     planned = {(resource.child.uid, resource.generation): resource for resource in running.valid}
-    plans = dict(invalid_references.explain(now.plan.resources, work.invalid))
+    plans = work.plans_to_report(now)
     for resource in now.valid:
         key = resource.child.key
         before = planned.get((resource.child.uid, resource.generation))

@@ -34,3 +34,8 @@ def test_only_a_reason_about_a_missing_resource_names_the_invalid_one():
 )
 def test_other_invalid_resources_are_not_blamed(invalid):
     assert invalid_references.explain(PLANS, invalid) == PLANS
+
+
+def test_a_resource_that_is_being_deleted_is_not_called_missing():
+    missing, _ = invalid_references.explain(PLANS, [], [STORE])[USER].blocked
+    assert missing.message.startswith("it needs CephObjectStore s3, which is being deleted")

@@ -23,14 +23,19 @@ from orchestrator.controller.resources.object_work import ObjectWork, Planned
 from orchestrator.controller.resources.object_writer import ObjectWriter
 from orchestrator.kinds import states
 from orchestrator.kinds.buckets import CLAIM
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.kinds.states import Phase, State
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan, Plan
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.shared import well_known
 from orchestrator.stores.kubernetes.objects import ChildResource
 from tests.fakes.bucket_claims import objects_bound_by_rook
 from tests.fakes.clusters import make_ceph_cluster
+from tests.fakes.facts import healthy_cluster
 from tests.unit.kinds.test_states import make_pool
 from tests.unit.stores.test_finder import store_on_fake_api
 
@@ -38,7 +43,7 @@ RAW = {"metadata": {"namespace": "rook-ceph", "name": "images"}}
 NAME = 'CephBlockPool "rook-ceph/images"'
 STAYS = (
     f"{NAME} will not be deleted until all dependents are removed: "
-    "CephBlockPoolRadosNamespaces: [a]"
+    "CephBlockPoolRadosNamespaces: [a]. Meanwhile it is neither changed nor repaired"
 )
 
 
@@ -125,6 +130,7 @@ def pool_with_status(phase, message="", *, observed=1, kind=BLOCK_POOL):
 
 SHUT_DOWN = {"metadata": {"annotations": {well_known.SHUT_DOWN: "by anna"}}}
 NO_ANSWER = {"status": {"ceph": {"health": "HEALTH_ERR", "details": {"error": {}}}}}
+DELETED = {"metadata": {"deletionTimestamp": "2026-01-01T00:00:00Z"}}
 UNCHECKED = {"status": {}}
 INVALID = {"spec": {"mon": {"count": "many"}}}
 
@@ -142,6 +148,7 @@ INVALID = {"spec": {"mon": {"count": "many"}}}
             pool_with_status("Progressing", outages.UNANSWERED.message),
             [outages.WAITING],
         ),
+        (DELETED, pool_with_status("Ready"), [outages.CLUSTER_DELETED]),
         (INVALID, pool_with_status("Ready"), [outages.CLUSTER_INVALID]),
         (INVALID, pool_with_status("Failure", "its own mistake"), []),
         (INVALID, pool_with_status("Ready", observed=0), [outages.CLUSTER_INVALID]),
@@ -197,6 +204,19 @@ def test_an_edit_ends_the_failure_of_the_former_spec(generation, expected):
         work.validate_and_add_finalizers([resource])
 
     assert [call.args[1] for call in writer.write_status.call_args_list] == expected
+
+
+def test_a_store_whose_deletion_is_blocked_publishes_only_what_answers():
+    child = Child(key=ObjectKey("CephObjectStore", "rook-ceph", "s3"), spec=ObjectStoreSpec())
+    kind = next(kind for kind in CHILDREN if kind.name == child.key.kind)
+    store = mock.Mock(**{"dependents.return_value": {"CephObjectStoreUsers": ["alice"]}})
+    removals = Removals(writer=ObjectWriter(objects=store, write_event=mock.Mock()))
+
+    assert not removals.without_dependents([ChildResource(kind=kind, raw=RAW, child=child)], [])
+    removals.report_what_blocked_ones_serve(healthy_cluster())
+
+    state = store.write_status.call_args.args[1]
+    assert (state.phase, state.fields["info"], state.fields["replicas"]) == ("Deleting", {}, 0)
 
 
 def test_a_second_status_of_one_pass_is_not_compared_with_the_one_that_was_read():

@@ -284,5 +284,5 @@ def test_dependents_are_named_by_kind():
     )
     assert state.message == (
         'CephBlockPool "rook-ceph/images" will not be deleted until all dependents are removed: '
-        "CephBlockPoolRadosNamespaces: [a b]"
+        "CephBlockPoolRadosNamespaces: [a b]. Meanwhile it is neither changed nor repaired"
     )
