@@ -367,7 +367,7 @@ class DaemonReconciler:
                 self._services_with_new_ports.append((daemon, body))
                 body = old_ports.keep(body, live)
             self._ensure_object(body)
-        except kubernetes_api.KubernetesError as error:
+        except ANY_ERROR as error:
             if not is_service:
                 raise
             self.run.refused.append(Failure(f"{daemon['type']}.{daemon['id']}", error))
