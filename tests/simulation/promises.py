@@ -74,7 +74,7 @@ def check_status(ceph, status):
             assert ceph.works_without({host}) == working, f"status promises to survive {host}"
     if working:
         for operation in status["overview"].get("operations", ()):
-            if operation["progress"] == "it may be switched off":
+            if operation["progress"].startswith("it may be switched off"):
                 _check_may_go_off(ceph, operation["subject"], working)
     if level:
         for osd in ceph.data.osds:

@@ -147,7 +147,7 @@ def test_a_node_may_be_switched_off_only_when_the_budgets_protect_the_others():
         life.maintenance(1)
         assert "PodDisruptionBudgets do not protect" in advice()
         life.run()
-        assert advice() == "it may be switched off"
+        assert advice() == "it may be switched off after `kubectl drain`"
 
 
 def test_a_move_sends_no_pg_while_a_host_may_be_switched_off():
