@@ -82,7 +82,11 @@ def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
         yield Group(
             names=(ALERTMANAGER,), addons=[_alertmanager(host, peers) for host in prometheus_hosts]
         )
-    yield Group(names=(PROBE,), addons=list(_probe_exporters(prometheus_hosts, objects, facts)))
+    yield Group(
+        names=(PROBE,),
+        addons=list(_probe_exporters(prometheus_hosts, objects, facts, is_forecast=False)),
+        later_addons=list(_probe_exporters(prometheus_hosts, objects, facts, is_forecast=True)),
+    )
     yield Group(
         names=(PROMETHEUS,),
         addons=[_prometheus(host, peers, cluster, facts) for host in prometheus_hosts],
@@ -278,14 +282,16 @@ def _alertmanager(host: Host, peers: Mapping[str, str]) -> Addon:
     )
 
 
-def _probe_exporters(hosts: Sequence[Host], objects: Objects, facts: Facts) -> Iterator[Addon]:
+def _probe_exporters(
+    hosts: Sequence[Host], objects: Objects, facts: Facts, *, is_forecast: bool
+) -> Iterator[Addon]:
     if not hosts:
         return
     installed = (addon for host in facts.hosts.values() for addon in host.addons)
     stored_texts = [
         addon.hashed_settings.get("targets", "") for addon in installed if addon.name == PROBE
     ]
-    probed = probe_targets.find(objects, facts, stored_texts)
+    probed = probe_targets.find(objects, facts, stored_texts, is_forecast=is_forecast)
     # The first entry of `targets` lists the mgrs.
     mgr_urls = [f"http://{mgr}" for mgr in targets(objects.cluster, facts)[0]["targets"]]
     folder = wanted.folder(PROBE)

@@ -19,6 +19,7 @@ from orchestrator.model.derived import grouped
 from orchestrator.model.facts import Facts, FoundAddon, HeldPort, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Objects
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, AddonStep, Change, Layout, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.view import View
@@ -371,7 +372,12 @@ def _step(work: Sequence[AddonChange], layout: Layout, facts: Facts) -> AddonSte
         else:
             variables.setdefault("addons_removed", []).append(change.subject.name)
     were_missing = [addon for change, addon in work if addon and change.action is not Action.UPDATE]
+    is_probe_update = all(
+        (change.action, change.subject.name) == (Action.UPDATE, monitoring.PROBE)
+        for change, _ in work
+    )
     return AddonStep(
+        phase=Phase.PROBE_TARGETS if is_probe_update else Phase.ADDONS,
         changes=tuple(change for change, _ in work),
         fsid=layout.fsid,
         mons=layout.mons,

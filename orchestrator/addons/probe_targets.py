@@ -34,11 +34,25 @@ def to_text(targets: Iterable[Target]) -> str:
     return " ".join("=".join(filter(None, (target.daemon, target.url))) for target in targets)
 
 
-def find(objects: Objects, facts: Facts, stored_texts: Iterable[str]) -> list[Target]:
-    """Return all targets. `stored_texts` has what `to_text` returned for the running exporters."""
+def find(
+    objects: Objects, facts: Facts, stored_texts: Iterable[str], *, is_forecast: bool = False
+) -> list[Target]:
+    """Return all targets. `stored_texts` has what `to_text` returned for the running exporters.
+
+    Only a forecast has the virtual IPs that are not set up yet.
+    """
     entries = (entry.partition("=") for text in stored_texts for entry in text.split())
     earlier_urls = {daemon: url for daemon, _, url in entries}
-    virtual_ips = list(_virtual_ips(objects, facts))
+    installed = {addon.name for host in facts.hosts.values() for addon in host.addons}
+    may_be_unseen = not all(host.reachable for host in facts.hosts.values())
+    virtual_ips = [
+        target
+        for target in _virtual_ips(objects, facts)
+        if f"keepalived.{target.service}" in installed
+        or target.url in earlier_urls
+        or is_forecast
+        or may_be_unseen
+    ]
     # Behind a virtual IP, the NFS servers take turns, and a standby listens only on loopback.
     # So one target, `SERVICE.active`, replaces all servers of that service.
     active_servers = {

@@ -49,6 +49,7 @@ _TITLES = {
     Phase.DRAINED_HOSTS: "drained hosts",
     Phase.RESOURCES: "pools and services",
     Phase.BACKFILL: "backfill",
+    Phase.PROBE_TARGETS: "add-ons",
     Phase.ADDONS: "add-ons",
     Phase.REQUESTED_RESTARTS: "restart",
     Phase.REMOVAL: "removal",

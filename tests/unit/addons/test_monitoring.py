@@ -9,9 +9,10 @@ from orchestrator.addons import alerts, monitoring, probe_targets
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.model import addon_requests
 from orchestrator.model.disks import decommissioning
-from orchestrator.model.facts import DaemonType, HeldPort
+from orchestrator.model.facts import DaemonType, FoundAddon, HeldPort
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
+from orchestrator.model.phases import Phase
 from orchestrator.model.stored_requests.retirements import (
     HostGoal,
     HostRequest,
@@ -110,6 +111,7 @@ def test_a_failover_of_nfs_changes_no_target(active):
         port = HeldPort(port=2049, address=address, daemon=f"nfs.n.{letter}")
         server = facts.daemon(DaemonType.NFS, f"n.{letter}")
         state = with_host(state, f"store-{letter}", daemons=(server,), held_ports=(port,))
+        state = with_host(state, f"store-{letter}", addons=(FoundAddon(name="keepalived.nfs.n"),))
     objects = replace(ON_TWO_HOSTS, children=(ceph_nfs({addon_requests.ADDRESS: VIRTUAL_IP}),))
     assert probe_target_texts(objects, state) == [f"nfs.n.active={url}", url]
 
@@ -237,3 +239,20 @@ def test_a_running_probe_follows_an_edit_on_a_host_in_maintenance(unit, is_updat
     assert {line for line in lines if "store-c" in line} == (
         {"update probe store-c"} if is_updated else set()
     )
+
+
+def test_a_virtual_ip_that_is_not_set_up_yet_is_not_probed():
+    state = converged_facts(ON_TWO_HOSTS)
+    with_address = make_objects(**{HOSTS: "store-a, store-c"})
+
+    planned = plan_addons(with_address, state)
+
+    assert probe_target_texts(with_address, state) == [RGW_A, RGW_B]
+    assert "probe" not in {change.subject.name for step in planned.steps for change in step.changes}
+    assert "probe" in {change.subject.name for change in planned.postponed}
+
+
+def test_the_probe_follows_one_rgw_before_the_next_is_restarted():
+    moved = with_host(converged_facts(ON_TWO_HOSTS), "store-a", held_ports=(rgw_port(7480),))
+    (step,) = plan_addons(ON_TWO_HOSTS, moved).steps
+    assert step.phase < Phase.RESOURCES_BEFORE_RESTARTS
