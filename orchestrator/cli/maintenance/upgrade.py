@@ -43,6 +43,8 @@ def status(target: options.Target, output: str) -> NoReturn:
         plan = replace(
             plan, blocked=tuple(blocker for blocker in plan.blocked if blocker.object is None)
         )
+    facts = workstation.dependencies.cache.facts.get(workstation.cluster.key)
+    all_pauses = list(pauses(workstation.cluster.annotations, facts.cluster if facts else None))
     if output == "text":
         if plan.upgrade:
             lines = [*upgrades.progress_lines(plan.upgrade)]
@@ -51,19 +53,20 @@ def status(target: options.Target, output: str) -> NoReturn:
         else:
             lines = ["no upgrade is in progress", *upgrades.new_image_lines(plan)]
         if all(reason.code != "UpgradePaused" for reason in plan.blocked):
-            facts = workstation.dependencies.cache.facts.get(workstation.cluster.key)
-            upcoming_pauses = pauses(
-                workstation.cluster.annotations, facts.cluster if facts else None
-            )
             lines += [
                 f"upgrades pause before the next {before or 'daemon'}; to end that, {remedy}"
-                for before, remedy in upcoming_pauses
+                for before, remedy in all_pauses
             ]
         lines += plans.blocked_lines(plan.blocked)
         echo(escaping.lines(lines))
     else:
         document = documents.plan_document(plan)
-        echo(documents.dumps({key: document.get(key) for key in ("upgrade", "blocked")}, output))
+        shown = {key: document.get(key) for key in ("upgrade", "blocked")}
+        if all_pauses:
+            shown["pauses"] = [
+                {"before": before, "remedy": remedy} for before, remedy in all_pauses
+            ]
+        echo(documents.dumps(shown, output))
     sys.exit(ending.BLOCKED if plan.blocked else ending.CONVERGED)
 
 

@@ -94,6 +94,12 @@ def test_the_status_shows_a_pause_that_lies_ahead(
     result = orchestrator_with_cluster("upgrade", "status", "-f", str(path), "-i", "I")
     assert result.exit_code == 0
     assert f"upgrades pause before the next {before}; to end that, remove" in result.stdout
+    result = orchestrator_with_cluster(
+        "upgrade", "status", "-f", str(path), "-i", "I", "-o", "json"
+    )
+    assert [pause["before"] or "daemon" for pause in json.loads(result.stdout)["pauses"]] == [
+        before
+    ]
 
 
 def test_without_an_upgrade_a_blocked_resource_is_no_blocker(orchestrator_with_cluster, tmp_path):
