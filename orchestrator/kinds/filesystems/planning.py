@@ -30,6 +30,7 @@ from orchestrator.planning.upgrades import health_checks
 from orchestrator.planning.upgrades.mds_ranks import RankChange
 from orchestrator.shared.kube_names import LABEL_LIMIT
 from orchestrator.shared.stored import TAKEN_PREFIX
+from orchestrator.shared.wording import join_limited
 
 KIND = "CephFilesystem"
 APPLICATION = "cephfs"
@@ -304,6 +305,11 @@ class _ComparedFilesystem:
             yield Reason(code="FilesystemImpossible", message=text)
         elif isinstance(self.mds, PodDaemons) and self.mds.waits_for_upgrade:
             text = f"the MDS of filesystem {self.name} wait for their turn in the upgrade of Ceph"
+            absent = [
+                f"mds.{name}" for name in self.mds.wanted_ids if name not in self.mds.existing
+            ]
+            if absent:
+                text += f"; until then, these are missing: {join_limited(absent)}"
             yield Reason(code="FilesystemWaits", message=text, transient=True)
 
     @property

@@ -117,6 +117,7 @@ def test_mds_are_upgraded_after_the_osds(config_hashes):
         kubernetes_facts(config_hashes["a"], f"{config_hashes['b']}.stale", image="20.3.0")
     )
     assert (reason_codes(plan.blocked), plan.changes) == (["FilesystemWaits"], ())
+    assert "until then, these are missing: mds." in plan.blocked[0].message
     assert plan.blocked[0].transient
 
 
