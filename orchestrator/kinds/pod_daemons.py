@@ -89,12 +89,13 @@ def directive(view: View, host: Host, daemon: Daemon) -> Directive:
     """Return what an upgrade, a conversion or a maintenance requires of the daemon.
 
     While any mon, mgr or OSD runs another Ceph version than the image has, the daemon is pinned to
-    its version, because it must not be upgraded before them.
+    its version, because it must not be upgraded before them. One that is upgraded already is free.
     """
     from_view = view.directive(host, daemon)
     return (
         replace(from_view, is_pinned=True)
         if directives.core_daemons_differ_from_image(view)
+        and not directives.has_version_of_image(daemon, view)
         else from_view
     )
 

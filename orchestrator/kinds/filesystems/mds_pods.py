@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
-from orchestrator.kinds import pod_daemons
+from orchestrator.kinds import known, pod_daemons
 from orchestrator.kinds.daemon_sets import in_pods
 from orchestrator.kinds.daemon_sets.wanted import SetPlan
 from orchestrator.kinds.filesystems.mds import Daemons
@@ -36,8 +36,18 @@ class PodDaemons(Daemons):
         mds_directives = [self.view.directive(host, mds) for host, mds in self.existing.values()]
         any_pinned = any(directive.is_pinned for directive in mds_directives)
         any_upgrading = any(directive.upgrade_to for directive in mds_directives)
-        return (any_pinned and not any_upgrading) or directives.core_daemons_differ_from_image(
-            self.view
+        is_early = directives.core_daemons_differ_from_image(self.view)
+        return (any_pinned and not any_upgrading) or (is_early and not self._has_lost_old_mds)
+
+    @property
+    def _has_lost_old_mds(self) -> bool:
+        """Whether the filesystem exists and has no old MDS left that could serve it."""
+        return (
+            self.child.key.name in known.filesystems(self.view.cluster)
+            and directives.mons_have_version_of_image(self.view)
+            and all(
+                directives.has_version_of_image(mds, self.view) for _, mds in self.existing.values()
+            )
         )
 
     @cached_property

@@ -22,6 +22,7 @@ from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.planning import WantedPool
 from orchestrator.model import adoption
 from orchestrator.model.facts import Cluster, DaemonType, Filesystem
+from orchestrator.model.formats.raw import mapping_at
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import WANTED_WAITS, Action, Change, ObjectPlan, Reason, assign_to
 from orchestrator.model.subjects import Noun, Subject
@@ -258,6 +259,20 @@ class _ComparedFilesystem:
         return takeover.refuse_if_different(self.subject, changed, metadata_pool_notices)
 
     @property
+    def _is_refusing_standbys(self) -> bool:
+        """Whether all ranks have failed, and the mons give none to the filesystem's standbys.
+
+        They do that to standbys with newer features while standby-replay is allowed.
+        """
+        existing, cluster = self.existing, self.mds.view.cluster
+        if not (existing and cluster and self.is_ours and existing.ranks) or existing.active:
+            return False
+        states = existing.mds_states or {}
+        own_states = {states[name] for name in self.mds.existing if name in states}
+        is_damaged = "MDS_DAMAGE" in mapping_at(cluster.status, "health", "checks")
+        return own_states == {"up:standby"} and not (is_damaged or existing.reopened_by)
+
+    @property
     def _has_enough_active_mds(self) -> bool:
         """Whether the filesystem has enough active MDS daemons.
 
@@ -352,6 +367,8 @@ class _ComparedFilesystem:
                 reason = f"{module_input[name]} instead of {getattr(existing, name)}"
                 if self.mds.is_upgrade and name in SINGLE_MDS:
                     reason += ", until its MDS are upgraded"
+                elif name == "standby_replay" and self._is_refusing_standbys:
+                    reason += ", until a rank is active; Ceph needs that for MDS of a newer release"
                 yield Change(action=Action.SET, subject=subject.part(name), reason=reason)
 
     @property
@@ -368,7 +385,7 @@ class _ComparedFilesystem:
             "metadata_pool": names[0] if names else "",
             "data_pools": names[1:],
             "max_mds": server.active_count,
-            "standby_replay": server.active_standby,
+            "standby_replay": server.active_standby and not self._is_refusing_standbys,
             "standbys_wanted": standbys,
             **(SINGLE_MDS if self.mds.is_upgrade else {}),
             **({"max_mds": self.ranks.present} if keeps_ranks else {}),

@@ -102,6 +102,17 @@ def core_daemons_differ_from_image(facts: Facts) -> bool:
     return image is not None and bool(running - {image})
 
 
+def has_version_of_image(daemon: Daemon, facts: Facts) -> bool:
+    """Return whether a new pod would keep the daemon's version, as after its early repair."""
+    image = target.image_version(facts)
+    return image is not None and releases.parse_version(daemon.version) == image
+
+
+def mons_have_version_of_image(facts: Facts) -> bool:
+    running = releases.count_daemons_by_version(facts.cluster, DaemonType.MON)
+    return set(running) == {target.image_version(facts)}
+
+
 def _has_outdated_daemons(part: Part, facts: Facts, wanted: Version) -> bool:
     """Return whether daemons of this type still need the upgrade.
 

@@ -117,8 +117,42 @@ def test_mds_are_upgraded_after_the_osds(config_hashes):
         kubernetes_facts(config_hashes["a"], f"{config_hashes['b']}.stale", image="20.3.0")
     )
     assert (reason_codes(plan.blocked), plan.changes) == (["FilesystemWaits"], ())
-    assert "until then, these are missing: mds." in plan.blocked[0].message
     assert plan.blocked[0].transient
+
+
+NEWER = "ceph version 20.3.0 (7f79) tentacle (stable)"
+
+
+@pytest.mark.parametrize(
+    ("mons", "records", "missing"),
+    [(NEWER, ("old",), "mds.files-b"), (VERSION, (), "mds.files-a, mds.files-b"), (NEWER, (), "")],
+)
+def test_deleted_mds_return_during_an_upgrade_only_if_no_old_one_is_left(mons, records, missing):
+    versions = {"mon": {mons: 3}, "osd": {VERSION: 3}}
+    plan = plan_filesystem(kubernetes_facts(*records, image="20.3.0", versions=versions))
+    assert [why.message.rpartition("missing: ")[2] for why in plan.blocked] == [missing] * bool(
+        missing
+    )
+    assert ("create mds.files-a" in change_lines(plan)) == (not missing)
+
+
+@pytest.mark.parametrize(
+    ("state", "check", "allowed"),
+    [
+        ("up:standby", "MDS_ALL_DOWN", False),
+        ("up:replay", "FS_DEGRADED", True),
+        ("up:standby", "MDS_DAMAGE", True),
+    ],
+)
+def test_standby_replay_is_off_while_no_standby_gets_a_rank(config_hashes, state, check, allowed):
+    states = {"files-a": state, "files-b": "up:standby"}
+    failed = replace(FILESYSTEM_IN_CEPH, active=(), mds_states=states)
+    status = {"health": {"checks": {check: {}}}}
+    plan = plan_filesystem(
+        kubernetes_facts(*config_hashes.values(), filesystems=(failed,), status=status)
+    )
+    (wanted,) = plan.roles["filesystems"]["filesystems_wanted"]
+    assert wanted["standby_replay"] is allowed
 
 
 def test_a_surplus_mds_leaves_with_its_user(config_hashes):
