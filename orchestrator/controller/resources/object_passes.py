@@ -333,6 +333,7 @@ def _apply_and_remove(
         step_checks.withdraw_failures(work, before)
         return NEXT_PART_SECONDS
     untried = {key for key, plan in after.plan.resources.items() if is_new_work(plan, tried)}
+    step_checks.restore_failures(work, before, untried)
     return _report_and_schedule(work, after, outcome.failures, untried, deleted_count)
 
 

@@ -6,7 +6,7 @@ resources of tenants, of which there may be thousands.
 
 import contextvars
 import threading
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Container, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 
@@ -16,8 +16,9 @@ from orchestrator.controller.resources.object_work import ObjectWork, Planned
 from orchestrator.controller.resources.object_writer import BEGUN
 from orchestrator.controller.resources.outages import UNANSWERED, is_reconciled, report_outage
 from orchestrator.controller.tokens import CanceledError
-from orchestrator.kinds.states import UNDER_WAY, Phase
+from orchestrator.kinds.states import UNDER_WAY, Phase, State
 from orchestrator.model.facts import FactsQuery
+from orchestrator.model.names import ObjectKey
 from orchestrator.model.plan import ObjectPlan, Reason
 from orchestrator.stores import StoreError
 
@@ -72,6 +73,13 @@ def withdraw_failures(work: ObjectWork, succeeded: Planned) -> None:
     for resource in succeeded.valid:
         if resource.phase == Phase.FAILURE and succeeded.plan.resources[resource.child.key].changes:
             work.writer.write_status(resource, BEGUN)
+
+
+def restore_failures(work: ObjectWork, ended: Planned, unreported: Container[ObjectKey]) -> None:
+    """Give the resources that get no new status the failure that they had before the step."""
+    for resource in ended.valid:
+        if resource.phase == Phase.FAILURE and resource.child.key in unreported:
+            work.writer.write_status(resource, State(phase=Phase.FAILURE, message=resource.message))
 
 
 def check(work: ObjectWork, running: Planned) -> None:
