@@ -8,8 +8,9 @@ still have a URL to try.
 
 from collections.abc import Mapping
 from typing import Any
+from urllib.parse import urlsplit
 
-from orchestrator.model.facts import Cluster, DaemonType, Facts
+from orchestrator.model.facts import Cluster, DaemonType, Facts, HeldPort, Host
 from orchestrator.model.formats.raw import mapping_at, text_at
 
 
@@ -20,15 +21,34 @@ def report(facts: Facts, previous: Mapping[str, Any]) -> dict[str, Any]:
         return dict(previous)
     if not cluster.mgr.available or cluster.mgr.active in stopped_ids(facts):
         return {**previous, "available": False} if previous else {}
+    host = active_host(facts, cluster)
     fields = {
         "active": cluster.mgr.active,
         "available": True,
-        "host": _active_mgr_host(facts, cluster),
-        "services": _services(cluster),
+        "host": host.name if host else "",
+        "services": served_urls(facts, cluster),
         "standbys": sorted(cluster.mgr.standbys),
         "unreachable": _on_unreachable_hosts(facts, cluster),
     }
     return {name: value for name, value in fields.items() if value not in ("", {}, [])}
+
+
+def served_urls(facts: Facts, cluster: Cluster) -> dict[str, str]:
+    """Return the URLs of the modules, without those on whose port no mgr listens."""
+    host = active_host(facts, cluster)
+    listeners = [held for held in host.held_ports if held.listens] if host else []
+    if not listeners or facts.platform.places_daemons:  # pods only declare their ports
+        return _services(cluster)
+    ports = {held.port for held in listeners if not is_foreign(held)}
+    urls = _services(cluster).items()
+    return {name: url for name, url in urls if urlsplit(url).port in {None, *ports}}
+
+
+def is_foreign(listener: HeldPort) -> bool:
+    """Return whether another program than a mgr has the port. An unknown one may be the mgr."""
+    if listener.daemon:
+        return not listener.daemon.startswith("mgr.")
+    return listener.program not in {"", DaemonType.MGR.traits.program}
 
 
 def _services(cluster: Cluster) -> dict[str, str]:
@@ -76,8 +96,8 @@ def _on_unreachable_hosts(facts: Facts, cluster: Cluster) -> list[str]:
     return sorted({cluster.mgr.active, *cluster.mgr.standbys} - reachable_mgrs)
 
 
-def _active_mgr_host(facts: Facts, cluster: Cluster) -> str:
+def active_host(facts: Facts, cluster: Cluster) -> Host | None:
     for host, mgr in facts.daemons(DaemonType.MGR):
         if mgr.id == cluster.mgr.active and mgr.running:
-            return host.name
-    return ""
+            return host
+    return None

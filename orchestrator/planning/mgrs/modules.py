@@ -227,14 +227,15 @@ def notices(context: Context) -> Iterator[Reason]:
 def web_server_failures(context: Context) -> Iterator[Reason]:
     """Yield a reason if the dashboard or the metrics are wanted, and their module has failed."""
     cluster = context.view.cluster
-    for name in FIELDS:
-        if (
-            cluster
-            and is_wanted(context, name)
-            and (why := mgr_report.module_failure(name, cluster))
-        ):
-            text = f"{FIELDS[name]} is not served: {why}. Mend that, and restart the mgrs"
-            yield Reason(code="MgrModuleFailed", message=text)
+    if cluster is None:
+        return
+    wanted = (name for name in FIELDS if is_wanted(context, name))
+    failures = {name: mgr_report.module_failure(name, cluster) for name in wanted}
+    for name, why in failures.items():
+        # Both share one web server, so Ceph may blame one module for the failure of the other.
+        if why or (any(failures.values()) and name not in cluster.mgr.services):
+            text = f"{FIELDS[name]} is not served: {why or 'its module has no URL'}"
+            yield Reason(code="MgrModuleFailed", message=f"{text}. Mend that, and restart the mgrs")
 
 
 def _asks_for_rooks_module(spec: CephClusterSpec) -> bool:

@@ -5,7 +5,8 @@ Ceph would accept the option, and the module would then serve nothing.
 
 from dataclasses import replace
 
-from orchestrator.model.facts import Cluster, DaemonType, Facts, HeldPort
+from orchestrator.model.daemons import mgr_report
+from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.formats.numbers import is_whole
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Reason
@@ -30,6 +31,7 @@ def without_taken_ports(objects: Objects, facts: Facts) -> tuple[Objects, tuple[
     reasons: list[Reason] = []
     for module, (_, port) in module_options.ports(spec).items():
         if port == _current_port(module, cluster):
+            reasons += _conflicts_in_effect(module, port, facts, cluster)
             continue
         if taken := _conflicts(module, port, facts) or list(modules.port_clashes(spec)):
             reasons += taken
@@ -37,6 +39,14 @@ def without_taken_ports(objects: Objects, facts: Facts) -> tuple[Objects, tuple[
     if not reasons:
         return objects, ()
     return replace(objects, cluster=replace(objects.cluster, spec=spec)), tuple(reasons)
+
+
+def _conflicts_in_effect(module: str, port: int, facts: Facts, cluster: Cluster) -> list[Reason]:
+    """Return the conflicts on the active mgr's host, if the module is on and serves nowhere."""
+    host = mgr_report.active_host(facts, cluster)
+    if host is None or module in mgr_report.served_urls(facts, cluster):
+        return []
+    return [why for why in _conflicts(module, port, facts) if why.host == host.name]
 
 
 def _conflicts(module: str, port: int, facts: Facts) -> list[Reason]:
@@ -49,15 +59,8 @@ def _conflicts(module: str, port: int, facts: Facts) -> list[Reason]:
         )
         for host, _ in facts.daemons(DaemonType.MGR)
         for listener in host.held_ports
-        if listener.port == port and _is_foreign(listener)
+        if listener.port == port and mgr_report.is_foreign(listener)
     ]
-
-
-def _is_foreign(listener: HeldPort) -> bool:
-    """Return whether another program than a mgr has the port. An unknown one may be the mgr."""
-    if listener.daemon:
-        return not listener.daemon.startswith("mgr.")
-    return listener.program not in {"", DaemonType.MGR.traits.program}
 
 
 def _mgr_option(name: str, cluster: Cluster) -> str:

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from orchestrator.model.daemons import mgr_report
 from orchestrator.model.facts import HeldPort
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
@@ -56,3 +57,25 @@ def test_a_cluster_whose_metrics_have_failed_is_not_converged(module, codes):
     assert [
         why.code for why in plan_for(facts.make_spec(mgr={"count": 2}), failed).blocked
     ] == codes
+
+
+@pytest.mark.parametrize(
+    ("programs", "urls", "is_served"),
+    [
+        (["nginx"], {}, False),
+        (["nginx"], {"prometheus": "http://store-a:9283/"}, False),
+        (["nginx", "ceph-mgr"], {"prometheus": "http://store-a:9283/"}, True),  # on two addresses
+    ],
+)
+def test_a_port_that_was_taken_later_is_named_and_not_published(programs, urls, is_served):
+    healthy = facts.healthy_cluster()
+    held = tuple(HeldPort(port=9283, program=program) for program in programs)
+    cluster = replace(healthy.cluster, mgr=replace(healthy.cluster.mgr, services=urls))
+    seen = facts.with_changes(
+        healthy, replace(healthy.hosts["store-a"], held_ports=held), cluster=cluster
+    )
+
+    codes = [why.code for why in plan_for(facts.make_spec(mgr={"count": 2}), seen).blocked]
+
+    assert codes == ([] if is_served else ["PortInUse"])
+    assert ("services" in mgr_report.report(seen, {})) == is_served
