@@ -60,9 +60,14 @@ def _expiries_on_hosts(facts: Facts) -> Iterator[tuple[str, str]]:
         if secret := gateway.hashed_settings.get(OF_GATEWAY):
             store = gateway.id.rpartition(".")[0]
             secret_by_server |= {str(gateway.name): secret, f"haproxy.rgw.{store}": secret}
-    for host in facts.hosts.values():
-        for server, pem in host.served_certificates.items():
-            yield secret_by_server.get(server, ""), read(pem).expires
+    served = [pair for host in facts.hosts.values() for pair in host.served_certificates.items()]
+    # A proxy does not name its Secret. It may lag behind an edit, as a gateway with its PEM does.
+    secret_by_pem = {
+        pem: secret_by_server.get(server, "") for server, pem in served if server.startswith("rgw.")
+    }
+    for server, pem in served:
+        of_gateway = "" if server.startswith("rgw.") else secret_by_pem.get(pem)
+        yield of_gateway or secret_by_server.get(server, ""), read(pem).expires
 
 
 def _expiries_in_pods(facts: Facts) -> Iterator[tuple[str, str]]:

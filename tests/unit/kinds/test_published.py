@@ -311,6 +311,23 @@ def test_the_date_is_that_of_the_earliest_served_certificate(of_gateway, of_prox
     assert certificates.expiries(view) == {"web": certificates.read(earliest).expires}
 
 
+def test_a_proxy_that_missed_an_edit_does_not_lend_its_date_to_the_new_secret():
+    hosts = (
+        facts.host(
+            f"store-{letter}",
+            daemons=(
+                facts.daemon(
+                    DaemonType.RGW, f"s3.{letter}", described={certificates.OF_GATEWAY: secret}
+                ),
+            ),
+            served_certificates={f"rgw.s3.{letter}": pem, "haproxy.rgw.s3": pem},
+        )
+        for letter, secret, pem in (("a", "old", OLD), ("b", "new", NEW))
+    )
+    dates = certificates.expiries(facts.with_changes(facts.healthy_cluster(), *hosts))
+    assert dates == {"old": certificates.read(OLD).expires, "new": certificates.read(NEW).expires}
+
+
 def test_the_date_of_the_dashboard_is_that_of_the_served_certificate():
     view = test_dashboard.dashboard_facts(Dashboard(served=OLD))
     host = replace(view.hosts["store-a"], certificates={"web": certificates.read(NEW)})
