@@ -19,7 +19,7 @@ def at_quota(pools: Iterable[Pool], cluster: Cluster | None) -> str:
     names = [pool.name for pool in pools if pool.full and (pool.max_bytes or pool.max_objects)]
     if not (names and cluster) or full_osds.describe(cluster):
         return ""
-    return f"the quota of {join_limited(names)} is reached, so writes wait"
+    return f"the quota of {join_limited(names)} is reached, so writes wait or fail"
 
 
 def _outages(pools: tuple[Pool, ...], cluster: Cluster) -> Iterator[str]:

@@ -123,7 +123,8 @@ def test_a_paused_pool_is_not_ready():
 
 
 @pytest.mark.parametrize(
-    ("full", "message"), [(True, "the quota of images is reached, so writes wait"), (False, "")]
+    ("full", "message"),
+    [(True, "the quota of images is reached, so writes wait or fail"), (False, "")],
 )
 def test_a_pool_at_its_quota_is_ready_and_says_so(full, message):
     facts = pool_facts(
