@@ -49,6 +49,7 @@ from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.memory import Memory
 from orchestrator.report.record import RunRecord, document
 from orchestrator.report.recorder import Recorder
+from orchestrator.status import format_reason
 from orchestrator.stores import files, optional_writes
 from orchestrator.workstation import metrics_files
 
@@ -253,7 +254,7 @@ class Workstation:
             _, plan = one_round.compute_plan(self.cluster, self.dependencies, facts)
             host = plan.admin_host
             if facts.cluster is None or host is None or self.secrets is None:
-                reasons = "; ".join(reason.message for reason in plan.blocked)
+                reasons = "; ".join(map(format_reason, plan.blocked))
                 problem = "the cluster does not answer"
                 if reasons:
                     problem += f": {reasons}"
