@@ -271,10 +271,14 @@ def _as_waiting(plan: ObjectPlan, why: str) -> ObjectPlan:
 
 def _wait_for_ceph(work: ObjectWork, resources: Sequence[ChildResource]) -> float:
     """Say that Ceph is not ready, also where a status names an outage that has ended."""
-    if not is_unanswered(work.managed.statuses.get(work.managed.key)):
-        for resource in resources:
-            if resource.message in OUTAGE_MESSAGES:
-                work.writer.write_status(resource, WAITING)
+    if is_unanswered(work.managed.statuses.get(work.managed.key)):
+        new = [resource for resource in resources if not resource.phase]
+        edited = [resource for resource in resources if resource.phase]
+        report_wait(work.writer, edited, UNANSWERED)
+        return report_wait(work.writer, new, WAITING)
+    for resource in resources:
+        if resource.message in OUTAGE_MESSAGES:
+            work.writer.write_status(resource, WAITING)
     return report_wait(work.writer, resources, WAITING)
 
 

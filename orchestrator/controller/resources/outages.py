@@ -26,6 +26,7 @@ CLUSTER_DELETED = State(
     phase=Phase.PROGRESSING,
     message="the CephCluster is being deleted, so this resource is neither checked nor repaired",
 )
+_OF_NEW_RESOURCES = (WAITING.message,)
 OUTAGE_MESSAGES = tuple(
     state.message for state in (UNANSWERED, CLUSTER_SHUT_DOWN, CLUSTER_INVALID, CLUSTER_DELETED)
 )
@@ -50,7 +51,7 @@ def report_outage(writer: ObjectWriter, resources: Sequence[ChildResource], why:
         if resource.deleting:
             if resource.has_finalizer and not names_a_blocker(resource):
                 writer.write_status(resource, replace(why, phase=Phase.DELETING))
-        elif resource.ready or resource.message in OUTAGE_MESSAGES:
+        elif resource.ready or _was_in_progress(resource):
             writer.write_status(resource, why)
     return WAITING_SECONDS
 
@@ -63,3 +64,8 @@ def names_a_blocker(deleted: ChildResource) -> bool:
     """Return whether the status says what blocks the deletion, which an outage must not hide."""
     is_plain = deleted.message in (BEING_REMOVED, *OUTAGE_MESSAGES)
     return deleted.phase == Phase.DELETING and not is_plain
+
+
+def _was_in_progress(resource: ChildResource) -> bool:
+    """Return whether its status tells of work or of a wait that the outage has overtaken."""
+    return resource.phase == Phase.PROGRESSING and resource.message not in _OF_NEW_RESOURCES

@@ -140,6 +140,12 @@ INVALID = {"spec": {"mon": {"count": "many"}}}
     [
         (SHUT_DOWN, pool_with_status("Ready"), [outages.CLUSTER_SHUT_DOWN]),
         (NO_ANSWER, pool_with_status("Ready"), [outages.UNANSWERED]),
+        (NO_ANSWER, pool_with_status("Ready", observed=0), [outages.UNANSWERED] * 2),
+        (
+            NO_ANSWER,
+            pool_with_status("Progressing", "it is being configured"),
+            [outages.UNANSWERED],
+        ),
         (NO_ANSWER, pool_with_status("Failure", "its own mistake"), []),
         (NO_ANSWER, pool_with_status("Bound", kind=CLAIM), []),
         (UNCHECKED, pool_with_status("Ready"), []),
