@@ -118,7 +118,8 @@ def _without_quorum(proposal: Proposal, facts: Facts) -> Proposal:
         return replace(
             proposal, steps=(), blocked=(unrecoverable, *unreachable_host_reasons(facts))
         )
-    if proposal.steps:
+    # The gate may hold a restart back, so only a step that starts mons is sure to run.
+    if any(not step.stops for step in proposal.steps):
         return replace(proposal, notices=(*proposal.notices, FIRST_QUORUM))
     return replace(proposal, blocked=(*proposal.blocked, _no_quorum(facts)))
 
@@ -243,7 +244,6 @@ def _no_quorum(facts: Facts) -> Reason:
     is_certain = any(mon.mon_state for _, mon in facts.daemons(DaemonType.MON))
     doubt = "" if is_certain else ", or the orchestrator cannot reach them"
     text = f"the mons have no quorum ({states}){doubt}; nothing else is done until they have one"
-    running_mon_count = sum(mon.running for _, mon in facts.daemons(DaemonType.MON))
-    if 2 * running_mon_count <= len(census.mon_states(facts)):
+    if not census.has_running_majority(facts):
         text += ". If the missing mons are gone for good, run `orchestrator recover`"
     return Reason(code="NoQuorum", message=text, transient=True)

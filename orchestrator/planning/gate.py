@@ -43,6 +43,7 @@ from orchestrator.planning import ok_to_stop, preparations, waiting_edits
 from orchestrator.planning.daemons import deleted_pvcs, drained_nodes
 from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.placement import placing, tolerations
+from orchestrator.planning.recovery import census
 from orchestrator.shared.wording import CANCEL_RESTART, join_limited
 
 _HOST_BOUND_TYPES = (DaemonType.MON, DaemonType.OSD)
@@ -72,12 +73,14 @@ class Gate:
     def blocker(self, name: str) -> Reason | None:
         """Return why this daemon must not restart now, or None if it may.
 
-        A daemon that is not serving clients may always restart, unless it could not start again.
+        A daemon that is not serving clients may restart, unless it could not start again, or is one
+        of the last mons that run.
         """
         return (
             next(self._restart_blockers(name), None)
             or self._upgrade_order_blocker(name)
             or self._too_few_mons_blocker(name)
+            or self._last_mons_blocker(name)
         )
 
     def blocker_of_rescue(self, name: str) -> Reason | None:
@@ -159,6 +162,21 @@ class Gate:
                 yield _transient_reason(code="PgsNotClean", message=why)
         else:
             yield from self._last_of_service_blockers(name, [name])
+
+    def _last_mons_blocker(self, name: str) -> Reason | None:
+        """Block a running mon's restart if the quorum is lost because too few mons run.
+
+        No restart can bring the quorum back then, and a recovery needs this mon's store. If a
+        majority runs without a quorum, an edit may be the repair.
+        """
+        if self.view.cluster or census.has_running_majority(self.view):
+            return None
+        if not any(
+            mon.running and mon.name == name for _, mon in self.view.daemons(DaemonType.MON)
+        ):
+            return None
+        why = "too few mons run for a quorum: bring the others back first"
+        return _transient_reason(code="MonOutOfQuorum", message=why)
 
     def _upgrade_order_blocker(self, name: str) -> Reason | None:
         if name not in self._pinned_to_version or name not in self._serving:

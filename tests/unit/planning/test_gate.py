@@ -267,3 +267,17 @@ def test_while_copies_are_missing_a_look_counts_them_before_a_rotation(
     planned = admit(Plan(steps=(step,)), planner_inputs(cluster_facts))
     assert (planned.needs_ok_to_stop, bool(planned.steps)) == (requests_ok_to_stop, is_admitted)
     assert [reason.code for reason in planned.blocked] == ([] if is_admitted else ["RestartWaits"])
+
+
+@pytest.mark.parametrize(
+    ("dead_hosts", "restarts"), [("", True), ("c", True), ("bc", False)], ids=["3", "2", "1"]
+)
+def test_without_a_quorum_an_edit_restarts_a_mon_only_if_a_majority_runs(dead_hosts, restarts):
+    dead = (facts.unreachable_host(f"store-{letter}") for letter in dead_hosts)
+    without_quorum = replace(facts.with_changes(OUTDATED, *dead), cluster=None)
+
+    planned = make_plan(without_quorum)
+
+    assert [change.subject for change in planned.changes] == ["mon.a"] * restarts
+    assert [change.subject for change in planned.postponed] == ["mon.a"] * (not restarts)
+    assert "NoQuorum" in {reason.code for reason in planned.blocked}
