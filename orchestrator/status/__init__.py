@@ -309,7 +309,7 @@ def connected_condition() -> Condition:
         type="Connected",
         status=True,
         reason="ClusterConnected",
-        message="Cluster connected successfully",
+        message=condition_times.CONNECTED,
         phase="Connected",
         state="Connected",
         cause=Cause.AS_DESCRIBED,
@@ -428,8 +428,8 @@ def after_health_check(
 ) -> dict[str, Any]:
     """Return the status after a periodic health check. It updates health, redundancy and counts.
 
-    If Ceph did not answer, the argument `why` is the error message. The phase, the message and all
-    other fields stay unchanged.
+    If Ceph did not answer, the argument `why` is the error message, and the condition Ready becomes
+    false. The phase, the message and all other fields stay unchanged.
     """
     before = previous.get("ceph") or {}
     ceph = (

@@ -28,6 +28,11 @@ from orchestrator.shared import wording
 # When a new Rook condition is set, older conditions with one of these reasons or types stay.
 SURVIVING_REASONS = frozenset({"ClusterCreated", "ClusterConnected"})
 CREATED = "Cluster created successfully"
+CONNECTED = "Cluster connected successfully"
+_SERVING_TEXTS = {"Ready": CREATED, "Connected": CONNECTED}
+"""The conditions that say that the cluster serves, each with its message while it is true."""
+_NOT_ANSWERED = "NotAnswered"
+_UNANSWERED_TEXT = "the health check gets no answer from the mons"
 DELETION_IS_BLOCKED = "DeletionIsBlocked"
 PODS_PENDING = "PodsPending"
 VOLUMES_SERVED = "VolumesServed"
@@ -108,14 +113,15 @@ def _surviving_conditions(
 
     `Ready` stays as in Rook, but is false during an outage.
     """
+    is_unanswered = any(entry.get("reason") == _NOT_ANSWERED for entry in old_conditions)
     surviving = []
     for entry in old_conditions:
         is_kept = entry.get("reason") in SURVIVING_REASONS or entry.get("type") in SURVIVING_TYPES
         if not is_kept or entry.get("type") in {new.type, "UpToDate"}:
             continue
         if entry.get("type") == "Ready" and (new.outage or entry.get("status") == "False"):
-            text = new.outage or CREATED
-            ready = condition_entry("Ready", str(not new.outage), entry["reason"], text)
+            outage = new.outage or (_UNANSWERED_TEXT if is_unanswered else "")
+            ready = condition_entry("Ready", str(not outage), entry["reason"], outage or CREATED)
             surviving.append(add_or_keep_timestamps(ready, old_conditions, now))
         else:
             surviving.append(dict(entry))
@@ -137,13 +143,32 @@ def _new_entries(
 def with_health(
     conditions: Sequence[Mapping[str, Any]], ceph: Mapping[str, Any], now: datetime
 ) -> list[dict[str, Any]]:
-    """Update the condition Healthy from `status.ceph`, and return all conditions.
+    """Update the conditions Healthy and Ready from `status.ceph`, and return all conditions.
 
     The message contains only the codes of the health checks, such as OSD_DOWN. Ceph's full texts
     contain changing numbers, and each change would reset `lastTransitionTime`.
     """
-    others = [dict(entry) for entry in conditions if entry.get("type") != "Healthy"]
-    return [_with_timestamps(_healthy_condition(ceph), conditions, now), *others]
+    healthy = _healthy_condition(ceph)
+    others = (
+        _after_answer(entry, now, has_answered=healthy["reason"] != _NOT_ANSWERED)
+        for entry in conditions
+        if entry.get("type") != "Healthy"
+    )
+    return [_with_timestamps(healthy, conditions, now), *others]
+
+
+def _after_answer(entry: Mapping[str, Any], now: datetime, *, has_answered: bool) -> dict[str, Any]:
+    """Let Ready follow the mons at once, because the running pass may take minutes to end.
+
+    An outage that a pass has found, such as a shutdown, is left for a pass to end.
+    """
+    serving_text = _SERVING_TEXTS.get(entry.get("type", ""))
+    is_ours = entry.get("message") == _UNANSWERED_TEXT
+    if not serving_text or not (is_ours if has_answered else entry.get("status") == "True"):
+        return dict(entry)
+    text = serving_text if has_answered else _UNANSWERED_TEXT
+    changed = condition_entry(entry["type"], str(has_answered), entry["reason"], text)
+    return _with_timestamps(changed, (), now)
 
 
 def with_redundancy(
@@ -191,7 +216,7 @@ def _healthy_condition(ceph: Mapping[str, Any]) -> dict[str, str]:
     health, details = str(ceph.get("health", "")), ceph.get("details") or {}
     if "error" in details:
         text = str(details["error"].get("message", ""))
-        return condition_entry("Healthy", "Unknown", "NotAnswered", text)
+        return condition_entry("Healthy", "Unknown", _NOT_ANSWERED, text)
     codes = sorted(details)
     message = f"{health}: {wording.join_limited(codes, MOST_CODES)}" if codes else health
     reasons = {"HEALTH_OK": "HealthOk", "HEALTH_WARN": "HealthWarning", "HEALTH_ERR": "HealthError"}

@@ -501,3 +501,27 @@ def test_ready_is_false_only_while_the_cluster_serves_nobody(code):
         ("False", "why"),
         ("True", "Cluster created successfully"),
     ]
+
+
+@pytest.mark.parametrize("serving", [READY_CONDITION, status.connected_condition()])
+def test_a_cluster_is_not_ready_while_the_health_check_gets_no_answer(serving):
+    running = running_cluster_facts()
+    before = build_status(running, serving)
+
+    silent = status.after_health_check(None, before, NOW, "timed out")
+    in_a_step = build_status(None, status.running_step_condition(MON_STEP), silent)
+    answered = status.after_health_check(running.cluster, in_a_step, NOW)
+
+    states = [condition_of_type(each, serving.type) for each in (silent, in_a_step, answered)]
+    assert [state["status"] for state in states] == ["False", "False", "True"]
+    assert states[-1]["message"] == serving.message
+
+
+def test_an_answer_of_the_mons_does_not_end_a_shutdown():
+    running = running_cluster_facts()
+    plan = Plan(blocked=(Reason(code="ShutDown", message="shut down"),))
+    before = build_status(None, status.end_of_pass_condition(plan, None), build_status(running))
+
+    checked = status.after_health_check(running.cluster, before, NOW)
+
+    assert condition_of_type(checked, "Ready")["status"] == "False"
