@@ -140,6 +140,9 @@ class ObjectPasses:
         if not is_external and is_unanswered(raw.get("status") or {}):
             report_outage(writer, resources, UNANSWERED)
             errors = []  # without an answer, nothing can be checked
+        elif cluster.deleting:
+            kept = [resource for resource in resources if not resource.deleting]
+            report_outage(writer, kept, CLUSTER_DELETED)
         if is_external:
             resources, usable = reconcile_without_ceph(writer, cluster, resources), True
             if not resources:
@@ -218,9 +221,6 @@ def _reconcile(
     # Tenants' resources are left out, because one tenant must not learn the names of another's.
     of_admin = [resource for resource in active if not resource.kind.cluster_namespace]
     work = replace(work, deleted=[resource.child.key for resource in of_admin if resource.deleting])
-    if cluster.deleting:
-        kept = [resource for resource in of_admin if not resource.deleting]
-        report_outage(work.writer, kept, CLUSTER_DELETED)
     if not (to_apply and (usable or errors)):
         # Nothing is applied below, so update the state of replication between sites in the
         # CephCluster's status here. None means that it is unknown, and () that there is none.

@@ -155,6 +155,7 @@ INVALID = {"spec": {"mon": {"count": "many"}}}
             [outages.WAITING],
         ),
         (DELETED, pool_with_status("Ready"), [outages.CLUSTER_DELETED]),
+        (DELETED | NO_ANSWER, pool_with_status("Ready"), [outages.UNANSWERED]),
         (INVALID, pool_with_status("Ready"), [outages.CLUSTER_INVALID]),
         (INVALID, pool_with_status("Failure", "its own mistake"), []),
         (INVALID, pool_with_status("Ready", observed=0), [outages.CLUSTER_INVALID]),
