@@ -176,9 +176,7 @@ def _why_stopped(filesystem: Filesystem, stopped_pool_names: Mapping[str, int]) 
     active = sum(states.get(name) != "laggy" for name in filesystem.active)
     if not active:
         return "no MDS is active"
-    # An MDS that hands over its rank, after `max_mds` was lowered, still serves it.
-    handing_over = list(states.values()).count("up:stopping")
-    if active + handing_over < filesystem.ranks:
+    if active + filesystem.stopping < filesystem.ranks:
         return f"only {active} of its {filesystem.ranks} ranks have an active MDS"
     pools = (filesystem.metadata_pool, *filesystem.data_pools)
     return next((f"so is its pool {pool}" for pool in pools if pool in stopped_pool_names), "")

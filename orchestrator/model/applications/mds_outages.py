@@ -17,8 +17,7 @@ def describe(name: str, facts: Facts) -> str:
     # Ceph lists a dead MDS as active until it has missed its beacons. Others may run an MDS too.
     serving = _serving_mds(facts)
     active = [mds for mds in filesystem.active if serving.get(mds, True)]
-    stopping = list((filesystem.mds_states or {}).values()).count("up:stopping")
-    if len(active) + stopping >= filesystem.ranks:
+    if len(active) + filesystem.stopping >= filesystem.ranks:
         return ""
     return f"filesystem {name} has a rank that no MDS is known to serve"
 

@@ -108,6 +108,7 @@ class Filesystem:
     - `active`: the names of the active MDS daemons
     - `mds_states`: the state of each MDS of the cluster, by name; None if unknown
     - `ranks`: the current number of MDS ranks
+    - `stopping`: how many MDS daemons hand over their ranks, which they serve meanwhile
     - `reopened_by`: if an admin took it offline, the `ceph fs set` settings that bring it back
     - `standbys_wanted`: Ceph warns if there are fewer standby daemons than this
     """
@@ -120,6 +121,7 @@ class Filesystem:
     standby_replay: bool = False
     standbys_wanted: int = 1
     ranks: int = 0
+    stopping: int = 0
     reopened_by: tuple[str, ...] = ()
     mds_states: Mapping[str, str] | None = None
     active: tuple[str, ...] = ()
@@ -253,7 +255,8 @@ class HealthMute:
 class Dashboard:
     """The present setup of Ceph's dashboard.
 
-    - `certificate`: whether it has a certificate; `served` is that certificate, as PEM
+    - `certificate`: whether it has a certificate
+    - `served`: the certificate that it presents, as PEM; the stored one if it does not answer
     - `password`: a digest of the password that we have set
     """
 

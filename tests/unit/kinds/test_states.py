@@ -15,6 +15,7 @@ from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.kinds.states import Phase, State
 from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.applications import mds_outages
 from orchestrator.model.applications.client_profiles import ClientProfile
 from orchestrator.model.facts import CrushRule, DaemonType, Filesystem, Osd, Pool
 from orchestrator.model.names import HostName, ObjectKey
@@ -287,3 +288,14 @@ def test_dependents_are_named_by_kind():
         'CephBlockPool "rook-ceph/images" will not be deleted until all dependents are removed: '
         "CephBlockPoolRadosNamespaces: [a b]. Meanwhile it is neither changed nor repaired"
     )
+
+
+@pytest.mark.parametrize(("stopping", "serves"), [(0, False), (1, True)])
+def test_only_an_mds_of_the_same_filesystem_serves_a_rank_that_it_hands_over(stopping, serves):
+    states_of_cluster = {"x-a": "up:active", "x-b": "up:stopping"}
+    filesystem = Filesystem(
+        name="files", ranks=2, active=("x-a",), stopping=stopping, mds_states=states_of_cluster
+    )
+    facts = pool_facts()
+    facts = replace(facts, cluster=replace(facts.cluster, filesystems=(filesystem,)))
+    assert bool(mds_outages.describe("files", facts)) is not serves

@@ -56,6 +56,7 @@ def _filesystem(mdsmap: Mapping[str, Any], pools: Mapping[int, str]) -> dict[str
     unblocking_settings = [
         setting for bit, setting in _BLOCKING_FLAGS.items() if int(mdsmap["flags"]) & bit
     ]
+    stopping = sum(mds["state"] == "up:stopping" for mds in daemons)
     return {
         "name": str(mdsmap["fs_name"]),
         "metadata_pool": pools.get(mdsmap["metadata_pool"], ""),
@@ -65,6 +66,7 @@ def _filesystem(mdsmap: Mapping[str, Any], pools: Mapping[int, str]) -> dict[str
         "standbys_wanted": int(mdsmap.get("standby_count_wanted") or 0),
         "ranks": len(mdsmap["in"]),
         "active": sorted(str(mds["name"]) for mds in daemons if mds["state"] == "up:active"),
+        **({"stopping": stopping} if stopping else {}),
         **({"reopened_by": unblocking_settings} if unblocking_settings else {}),
     }
 
