@@ -35,7 +35,7 @@ def to_text(targets: Iterable[Target]) -> str:
 
 
 def find(
-    objects: Objects, facts: Facts, stored_texts: Iterable[str], *, is_forecast: bool = False
+    objects: Objects, facts: Facts, stored_texts: Sequence[str], *, is_forecast: bool = False
 ) -> list[Target]:
     """Return all targets. `stored_texts` has what `to_text` returned for the running exporters.
 
@@ -44,10 +44,12 @@ def find(
     entries = (entry.partition("=") for text in stored_texts for entry in text.split())
     earlier_urls = {daemon: url for daemon, _, url in entries}
     installed = {addon.name for host in facts.hosts.values() for addon in host.addons}
-    may_be_unseen = not all(host.reachable for host in facts.hosts.values())
+    # A running exporter knows the virtual IPs of unreachable hosts. A new one must assume them.
+    may_be_unseen = not (stored_texts or all(host.reachable for host in facts.hosts.values()))
+    existing = list(_existing_daemons(objects, facts, earlier_urls))
     virtual_ips = [
         target
-        for target in _virtual_ips(objects, facts)
+        for target in _virtual_ips(objects, facts, existing)
         if f"keepalived.{target.service}" in installed
         or target.url in earlier_urls
         or is_forecast
@@ -60,7 +62,6 @@ def find(
         for target in virtual_ips
         if target.daemon_type == DaemonType.NFS
     }
-    existing = list(_existing_daemons(objects, facts, earlier_urls))
     daemons = {
         active_servers.get(target.service, target)
         for target in (*existing, *_vanished_daemons(objects, facts, existing, earlier_urls))
@@ -171,7 +172,7 @@ def _is_loopback(url: str) -> bool:
         return False
 
 
-def _virtual_ips(objects: Objects, facts: Facts) -> Iterator[Target]:
+def _virtual_ips(objects: Objects, facts: Facts, daemons: Sequence[Target]) -> Iterator[Target]:
     """Yield the virtual IPs as they are installed, or else as the manifest asks for them."""
     # The settings with which each add-on was installed, by a name such as `haproxy.rgw.objects`.
     installed = {
@@ -194,4 +195,10 @@ def _virtual_ips(objects: Objects, facts: Facts) -> Iterator[Target]:
         service = f"nfs.{nfs.key.name}"
         if (requested := addon_requests.address(nfs.annotations)) and not nfs.deleting:
             address = installed.get(f"keepalived.{service}", {}).get("address", requested)
-            yield Target(service=service, url=addresses.url("nfs", address, nfs.spec.server.port))
+            ports = {urlsplit(server.url).port for server in daemons if server.service == service}
+            # An edit of the port may wait, or have failed.
+            served = sorted(filter(None, ports))
+            port = (
+                nfs.spec.server.port if nfs.spec.server.port in served or not served else served[0]
+            )
+            yield Target(service=service, url=addresses.url("nfs", address, port))

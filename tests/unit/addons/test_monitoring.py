@@ -103,12 +103,13 @@ def ceph_nfs(annotations):
     return Child(key=ObjectKey("CephNFS", "rook-ceph", "n"), spec=spec, annotations=annotations)
 
 
+@pytest.mark.parametrize("served_port", [2049, 12049], ids=["as asked", "the edit waits"])
 @pytest.mark.parametrize("active", ["a", "b"])
-def test_a_failover_of_nfs_changes_no_target(active):
-    state, url = facts.healthy_cluster(), f"nfs://{VIRTUAL_IP}:2049"
+def test_a_failover_of_nfs_changes_no_target(active, served_port):
+    state, url = facts.healthy_cluster(), f"nfs://{VIRTUAL_IP}:{served_port}"
     for letter in "ab":
         address = "" if letter == active else "::ffff:127.0.0.1"
-        port = HeldPort(port=2049, address=address, daemon=f"nfs.n.{letter}")
+        port = HeldPort(port=served_port, address=address, daemon=f"nfs.n.{letter}")
         server = facts.daemon(DaemonType.NFS, f"n.{letter}")
         state = with_host(state, f"store-{letter}", daemons=(server,), held_ports=(port,))
         state = with_host(state, f"store-{letter}", addons=(FoundAddon(name="keepalived.nfs.n"),))
@@ -248,6 +249,8 @@ def test_a_virtual_ip_that_is_not_set_up_yet_is_not_probed():
     planned = plan_addons(with_address, state)
 
     assert probe_target_texts(with_address, state) == [RGW_A, RGW_B]
+    with_dead_host = facts.with_changes(state, facts.unreachable_host("store-c"))
+    assert probe_target_texts(with_address, with_dead_host, RGW_A) == [RGW_A, RGW_B]
     assert "probe" not in {change.subject.name for step in planned.steps for change in step.changes}
     assert "probe" in {change.subject.name for change in planned.postponed}
 
