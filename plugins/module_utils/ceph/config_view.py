@@ -6,8 +6,9 @@ Secrets are never shown, only their digests.
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
+from urllib.parse import urlsplit
 
-from ..shared import certificates, redact
+from ..shared import certificates, probes, redact
 from . import config_keys, owned
 
 if TYPE_CHECKING:
@@ -91,8 +92,8 @@ def describe_dashboard(dashboard_state: Mapping[str, Any] | None) -> dict[str, A
     """Return the facts about the dashboard, or None if `dashboard_state` is None.
 
     - `certificate`: whether the dashboard has a certificate
-    - `certificate_digest` and `served`: the digest of its certificate chain, and the chain's first
-      certificate. Both are missing without a chain.
+    - `certificate_digest` and `served`: the digest of its stored certificate chain, and the
+      certificate that it presents, or else the chain's first. Both are missing without a chain.
     - `users`: the names of its accounts
     - `password`: the digest of the login password that we stored, or ""
     """
@@ -104,7 +105,7 @@ def describe_dashboard(dashboard_state: Mapping[str, Any] | None) -> dict[str, A
     if chain := dashboard_state.get("chain"):
         chain_facts = {
             "certificate_digest": owned.digest(chain),
-            "served": certificates.first_in(chain),
+            "served": dashboard_state.get("presented") or certificates.first_in(chain),
         }
     return {
         "certificate": bool(dashboard_state["certificate"]),
@@ -117,8 +118,8 @@ def describe_dashboard(dashboard_state: Mapping[str, Any] | None) -> dict[str, A
 def read_dashboard(client: ceph_client.CephClient, mgr_dump: object) -> dict[str, Any] | None:
     """Read the dashboard's certificate status, accounts and login from the config-key store.
 
-    Return None if the mgr dump shows that the dashboard is disabled. The dashboard itself is not
-    queried, because it may hang.
+    Return None if the mgr dump shows that the dashboard is disabled. The dashboard may hang, so it
+    gets only a TLS handshake: it presents a new certificate only once its mgr has restarted.
     """
     if not isinstance(mgr_dump, dict) or "dashboard" not in (mgr_dump.get("modules") or ()):
         return None
@@ -126,12 +127,24 @@ def read_dashboard(client: ceph_client.CephClient, mgr_dump: object) -> dict[str
         config_keys.exists(client, DASHBOARD + name)
         for name in ("crt", f"{mgr_dump.get('active_name')}/crt")
     )
+    chain = dashboard_certificate(client) if has_certificate else ""
     return {
         "certificate": has_certificate,
-        "chain": dashboard_certificate(client) if has_certificate else "",
+        "chain": chain,
+        "presented": _presented_certificate(mgr_dump) if chain else "",
         "accounts": config_keys.get(client, f"{DASHBOARD}accessdb_v2"),
         "login": config_keys.get(client, owned.DASHBOARD),
     }
+
+
+def _presented_certificate(mgr_dump: Mapping[str, Any]) -> str:
+    try:
+        url = urlsplit(str((mgr_dump.get("services") or {}).get("dashboard", "")))
+        port = url.port or 443
+    except ValueError:
+        return ""
+    is_https = url.scheme == "https"
+    return probes.certificate_at(url.hostname, port) if is_https and url.hostname else ""
 
 
 def dashboard_certificate(client: ceph_client.CephClient) -> str:

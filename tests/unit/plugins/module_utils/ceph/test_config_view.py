@@ -1,7 +1,9 @@
 """Test that the facts about options and the dashboard show digests in place of secrets."""
 
 import json
+from unittest import mock
 
+import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_view, owned
 
 SENSITIVE_VALUE = "hunter2-4711"
@@ -77,3 +79,28 @@ def test_only_mons_are_asked_and_only_while_the_dashboard_is_on():
         ("config-key get", "mgr/dashboard/accessdb_v2"),
         ("config-key get", "ceph-orchestrator/dashboard"),
     ]
+
+
+@pytest.mark.parametrize(
+    ("url", "served"),
+    [
+        ("https://192.0.2.1:8443/", "the old one"),
+        ("https://[2001:db8::1]/", "the old one"),
+        ("https://192.0.2.9:8443/", "the stored one"),  # it does not answer
+        ("http://192.0.2.1:8443/", "the stored one"),
+        ("https://192.0.2.1:port/", "the stored one"),
+        ("", "the stored one"),
+    ],
+)
+def test_the_dashboard_serves_a_stored_certificate_only_after_a_restart(monkeypatch, url, served):
+    answers = dict.fromkeys([("192.0.2.1", 8443), ("2001:db8::1", 443)], "the old one")
+    monkeypatch.setattr(config_view.probes, "certificate_at", lambda *at: answers.get(at, ""))
+    monkeypatch.setattr(config_view.certificates, "first_in", str)
+    client = mock.Mock()
+    client.command = lambda prefix, key: {key: "the stored one"} if "dump" in prefix else {}
+
+    state = config_view.read_dashboard(
+        client, {"modules": ["dashboard"], "services": {"dashboard": url}}
+    )
+
+    assert config_view.describe_dashboard(state)["served"] == served
