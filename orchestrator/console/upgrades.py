@@ -48,6 +48,8 @@ def new_image_lines(plan: Plan) -> Iterator[str]:
 def _details(part: Part) -> Iterator[str]:
     if part.waiting:
         yield f"left: {wording.join_limited(part.waiting)}"
+    if part.absent:
+        yield f"restarted, but not back in the cluster yet: {part.absent}"
     if part.last_time:
         yield _previous_duration_text(part.last_time)
 
