@@ -185,11 +185,12 @@ def _restarts(state: _State) -> Iterator[Operation]:
         return
     facts = in_service.without_decommissioned(state.view)
     if names := [row.name for row in roster.rows(facts) if row.name in requested]:
+        is_for_certificate = all(requested[name].for_certificate for name in names)
         yield Operation(
             kind="restart",
             subject=join_limited(names),
             progress=f"{len(names)} left",
-            owner="restart",
+            owner="the dashboard's new certificate" if is_for_certificate else "restart",
             cancel="orchestrator restart --cancel",
         )
 

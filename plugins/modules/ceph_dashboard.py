@@ -272,7 +272,7 @@ def _set_certificate(module: AnsibleModule, *, restart_mgrs: bool) -> None:
         names = [dump["active_name"], *(mgr["name"] for mgr in dump["standbys"])]
         if restart_mgrs:
             for name in filter(None, names):
-                stored_requests.put(client, f"restart/mgr.{name}", {})
+                stored_requests.put(client, f"restart/mgr.{name}", {"certificate": True})
     Mgr(module).send("dashboard set-ssl-certificate-key", module.params["private_key"].encode())
     Mgr(module).send("dashboard set-ssl-certificate", module.params["chain"].encode())
 

@@ -12,11 +12,16 @@ from orchestrator.model.formats.raw import Raw, items_at, mapping_at, number_at,
 
 @dataclass(frozen=True, slots=True)
 class RestartRequest:
-    """A request to restart the daemon that its key names."""
+    """A request to restart the daemon that its key names.
+
+    `for_certificate` is true if the dashboard has a new certificate, and nobody ran `restart`.
+    """
+
+    for_certificate: bool = False
 
     @classmethod
-    def parse(cls, _document: Raw) -> Self:
-        return cls()
+    def parse(cls, document: Raw) -> Self:
+        return cls(for_certificate=document.get("certificate") is True)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

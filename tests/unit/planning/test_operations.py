@@ -148,3 +148,12 @@ def test_nobody_is_told_to_run_beside_the_operator():
         {}, facts.make_spec(), with_osd2_request("drain"), by_operator=True
     )
     assert [operation["resume"] for operation in status["overview"]["operations"]] == [""]
+
+
+@pytest.mark.parametrize(
+    ("request_", "owner"),
+    [({}, "restart"), ({"certificate": True}, "the dashboard's new certificate")],
+)
+def test_a_restart_names_what_has_asked_for_it(request_, owner):
+    requested = with_ceph_state(three_host_facts(), intents={"restart/mon.a": request_})
+    assert [operation["owner"] for operation in open_operations(requested)] == [owner]
