@@ -39,15 +39,24 @@ def notices(wanted: Objects, facts: Facts) -> Iterator[Reason]:
 
 
 def into_status(
-    status: Mapping[str, Any], states: Sequence[Replication] | None, now: datetime
+    status: Mapping[str, Any],
+    states: Sequence[Replication] | None,
+    now: datetime,
+    unchecked: Sequence[ObjectKey] = (),
 ) -> dict[str, Any]:
     """Return the CephCluster's status with a new field `replication` and its condition.
 
-    If `states` is None, each existing entry gets the health Unknown.
+    If `states` is None, each existing entry gets the health Unknown. So do the entries of the
+    resources in `unchecked`.
     """
     previous_entries = status.get(FIELD) or ()
-    if states is None:
-        states = [_with_unknown_health(entry) for entry in previous_entries]
+    unchecked_names = {(key.kind, key.name) for key in unchecked}
+    unknown = (
+        _with_unknown_health(entry)
+        for entry in previous_entries
+        if states is None or (entry["kind"], entry["name"]) in unchecked_names
+    )
+    states = [*(states or ()), *unknown]
     previous_conditions = status.get("conditions") or ()
     other_conditions = [
         entry for entry in previous_conditions if entry.get("type") != replication.CONDITION
@@ -93,5 +102,5 @@ def _with_unknown_health(entry: Mapping[str, str]) -> Replication:
         object=ObjectKey(entry["kind"], "", entry["name"]),
         subject=entry["subject"],
         health=Health.UNKNOWN,
-        why="this cluster cannot be asked now",
+        why="it cannot be checked now",
     )

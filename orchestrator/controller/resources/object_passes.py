@@ -113,6 +113,7 @@ class ObjectPasses:
         if raw is None or uid_of(raw) != managed.uid:
             return RESYNC_SECONDS
         if SHUT_DOWN in dict(cluster_view(raw).annotations):
+            write_replication(managed, None)
             return report_outage(writer, self._read_without_spec(managed), CLUSTER_SHUT_DOWN)
         if cluster_view(raw).do_not_reconcile:
             return WAITING_SECONDS  # nothing wakes this thread when the label is removed
@@ -120,6 +121,7 @@ class ObjectPasses:
             source = f"CephCluster {managed.key}"
             cluster = parse_object(managed.source.as_planned(raw), source=source).cluster
         except SpecError:  # the pass over the CephCluster reports this error
+            write_replication(managed, None)
             unchecked = self._read_without_spec(managed)
             unedited = [resource for resource in unchecked if not resource.has_outdated_status]
             report_outage(writer, unedited, CLUSTER_INVALID)
@@ -160,7 +162,7 @@ class ObjectPasses:
     def _read_without_spec(self, managed: ManagedCluster) -> Sequence[ChildResource]:
         """Return the resources that are not tenants', only to write their statuses."""
         cluster = CephCluster(key=managed.key, spec=CephClusterSpec())
-        return self.objects.found_without_tenants(cluster)
+        return self.objects.read_admin_resources(cluster)
 
     def _read_only_changed_claims(
         self, managed: ManagedCluster, cluster: CephCluster, claims: Claims
@@ -189,7 +191,7 @@ class ObjectPasses:
             listed = managed.tenant_reads.fetch(list_tenants, self.list_timeout)
         except StoreError as error:
             log.warning("the pass goes on without the objects of tenants", why=str(error))
-            return self.objects.found_without_tenants(cluster), str(error)
+            return self.objects.read_admin_resources(cluster), str(error)
         return self.objects.found(cluster, listed), ""
 
 
@@ -221,10 +223,8 @@ def _reconcile(
     # Tenants' resources are left out, because one tenant must not learn the names of another's.
     of_admin = [resource for resource in active if not resource.kind.cluster_namespace]
     work = replace(work, deleted=[resource.child.key for resource in of_admin if resource.deleting])
-    if not (to_apply and (usable or errors)):
-        # Nothing is applied below, so update the state of replication between sites in the
-        # CephCluster's status here. None means that it is unknown, and () that there is none.
-        write_replication(work.managed, None if to_apply else ())
+    if not to_apply:  # the resources of a deleted cluster may still replicate
+        write_replication(work.managed, None if cluster.deleting and active else ())
     if cluster.deleting and cluster.spec.cleanup_policy.confirmation:
         for resource in deleted:  # all data of the cluster will be destroyed
             work.writer.remove_finalizer(resource)
@@ -271,6 +271,7 @@ def _as_waiting(plan: ObjectPlan, why: str) -> ObjectPlan:
 
 def _wait_for_ceph(work: ObjectWork, resources: Sequence[ChildResource]) -> float:
     """Say that Ceph is not ready, also where a status names an outage that has ended."""
+    write_replication(work.managed, None)
     if is_unanswered(work.managed.statuses.get(work.managed.key)):
         new = [resource for resource in resources if not resource.phase]
         edited = [resource for resource in resources if resource.phase]
@@ -311,6 +312,7 @@ def _apply_and_remove(
     """
     work, valid = _validate(work, to_apply)
     if not removable and not valid:
+        write_replication(work.managed, (), work.invalid)
         return WAITING_SECONDS if deleted_count else RESYNC_SECONDS
 
     before = work.gather_and_plan(valid, removable)

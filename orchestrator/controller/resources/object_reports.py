@@ -139,7 +139,13 @@ class Reporter:
         }
 
 
-def write_replication(managed: ManagedCluster, current: Sequence[Replication] | None) -> None:
+def write_replication(
+    managed: ManagedCluster,
+    current: Sequence[Replication] | None,
+    unchecked: Sequence[ObjectKey] = (),
+) -> None:
     """Write the state of replication between sites to the CephCluster's status."""
     now = managed.dependencies.now()
-    managed.statuses.change(managed.key, lambda old: replicated.into_status(old, current, now))
+    managed.statuses.change(
+        managed.key, lambda old: replicated.into_status(old, current, now, unchecked)
+    )

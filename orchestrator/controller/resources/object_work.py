@@ -117,7 +117,7 @@ class ObjectWork:
         wanted = Objects(cluster=self.cluster, children=_children(valid))
         facts = upgrading.mark_daemons(wanted, gathered)
         # Write the state of the replication between sites to the CephCluster's status.
-        write_replication(self.managed, replicated.collect(wanted, facts))
+        write_replication(self.managed, replicated.collect(wanted, facts), self.invalid)
         # Check again that the deletions are intended, because gathering the facts took a while.
         removable = self.removals.indirect_deletions.deleted_on_purpose(removable)
         plan, removable = self._plan_with_checked_removals(wanted, removable, gathered)
@@ -129,7 +129,7 @@ class ObjectWork:
         self.reporter.announce_notices(valid, wanted, facts, plan)
         return Planned(valid=valid, removable=removable, wanted=wanted, facts=facts, plan=plan)
 
-    def look(self, valid: Sequence[ChildResource]) -> Planned | None:
+    def plan_without_effects(self, valid: Sequence[ChildResource]) -> Planned | None:
         """Like `gather_and_plan`, but run no playbook and announce nothing."""
         gathered = self._gather(valid)
         wanted = Objects(cluster=self.cluster, children=_children(valid))

@@ -25,7 +25,7 @@ from orchestrator.stores import StoreError
 CHECK_SECONDS = 10.0
 """The pause before each check. Most steps end sooner, and then cost none."""
 
-WAITS = Reason(
+BEHIND_A_STEP = Reason(
     code="ObjectNotReady", message="it waits for the end of an earlier step", transient=True
 )
 TRIED_AGAIN = "it is being tried again; the last try has failed: "
@@ -84,7 +84,7 @@ def restore_failures(work: ObjectWork, ended: Planned, unreported: Container[Obj
 
 def check(work: ObjectWork, running: Planned) -> None:
     """Write the present state of each resource. The first step of `running` is under way."""
-    listed = work.writer.objects.found_without_tenants(work.cluster)
+    listed = work.writer.objects.read_admin_resources(work.cluster)
     resources = list(filter(is_reconciled, listed))
     if is_unanswered(work.managed.statuses.get(work.managed.key)):
         report_outage(work.writer, resources, UNANSWERED)
@@ -94,7 +94,7 @@ def check(work: ObjectWork, running: Planned) -> None:
         if resource.problems and resource.phase and not resource.is_oversized:
             work.writer.validate(resource)
     valid = [resource for resource in resources if not resource.problems]
-    now = replace(work, query=FactsQuery(only_claims=())).look(valid)
+    now = replace(work, query=FactsQuery(only_claims=())).plan_without_effects(valid)
     if now is None:
         return
     planned = {(resource.child.uid, resource.generation): resource for resource in running.valid}
@@ -107,7 +107,7 @@ def check(work: ObjectWork, running: Planned) -> None:
             failure = before.message if before.phase == resource.phase == Phase.FAILURE else ""
             plans[key] = _under_way(plans[key], failure)
         elif plans[key].changes or not before:
-            plans[key] = _with_first_reason(plans[key], WAITS)
+            plans[key] = _with_first_reason(plans[key], BEHIND_A_STEP)
     work.reporter.write_statuses(now.valid, plans, now.facts, ())
 
 

@@ -155,7 +155,7 @@ class Objects:
         self._remember(cluster, resources)
         return resources
 
-    def found_without_tenants(self, cluster: CephCluster) -> tuple[ChildResource, ...]:
+    def read_admin_resources(self, cluster: CephCluster) -> tuple[ChildResource, ...]:
         """Like `found`, without the kinds that tenants write. Their cached resources are kept."""
         return self._read(cluster, {kind.name: () for kind in TENANT_KINDS})
 

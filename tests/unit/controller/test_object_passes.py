@@ -234,13 +234,20 @@ def test_a_second_status_of_one_pass_is_not_compared_with_the_one_that_was_read(
     assert [call.args[0].phase for call in store.write_status.call_args_list] == ["Ready", ""]
 
 
+@pytest.mark.parametrize("cluster", [SHUT_DOWN, NO_ANSWER, UNCHECKED, DELETED, INVALID])
+def test_replication_is_unknown_while_the_cluster_holds_its_resources_up(cluster):
+    with mock.patch.object(object_passes, "write_replication") as write_replication:
+        states_written_by_a_pass(cluster, pool_with_status("Ready"))
+    assert [call.args[1] for call in write_replication.call_args_list] == [None]
+
+
 def states_written_by_a_pass(cluster, resource):
     spec = {"cephVersion": {"image": "quay.io/ceph/ceph:v20"}, "dataDirHostPath": "/var/lib/rook"}
     raw = {"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster", "spec": spec, **cluster}
     raw["metadata"] = {"namespace": "rook-ceph", "name": "c", "uid": "1", **raw.get("metadata", {})}
     store, managed = mock.MagicMock(), mock.MagicMock(uid="1")
     store.connection.get.return_value, store.found.return_value = raw, [resource]
-    store.found_without_tenants.return_value = [resource]
+    store.read_admin_resources.return_value = [resource]
     managed.source.as_planned, managed.statuses.get.return_value = dict, raw.get("status", {})
 
     with mock.patch.object(Removals, "indirect_deletions") as deletions:

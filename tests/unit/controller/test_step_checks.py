@@ -10,7 +10,7 @@ from orchestrator.controller.resources import outages, step_checks
 from orchestrator.controller.resources.object_reports import Reporter
 from orchestrator.controller.resources.object_work import ObjectWork, Planned
 from orchestrator.controller.resources.object_writer import BEGUN, ObjectWriter
-from orchestrator.controller.resources.step_checks import TRIED_AGAIN, WAITS
+from orchestrator.controller.resources.step_checks import BEHIND_A_STEP, TRIED_AGAIN
 from orchestrator.model.plan import Action, Change, ObjectPlan, Plan, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.stores import StoreError
@@ -38,7 +38,7 @@ def planned(resource, plan):
 
 def written_by_a_check(in_step, resource, plan_now, cluster_status=None, write=step_checks.check):
     store, managed = mock.MagicMock(), mock.MagicMock()
-    store.found_without_tenants.return_value = [resource]
+    store.read_admin_resources.return_value = [resource]
     managed.statuses.get.return_value = cluster_status or {}
     writer = ObjectWriter(objects=store, write_event=mock.Mock())
     reporter = Reporter(writer=writer, managed=managed)
@@ -46,7 +46,9 @@ def written_by_a_check(in_step, resource, plan_now, cluster_status=None, write=s
         writer=writer, removals=None, reporter=reporter, managed=managed, cluster=None
     )
 
-    with mock.patch.object(ObjectWork, "look", return_value=planned(resource, plan_now)):
+    with mock.patch.object(
+        ObjectWork, "plan_without_effects", return_value=planned(resource, plan_now)
+    ):
         write(work, planned(FAILED if resource is FAILED else READY, in_step))
 
     states = [call.args[1] for call in store.write_status.call_args_list]
@@ -58,14 +60,14 @@ def written_by_a_check(in_step, resource, plan_now, cluster_status=None, write=s
     [
         (NOTHING, READY, NOTHING, ("Ready", "")),
         (NOTHING, READY, DOWN, ("Progressing", "a is down")),
-        (NOTHING, READY, CHANGES, ("Progressing", WAITS.message)),
+        (NOTHING, READY, CHANGES, ("Progressing", BEHIND_A_STEP.message)),
         (NOTHING, FAILED, NOTHING, ("Ready", "")),
-        (NOTHING, edited(READY), NOTHING, ("Progressing", WAITS.message)),
-        (NOTHING, edited(READY), REFUSED, ("Failure", f"{WAITS.message}; no room")),
+        (NOTHING, edited(READY), NOTHING, ("Progressing", BEHIND_A_STEP.message)),
+        (NOTHING, edited(READY), REFUSED, ("Failure", f"{BEHIND_A_STEP.message}; no room")),
         (CHANGES, READY, NOTHING, ("Progressing", BEGUN.message)),
         (CHANGES, READY, DOWN, ("Progressing", f"{BEGUN.message}; a is down")),
         (CHANGES, READY, REFUSED, ("Progressing", BEGUN.message)),
-        (CHANGES, edited(FAILED), CHANGES, ("Progressing", WAITS.message)),
+        (CHANGES, edited(FAILED), CHANGES, ("Progressing", BEHIND_A_STEP.message)),
         (CHANGES, FAILED, CHANGES, ("Failure", f"{TRIED_AGAIN}no image")),
     ],
 )

@@ -93,3 +93,13 @@ def test_metrics_come_and_go_with_the_status():
 
     assert [float(line.split()[-1]) for line in lines] == [3, 1767225600]
     assert b"pool vms" not in metrics.text()
+
+
+def test_a_resource_that_is_not_checked_keeps_its_entry_as_unknown():
+    other = replace(WORKING, object=ObjectKey("CephBlockPool", "rook-ceph", "b"), subject="pool b")
+
+    status = replicated.into_status(BEFORE, [other], NOW, unchecked=[WORKING.object])
+
+    assert replicating_condition(status) == ("Unknown", "ReplicationUnknown")
+    healths = {entry["name"]: entry["health"] for entry in status["replication"]}
+    assert healths == {"b": "OK", "vms": "Unknown"}
