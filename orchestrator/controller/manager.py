@@ -213,6 +213,9 @@ class Manager:
         ]
         if self.inputs.namespace_guard:
             self.inputs.namespace_guard.report_at_exit(managed_clusters)
+        # After the loss of the Lease this process lives on, and its old values would raise alerts.
+        for managed in managed_clusters:
+            self.inputs.metrics.forget(managed.key)
         for stopper in stoppers:
             stopper.join(5.0)
         return (

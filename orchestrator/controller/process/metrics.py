@@ -144,7 +144,7 @@ class Metrics:
                     self.operations.remove_by_labels(sample.labels)
 
     def forget(self, key: ClusterKey) -> None:
-        """Remove the gauges of a deleted cluster. Its counters stay."""
+        """Remove the gauges of a cluster that we no longer manage. Its counters stay."""
         for gauge in (
             self.health,
             self.ready,

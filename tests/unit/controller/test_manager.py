@@ -264,3 +264,13 @@ def test_a_namespace_that_fails_keeps_no_other_from_releasing_its_claims():
     with pytest.raises(ZeroDivisionError):
         manager._on_child_anywhere(CLAIM, ChangeType.CHANGED, raw)
     assert sorted(asked) == ["a", "b", "c"]
+
+
+def test_an_operator_that_has_stopped_leading_publishes_no_old_value(manager):
+    manager.managed_clusters[KEY].stop = lambda _reason: None
+    manager.informers = []
+    manager.inputs.metrics.set_health(KEY, "HEALTH_OK")
+
+    manager.stop("the Lease is lost")
+
+    assert [family.samples for family in manager.inputs.metrics.health.collect()] == [[]]
