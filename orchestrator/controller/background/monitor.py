@@ -156,7 +156,8 @@ class Monitor:
             return survived.into_status(after, facts) if facts else after
 
         self.managed.statuses.change(key, updated)
-        self.metrics.set_audit_findings(key, audit.severities(facts))
+        if facts or cluster is None:  # the cache is empty while a pass gathers facts
+            self.metrics.set_audit_findings(key, audit.severities(facts))
         written = self.managed.statuses.get(key)
         self.metrics.set_health(key, str((written.get("ceph") or {}).get("health", "")))
         self.metrics.set_certificate_expiries(

@@ -274,3 +274,10 @@ def test_the_loop_survives_an_invalid_answer_and_ends_with_its_cluster(
     monitor._thread.join(10)
 
     assert not monitor.alive
+
+
+def test_the_audits_metric_stays_while_a_pass_gathers_facts(monitor):
+    monitor.metrics.set_audit_findings(KEY, {"quorum": 1})
+    monitor.check()
+    (family,) = monitor.metrics.findings.collect()
+    assert [sample.value for sample in family.samples] == [1]
