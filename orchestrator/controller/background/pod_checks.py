@@ -15,6 +15,7 @@ from orchestrator.controller.announcements import EventWriter
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.object_changes import cluster_view
 from orchestrator.controller.process.logs import log
+from orchestrator.controller.resources.ceph_health import is_unanswered
 from orchestrator.model.daemons import overview
 from orchestrator.model.formats.raw import Raw, text_at
 from orchestrator.shared import kube_objects, pending_pods, wording
@@ -109,6 +110,8 @@ class PodChecks:
         if (
             roles == self._confirmed_roles
             or cluster_view(self.managed.source.latest).do_not_reconcile
+            # The question would hold up the report of Pending pods until it times out.
+            or is_unanswered(self.managed.statuses.get(self.managed.key))
         ):
             return
         active = text_at(self.managed.health() or {}, "mgr", "active")

@@ -18,6 +18,7 @@ def checks_of(pods, active="a"):
     managed = Mock(key=ClusterKey(namespace="rook-ceph", name="ceph"))
     managed.source.latest = {"metadata": {"name": "ceph", "uid": "u", "generation": 1}, "spec": {}}
     managed.statuses.change = lambda _key, change: status.update(change(status))
+    managed.statuses.get = lambda _key: status
     managed.dependencies.now = lambda: datetime(2026, 1, 1, tzinfo=UTC)
     managed.health.return_value = {"mgr": {"active": active}}
     connection = Mock(list=Mock(return_value=pods))
@@ -97,3 +98,10 @@ def test_resources_are_checked_again_when_a_pod_ceases_or_begins_to_serve(kind):
 
     assert wakes == [0, 0, 1, 1, 2]
     assert f"rook-ceph-{kind}" in checks.connection.list.call_args.kwargs["labels"]
+
+
+def test_silent_mons_are_not_asked_for_the_active_mgr():
+    checks, status = checks_of(mgr_pods(a="active", b="active"))
+    status["ceph"] = {"details": {"error": {}}}
+    checks.check_running_pods()
+    assert checks.managed.health.call_count == 0
