@@ -1,8 +1,11 @@
 """Tells `orchestrator credentials` how applications reach the bucket of a claim."""
 
-from orchestrator.kinds.buckets import bindings, delivery
+from dataclasses import replace
+
+from orchestrator.kinds.buckets import bindings, delivery, endpoints
 from orchestrator.kinds.buckets.bindings import Claim
 from orchestrator.kinds.object_stores.rgw import foreign_gateways
+from orchestrator.kinds.object_stores.s3_users import access as user_access
 from orchestrator.model.applications.access import Access
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Objects
@@ -17,6 +20,11 @@ def claim_access(claim: Claim, wanted: Objects, facts: Facts) -> Access:
     binding = bindings.ready_binding(claim, facts)
     if binding is None:
         return Access(problem="it has no bucket yet; `orchestrator run` makes it")
+    for store in wanted.named("CephObjectStore", binding.store):
+        if not user_access.store_endpoint(store, facts):
+            return user_access.not_served(binding.store)
+        host, port = endpoints.answering(store, (binding.host, binding.port), facts)
+        binding = replace(binding, host=host, port=port)
     return Access(
         user=binding.user,
         store=binding.store,

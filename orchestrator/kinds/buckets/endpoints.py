@@ -45,6 +45,19 @@ def choose(store: Child[ObjectStoreSpec], present: Endpoint, facts: Facts) -> En
     return known_endpoints[0]
 
 
+def answering(store: Child[ObjectStoreSpec], present: Endpoint, facts: Facts) -> Endpoint:
+    """Return `present`, or another gateway on a host if that one answers and `present` does not."""
+    store = served.store_for_clients(store, facts)
+    endpoints = set(_endpoints(store, facts))
+    answers = {}
+    for host, gateway in gateways.existing_gateways(store.key.name, facts):
+        listener = served.listener(host, gateway, store.spec)
+        answers[listener.address, str(listener.port)] = served.answers(gateway)
+    if answers.get(present, present in endpoints):
+        return present
+    return next((other for other in answers if answers[other] and other in endpoints), present)
+
+
 def _endpoints(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint]:
     """Yield the endpoints that lead to the store, the preferred one first."""
     spec = store.spec

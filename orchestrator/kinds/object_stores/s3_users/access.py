@@ -41,13 +41,16 @@ def _access(name: str, store: str, wanted: Objects, facts: Facts) -> Access:
     store_resources = (child for child in wanted.of(planning.KIND) if child.key.name == store)
     endpoint = next((store_endpoint(child, facts) for child in store_resources), "")
     if not endpoint:
-        text = f"no RGW of object store {store} serves; `orchestrator plan` says why"
-        return Access(problem=text)
+        return not_served(store)
     example = f"aws --endpoint-url {quote(endpoint)} s3 ls"
     realm = foreign_gateways.realm_input(store, facts)
     return Access(
         user=name, store=store, realm=realm, values={"endpoint": endpoint}, example=example
     )
+
+
+def not_served(store: str) -> Access:
+    return Access(problem=f"no RGW of object store {store} serves; `orchestrator plan` says why")
 
 
 def store_endpoint(child: Child[ObjectStoreSpec], facts: Facts) -> str:

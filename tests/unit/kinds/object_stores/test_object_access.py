@@ -10,10 +10,13 @@ is not usable yet.
 import json
 import shlex
 from dataclasses import replace
+from unittest import mock
 
 import pytest
 
 from orchestrator.console import credentials
+from orchestrator.kinds.buckets import bindings
+from orchestrator.kinds.buckets.access import claim_access
 from orchestrator.kinds.object_stores.s3_users import access, users
 from orchestrator.model.applications.access import Credentials
 from orchestrator.model.facts import HeldPort
@@ -112,3 +115,29 @@ def test_the_port_of_own_frontends_is_in_the_address():
     flags = {"rgw-frontends": "beast ssl_port=443 port=81"}
     store = {**MINIMAL_STORE_SPEC, "gateway": {"port": 80, "rgwCommandFlags": flags}}
     assert access_of_alice(store=store).values == {"endpoint": "http://store-b:81"}
+
+
+@pytest.mark.parametrize(
+    ("stored_host", "state_on_b", "state_on_c", "printed_host"),
+    [
+        ("store-c", "active", "active", "store-c"),
+        ("store-b", "failed", "active", "store-c"),
+        ("unreachable", "active", "active", "store-b"),
+        ("store-b", "failed", "failed", None),
+    ],
+)
+def test_a_claim_gets_a_gateway_that_answers(stored_host, state_on_b, state_on_c, printed_host):
+    cluster_facts = store_facts(
+        *STORE_POOLS,
+        b=[running_gateway("objects.b", active=state_on_b)],
+        c=[running_gateway("objects.c", active=state_on_c)],
+    )
+    binding = bindings.Binding(store="objects", bucket="b", user="u", host=stored_host, port="80")
+    store = make_store("objects", MINIMAL_STORE_SPEC)
+    wanted = Objects(cluster=make_ceph_cluster(), children=(store,))
+
+    with mock.patch.object(bindings, "ready_binding", return_value=binding):
+        result = claim_access(mock.Mock(), wanted, cluster_facts)
+
+    assert result.variables.get("BUCKET_HOST") == printed_host
+    assert bool(result.problem) == (printed_host is None)
