@@ -47,11 +47,10 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         child.key: assign_to(child.key, _blocking_reasons(child, wanted, facts))
         for child in children
     }
-    existing = _finished_namespaces(facts.cluster)
     missing = {
         pool_and_namespace(child): child
         for child in children
-        if not blocked[child.key] and _is_named(child) and pool_and_namespace(child) not in existing
+        if not blocked[child.key] and _is_missing(child, facts)
     }
     entries = [{"pool": pool, "name": name} for pool, name in missing]
     namespace_plan = ObjectPlan(
