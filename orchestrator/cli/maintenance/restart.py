@@ -64,6 +64,9 @@ def restart(  # noqa: PLR0913 - one for each option
     # `admin_host` is the host on which `ceph` commands run.
     if facts.cluster is None or plan.admin_host is None or workstation.cluster.deleting:
         ending.refuse("the cluster cannot be changed now; `orchestrator plan` says why")
+    for notice in plan.notices:
+        if notice.code == "NotReconciled" and notice.object is None and not cancel:
+            ending.refuse(notice.message)
     chosen = (
         sorted(facts.requests.restarts) if cancel else _choose(workstation, facts, names, types)
     )
@@ -132,13 +135,14 @@ def _choose(
         queue = restarting.checked_restart_order(workstation, facts, {row.name for row in chosen})
     except RefusedError as error:
         ending.refuse(str(error))
+    # In Kubernetes, an RGW is a Deployment, which can have several pods.
+    daemons_of_hosts = (daemon for host in facts.hosts.values() for daemon in host.daemons)
+    with_replicas = {daemon.name for daemon in daemons_of_hosts if daemon.ready_pods > 1}
     for row in chosen:
         needed_peers = _PEERS_OF_MON_OR_OSD if row.type in {"mon", "osd"} else 1
-        # In Kubernetes, an RGW is a Deployment, which can have several pods.
-        has_replicas = facts.platform.places_daemons and row.type == "rgw"
         if (
             row.serves
-            and not has_replicas
+            and row.name not in with_replicas
             and len(requested_restarts.peers(row, rows)) < needed_peers
         ):
             ending.print_to_stderr(f"Warning: the clients of {row.name} have no service meanwhile")
