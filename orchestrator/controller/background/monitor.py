@@ -18,6 +18,7 @@ from orchestrator.controller.background.health_intervals import Intervals
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.process.logs import log
 from orchestrator.controller.process.metrics import Metrics
+from orchestrator.model.applications import pool_outages
 from orchestrator.model.facts import Cluster
 from orchestrator.model.formats.raw import value_at
 from orchestrator.model.names import ClusterKey
@@ -64,6 +65,7 @@ class Monitor:
     wake_resources: Callable[[], None] = lambda: None
     clock: Callable[[], float] = time.monotonic
     _last_data_state: DataState = field(default_factory=DataState)
+    _last_outages: frozenset[str] = frozenset()
     _last_quorum: frozenset[str] = frozenset()
     _has_answered: bool = True
     _thread: threading.Thread | None = None
@@ -141,6 +143,8 @@ class Monitor:
             self._wake_on_new_quorum(cluster)
         if "osd" in due and cluster:
             self._wake_on_osd_change(cluster)
+        if cluster:
+            self._wake_on_new_outage(cluster)
 
     def _write_health(self, cluster: Cluster | None, why: str) -> None:
         """Update the status and the metrics. If `cluster` is None, `why` has the error.
@@ -175,6 +179,26 @@ class Monitor:
         if external and before != self._last_quorum:
             self.queue_pass(self.managed.key)
 
+    def _wake_on_new_outage(self, cluster: Cluster) -> None:
+        """Have the resources' statuses written again if Ceph serves their clients differently.
+
+        No watch reports that: after `ceph fs fail` or `ceph osd pause`, all pods stay ready.
+        """
+        pools = cluster.pools or ()
+        outages = {
+            pool_outages.describe(pools, cluster),
+            pool_outages.at_quota(pools, cluster),
+            *(f"osd.{osd.id}" for osd in cluster.osds if not osd.up),
+            *(
+                f"filesystem {filesystem.name}"
+                for filesystem in cluster.filesystems or ()
+                if len(filesystem.active) < max(filesystem.ranks, 1)
+            ),
+        }
+        before, self._last_outages = self._last_outages, frozenset(filter(None, outages))
+        if before != self._last_outages:
+            self.wake_resources()
+
     def _wake_on_osd_change(self, cluster: Cluster) -> None:
         """Trigger a reconcile pass if the state of the OSDs or of their data has changed."""
         data_state = DataState(
@@ -189,12 +213,6 @@ class Monitor:
                 )
             ),
         )
-        last = self._last_data_state
-        if (data_state.unusable_pools, data_state.down_osds) != (
-            last.unusable_pools,
-            last.down_osds,
-        ):
-            self.wake_resources()  # their statuses say whether their pools serve, and how safely
         if data_state != self._last_data_state:
             self._last_data_state = data_state
             down = sorted(data_state.down_osds)

@@ -281,3 +281,23 @@ def test_the_audits_metric_stays_while_a_pass_gathers_facts(monitor):
     monitor.check()
     (family,) = monitor.metrics.findings.collect()
     assert [sample.value for sample in family.samples] == [1]
+
+
+@pytest.mark.parametrize(
+    "outage",
+    [
+        {"osd_flags": {"": ["pauserd", "pausewr"]}},
+        {"filesystems": [{"name": "files", "ranks": 1, "active": []}]},
+        make_ceph_state(down=(1,)),
+    ],
+    ids=["pause", "filesystem", "osd"],
+)
+def test_resources_are_checked_when_an_outage_begins_and_ends(monitor, ceph, clock, outage):
+    serving = {**make_ceph_state(), "pools": [{"id": 1, "name": "images"}]}
+    times = []
+    monitor.wake_resources = lambda: times.append(clock.now)
+    for ceph.view in (serving, serving | outage, serving | outage, serving):
+        monitor.check()
+        clock.now += 60
+
+    assert times == [1060, 1180]
