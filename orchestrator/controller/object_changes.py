@@ -18,6 +18,9 @@ from orchestrator.model.formats.raw import Raw, mapping_at, text_at
 from orchestrator.model.names import ClusterKey
 from orchestrator.shared.well_known import DO_NOT_RECONCILE, SHUT_DOWN
 
+PAUSED_BY_LABEL = (
+    f"has the label {DO_NOT_RECONCILE}, so it is neither changed nor repaired until you remove that"
+)
 OLDER_SKIP_LABEL = "do_not_reconcile"
 """An older form of the label `ceph.rook.io/do-not-reconcile` (`DO_NOT_RECONCILE`).
 

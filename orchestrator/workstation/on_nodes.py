@@ -18,6 +18,7 @@ from orchestrator.console.progress import ProgressView
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.manager import SETTINGS
 from orchestrator.controller.next_pass import Ending, PassResult
+from orchestrator.controller.object_changes import PAUSED_BY_LABEL, cluster_view
 from orchestrator.controller.operator import (
     AnsibleFor,
     Listeners,
@@ -151,7 +152,17 @@ class KubernetesWorkstation(Workstation):
             Reason(code="ObjectNotReady", message=f"{key} is not in this plan: {why}")
             for key, why in unready.items()
         )
-        return replace(plan, notices=(*plan.notices, *notices, *self._health_wait(plan))), gathering
+        holds = (*self._health_wait(plan), *self._paused_by_label())
+        return replace(plan, notices=(*plan.notices, *notices, *holds)), gathering
+
+    def _paused_by_label(self) -> Iterator[Reason]:
+        """Name the objects whose changes a plan shows, although nothing will make them."""
+        if cluster_view(self.managed.source.read() or {}).do_not_reconcile:
+            yield Reason(code="NotReconciled", message=f"the CephCluster {PAUSED_BY_LABEL}")
+        for resource in self.object_passes.objects.read_admin_resources(self.cluster):
+            if cluster_view(resource.raw).do_not_reconcile:
+                key = resource.child.key
+                yield Reason(code="NotReconciled", message=f"{key} {PAUSED_BY_LABEL}", object=key)
 
     def _health_wait(self, plan: Plan) -> Iterator[Reason]:
         """Say so if the operator holds the plan's changes of resources back."""

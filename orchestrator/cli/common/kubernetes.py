@@ -120,7 +120,8 @@ def status(target: Target) -> tuple[ClusterKey, dict[str, Any]]:
 
 
 def status_rows(target: Target, key: ClusterKey) -> list[tuple[str, str]]:
-    """Return what the CephCluster's status cannot say: no operator, and unready resources."""
+    """Return what the CephCluster's status cannot say: no operator, a pause, unready resources."""
+    from orchestrator.controller import object_changes
     from orchestrator.controller.process import lease
     from orchestrator.stores import StoreError
     from orchestrator.stores.kubernetes import children, connection
@@ -128,6 +129,9 @@ def status_rows(target: Target, key: ClusterKey) -> list[tuple[str, str]]:
     rows = []
     try:
         api = connection.connect(target.kubeconfig)
+        raw = api.get(connection.CEPH_CLUSTER, key.namespace, key.name)
+        if raw and object_changes.cluster_view(raw).do_not_reconcile:
+            rows.append(("paused", f"the CephCluster {object_changes.PAUSED_BY_LABEL}"))
         if names := [*children.not_ready(api, key.namespace)]:
             rows.append(("not ready", f"{join_limited(names)}; `kubectl describe` says why"))
     except StoreError as error:
