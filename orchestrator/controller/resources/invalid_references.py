@@ -1,4 +1,4 @@
-"""Explains a reference to a resource that exists, but is invalid or being deleted.
+"""Explains a reference to a resource that exists, but is invalid, paused or being deleted.
 
 The planners get only the other resources. So they treat such a one as missing, and would
 advise the resources that refer to it to correct a name that is right.
@@ -7,6 +7,7 @@ advise the resources that refer to it to correct a name that is right.
 from collections.abc import Container, Mapping, Sequence
 from dataclasses import replace
 
+from orchestrator.controller.object_changes import PAUSED_BY_LABEL
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.plan import ObjectPlan, Reason
 from orchestrator.shared.wording import join_limited
@@ -16,16 +17,20 @@ def explain(
     plans: Mapping[ObjectKey, ObjectPlan],
     invalid: Sequence[ObjectKey],
     deleted: Sequence[ObjectKey] = (),
+    paused: Sequence[ObjectKey] = (),
 ) -> dict[ObjectKey, ObjectPlan]:
-    """Correct each message that calls an invalid or deleted resource missing."""
-    invalid_names, deleted_names = (
-        {(key.kind, key.name) for key in keys} for keys in (invalid, deleted)
+    """Correct each message that calls an invalid, deleted or paused resource missing."""
+    invalid_names, deleted_names, paused_names = (
+        {(key.kind, key.name) for key in keys} for keys in (invalid, deleted, paused)
     )
 
     def explained(reason: Reason) -> Reason:
         if names := _missing_among(reason, deleted_names):
             text = f"it needs {names}, which is being deleted, so it is neither made nor changed"
             return replace(reason, message=text)
+        if names := _missing_among(reason, paused_names):
+            text = f"it cannot be checked without {names}, which {PAUSED_BY_LABEL}"
+            return replace(reason, message=text, transient=True)
         if names := _missing_among(reason, invalid_names):
             hint = f"an invalid resource counts as missing, so first correct {names}"
             return replace(reason, message=f"{hint}. Otherwise: {reason.message}")

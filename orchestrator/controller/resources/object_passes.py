@@ -39,9 +39,10 @@ from orchestrator.controller.resources.outages import (
     UNANSWERED,
     WAITING,
     WAITING_SECONDS,
-    names_a_blocker,
+    is_reconciled,
     report_outage,
     report_wait,
+    withdraw_old_failures,
 )
 from orchestrator.controller.resources.tenant_reads import BackgroundCall
 from orchestrator.kinds.buckets import CLAIM
@@ -114,7 +115,9 @@ class ObjectPasses:
             return RESYNC_SECONDS
         if SHUT_DOWN in dict(cluster_view(raw).annotations):
             write_replication(managed, None)
-            return report_outage(writer, self._read_without_spec(managed), CLUSTER_SHUT_DOWN)
+            unchecked = self._read_without_spec(managed)
+            withdraw_old_failures(writer, managed, unchecked, CLUSTER_SHUT_DOWN)
+            return report_outage(writer, unchecked, CLUSTER_SHUT_DOWN)
         if cluster_view(raw).do_not_reconcile:
             return WAITING_SECONDS  # nothing wakes this thread when the label is removed
         try:
@@ -123,6 +126,7 @@ class ObjectPasses:
         except SpecError:  # the pass over the CephCluster reports this error
             write_replication(managed, None)
             unchecked = self._read_without_spec(managed)
+            withdraw_old_failures(writer, managed, unchecked, CLUSTER_INVALID)
             unedited = [resource for resource in unchecked if not resource.has_outdated_status]
             report_outage(writer, unedited, CLUSTER_INVALID)
             return report_wait(writer, unchecked, CLUSTER_INVALID)
@@ -140,6 +144,7 @@ class ObjectPasses:
             resources, list_error = self._read_all(managed, cluster)
         errors = blocking_errors(raw.get("status") or {})
         if not is_external and is_unanswered(raw.get("status") or {}):
+            withdraw_old_failures(writer, managed, resources, UNANSWERED)
             report_outage(writer, resources, UNANSWERED)
             errors = []  # without an answer, nothing can be checked
         elif cluster.deleting:
@@ -152,7 +157,12 @@ class ObjectPasses:
         work = ObjectWork(
             writer=writer,
             removals=Removals(writer=writer, tenant_list_error=list_error),
-            reporter=Reporter(writer=writer, managed=managed, progress_view=self.progress_view),
+            reporter=Reporter(
+                writer=writer,
+                managed=managed,
+                progress_view=self.progress_view,
+                unplanned_kinds=_unplanned_kinds(resources),
+            ),
             managed=managed,
             cluster=cluster,
             query=query,
@@ -195,6 +205,15 @@ class ObjectPasses:
         return self.objects.found(cluster, listed), ""
 
 
+def _unplanned_kinds(resources: Sequence[ChildResource]) -> frozenset[str]:
+    """Return the kinds that have an invalid or a paused resource, which no planner gets."""
+    return frozenset(
+        resource.kind.name
+        for resource in resources
+        if not resource.deleting and (resource.problems or not is_reconciled(resource))
+    )
+
+
 def _reconcile(
     work: ObjectWork, all_children: Sequence[ChildResource], *, usable: bool, errors: Sequence[str]
 ) -> float | None:
@@ -222,9 +241,15 @@ def _reconcile(
     deleted = removals.without_duplicates(deleted, all_children)
     # Tenants' resources are left out, because one tenant must not learn the names of another's.
     of_admin = [resource for resource in active if not resource.kind.cluster_namespace]
-    work = replace(work, deleted=[resource.child.key for resource in of_admin if resource.deleting])
+    paused = [
+        resource.child.key
+        for resource in all_children
+        if cluster_view(resource.raw).do_not_reconcile and not resource.kind.cluster_namespace
+    ]
+    being_deleted = [resource.child.key for resource in of_admin if resource.deleting]
+    work = replace(work, deleted=being_deleted, paused=paused)
     if not to_apply:  # the resources of a deleted cluster may still replicate
-        write_replication(work.managed, None if cluster.deleting and active else ())
+        write_replication(work.managed, None if cluster.deleting and active else (), paused)
     if cluster.deleting and cluster.spec.cleanup_policy.confirmation:
         for resource in deleted:  # all data of the cluster will be destroyed
             work.writer.remove_finalizer(resource)
@@ -232,7 +257,9 @@ def _reconcile(
         removable = removals.without_dependents(deleted, all_children)
         return _apply_and_remove(work, to_apply, removable, len(deleted))
     elif (to_apply or deleted) and errors:
-        return _check_without_changes(work, to_apply, deleted, errors)
+        removable = removals.without_dependents(deleted, all_children)
+        delay = _check_without_changes(work, to_apply, removable, errors)
+        return WAITING_SECONDS if deleted else delay
     elif to_apply or deleted:
         return _wait_for_ceph(work, to_apply)
     return RESYNC_SECONDS
@@ -241,22 +268,20 @@ def _reconcile(
 def _check_without_changes(
     work: ObjectWork,
     to_apply: Sequence[ChildResource],
-    deleted: Sequence[ChildResource],
+    removable: Sequence[ChildResource],
     errors: Sequence[str],
 ) -> float | None:
     """Keep the statuses true while HEALTH_ERR forbids changes, which can last for days."""
     text = describe_errors(errors)
-    for resource in deleted:
-        if not names_a_blocker(resource):
-            work.writer.write_status(resource, State(phase=Phase.DELETING, message=text))
+    for resource in removable:  # an earlier blocker, such as its images, may be gone
+        work.writer.write_status(resource, State(phase=Phase.DELETING, message=text))
     work, valid = _validate(work, to_apply)
     planned = work.gather_and_plan(valid, ()) if valid else None
     if planned is None:
         return _wait_for_ceph(work, valid)
     plans = {key: _as_waiting(plan, text) for key, plan in planned.plan.resources.items()}
     planned = replace(planned, plan=replace(planned.plan, resources=plans))
-    delay = _report_and_schedule(work, planned, (), set(), 0)
-    return WAITING_SECONDS if deleted else delay
+    return _report_and_schedule(work, planned, (), set(), 0)
 
 
 def _as_waiting(plan: ObjectPlan, why: str) -> ObjectPlan:
@@ -312,7 +337,7 @@ def _apply_and_remove(
     """
     work, valid = _validate(work, to_apply)
     if not removable and not valid:
-        write_replication(work.managed, (), work.invalid)
+        write_replication(work.managed, (), (*work.invalid, *work.paused))
         return WAITING_SECONDS if deleted_count else RESYNC_SECONDS
 
     before = work.gather_and_plan(valid, removable)
@@ -338,7 +363,13 @@ def _apply_and_remove(
         work.removals.release_removed(after.removable, after.facts)
         step_checks.withdraw_failures(work, before)
         return NEXT_PART_SECONDS
-    untried = {key for key, plan in after.plan.resources.items() if is_new_work(plan, tried)}
+    # A change that the gate holds back, as for an approval, is in no step.
+    admitted = {change.subject for change in after.plan.changes}
+    untried = {
+        key
+        for key, plan in after.plan.resources.items()
+        if is_new_work(plan, tried) and any(change.subject in admitted for change in plan.changes)
+    }
     step_checks.restore_failures(work, before, untried)
     return _report_and_schedule(work, after, outcome.failures, untried, deleted_count)
 

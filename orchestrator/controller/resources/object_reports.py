@@ -30,11 +30,15 @@ from orchestrator.stores.kubernetes.objects import ChildResource
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reporter:
-    """Writes the statuses and Events of one pass over the resources of one CephCluster."""
+    """Writes the statuses and Events of one pass over the resources of one CephCluster.
+
+    `unplanned_kinds` have a resource that the planners do not get, so their counts are unknown.
+    """
 
     writer: ObjectWriter
     managed: ManagedCluster
     progress_view: ProgressView | None = None
+    unplanned_kinds: frozenset[str] = frozenset()
 
     def report_plan(
         self,
@@ -55,7 +59,10 @@ class Reporter:
 
     def write_counts(self, wanted: Objects, facts: Facts) -> None:
         """Write to the CephCluster's status how many daemons of the resources serve."""
-        wanted_counts = overview.wanted_by_resources(wanted)
+        wanted_counts = {
+            daemon_type: None if overview.SETS[daemon_type][0] in self.unplanned_kinds else count
+            for daemon_type, count in overview.wanted_by_resources(wanted).items()
+        }
         stamp = timestamp(self.managed.dependencies.now())
         dashboard_certificate = certificates.dashboard_secret_name(wanted.cluster.spec)
 

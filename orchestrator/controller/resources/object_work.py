@@ -17,7 +17,7 @@ from orchestrator.controller.resources import invalid_references
 from orchestrator.controller.resources.object_removals import Removals
 from orchestrator.controller.resources.object_reports import Reporter, write_replication
 from orchestrator.controller.resources.object_writer import BEGUN, ObjectWriter
-from orchestrator.controller.resources.outages import OUTAGE_MESSAGES
+from orchestrator.controller.resources.outages import OUTAGE_MESSAGES, edited_while_unready
 from orchestrator.kinds import all_resources, replicated, states, upgrading
 from orchestrator.kinds.states import Phase
 from orchestrator.model import terms
@@ -58,7 +58,8 @@ class ObjectWork:
     """The work of one pass in Ceph. `query` says which facts are gathered.
 
     `invalid` names the resources that the planners do not get, because their spec has mistakes.
-    They do not get those in `deleted` either.
+    They do not get those in `deleted` either, nor those in `paused`, which have the label
+    do-not-reconcile.
     """
 
     writer: ObjectWriter
@@ -69,9 +70,12 @@ class ObjectWork:
     query: FactsQuery = USUAL_QUERY
     invalid: Sequence[ObjectKey] = ()
     deleted: Sequence[ObjectKey] = ()
+    paused: Sequence[ObjectKey] = ()
 
     def plans_to_report(self, planned: Planned) -> dict[ObjectKey, ObjectPlan]:
-        return invalid_references.explain(planned.plan.resources, self.invalid, self.deleted)
+        return invalid_references.explain(
+            planned.plan.resources, self.invalid, self.deleted, self.paused
+        )
 
     def validate_and_add_finalizers(
         self, resources: Sequence[ChildResource]
@@ -86,21 +90,12 @@ class ObjectWork:
             for resource in resources
             if self.writer.validate(resource) and self.writer.add_finalizer(resource)
         ]
-        self._withdraw_old_failures(resources)
+        for resource in edited_while_unready(self.managed, resources):
+            if not resource.problems:
+                self.writer.write_status(resource, BEGUN)
         return self.writer.without_failing(
             valid, self.cluster, lambda wanted: all_resources.secret_names(wanted.children)
         )
-
-    def _withdraw_old_failures(self, resources: Sequence[ChildResource]) -> None:
-        """Reset the status of each edited resource whose message is about its former spec."""
-        generations = self.managed.unready_generations
-        for resource in resources:
-            earlier = generations.pop(resource.child.uid, resource.generation)
-            if resource.ready and not resource.has_outdated_status:
-                continue
-            generations[resource.child.uid] = resource.generation
-            if earlier != resource.generation and not resource.problems:
-                self.writer.write_status(resource, BEGUN)
 
     def gather_and_plan(
         self, valid: Sequence[ChildResource], removable: Sequence[ChildResource]
@@ -117,7 +112,9 @@ class ObjectWork:
         wanted = Objects(cluster=self.cluster, children=_children(valid))
         facts = upgrading.mark_daemons(wanted, gathered)
         # Write the state of the replication between sites to the CephCluster's status.
-        write_replication(self.managed, replicated.collect(wanted, facts), self.invalid)
+        write_replication(
+            self.managed, replicated.collect(wanted, facts), (*self.invalid, *self.paused)
+        )
         # Check again that the deletions are intended, because gathering the facts took a while.
         removable = self.removals.indirect_deletions.deleted_on_purpose(removable)
         plan, removable = self._plan_with_checked_removals(wanted, removable, gathered)

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
+from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.object_changes import cluster_view
 from orchestrator.controller.resources.object_writer import ObjectWriter
 from orchestrator.kinds.states import BEING_REMOVED, Phase, State
@@ -38,6 +39,30 @@ def report_wait(writer: ObjectWriter, resources: Sequence[ChildResource], why: S
         if resource.has_outdated_status:
             writer.write_status(resource, why)
     return WAITING_SECONDS
+
+
+def edited_while_unready(
+    managed: ManagedCluster, resources: Sequence[ChildResource]
+) -> list[ChildResource]:
+    """Return the resources whose message is about their former spec. Each edit is named once."""
+    generations, edited = managed.unready_generations, []
+    for resource in resources:
+        earlier = generations.pop(resource.child.uid, resource.generation)
+        if resource.ready and not resource.has_outdated_status:
+            continue
+        generations[resource.child.uid] = resource.generation
+        if earlier != resource.generation:
+            edited.append(resource)
+    return edited
+
+
+def withdraw_old_failures(
+    writer: ObjectWriter, managed: ManagedCluster, resources: Sequence[ChildResource], why: State
+) -> None:
+    """Replace the failure of each resource that was edited since, as no pass can check the edit."""
+    for resource in edited_while_unready(managed, resources):
+        if resource.has_failed and is_reconciled(resource):
+            writer.write_status(resource, why)
 
 
 def report_outage(writer: ObjectWriter, resources: Sequence[ChildResource], why: State) -> float:

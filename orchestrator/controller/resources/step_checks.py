@@ -71,14 +71,14 @@ def report_beginning(work: ObjectWork, planned: Planned) -> None:
 def withdraw_failures(work: ObjectWork, succeeded: Planned) -> None:
     """After a good step that others follow, end the failures of the resources that it changed."""
     for resource in succeeded.valid:
-        if resource.phase == Phase.FAILURE and succeeded.plan.resources[resource.child.key].changes:
+        if resource.has_failed and succeeded.plan.resources[resource.child.key].changes:
             work.writer.write_status(resource, BEGUN)
 
 
 def restore_failures(work: ObjectWork, ended: Planned, unreported: Container[ObjectKey]) -> None:
     """Give the resources that get no new status the failure that they had before the step."""
     for resource in ended.valid:
-        if resource.phase == Phase.FAILURE and resource.child.key in unreported:
+        if resource.has_failed and resource.child.key in unreported:
             work.writer.write_status(resource, State(phase=Phase.FAILURE, message=resource.message))
 
 
@@ -104,7 +104,7 @@ def check(work: ObjectWork, running: Planned) -> None:
         before = planned.get((resource.child.uid, resource.generation))
         if before and running.plan.resources[key].changes:
             # If it was edited just before this pass, the pass has withdrawn its failure.
-            failure = before.message if before.phase == resource.phase == Phase.FAILURE else ""
+            failure = before.message if before.has_failed and resource.has_failed else ""
             plans[key] = _under_way(plans[key], failure)
         elif plans[key].changes or not before:
             plans[key] = _with_first_reason(plans[key], BEHIND_A_STEP)

@@ -125,13 +125,13 @@ def after_gathering_facts(
 def with_counts(
     status: Status,
     facts: Facts,
-    wanted: Mapping[DaemonType, int],
+    wanted: Mapping[DaemonType, int | None],
     stamp: str,
     dashboard: str = certificates.DASHBOARD,
 ) -> dict[str, Any]:
     """Recount the daemons. For a type that is not in `wanted`, keep the previous wanted count.
 
-    This also updates the expiry times of the certificates.
+    None in `wanted` is an unknown count. This also updates the expiry times of the certificates.
     """
     counts = {kind: _count(serving_by_id, stamp) for kind, serving_by_id in serving(facts).items()}
     if facts.cluster and facts.platform.places_daemons:
@@ -208,7 +208,11 @@ def _with_daemon_rows(status: Status, counts: Mapping[DaemonType, Status]) -> di
         {"type": str(kind), **previous_rows.get(kind, {}), **counts.get(kind, {})}
         for kind in DaemonType
     )
-    daemons = [row for row in rows if row.get("wanted") or row.get("running")]
+    daemons = [
+        {name: value for name, value in row.items() if value is not None}
+        for row in rows
+        if row.get("wanted") or row.get("running")
+    ]
     return {**status, FIELD: {**status[FIELD], "daemons": daemons}}
 
 

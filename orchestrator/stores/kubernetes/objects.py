@@ -110,6 +110,10 @@ class ChildResource:
         return self.phase == ready_phase and condition.get("status") != "False"
 
     @property
+    def has_failed(self) -> bool:
+        return self.phase == self.kind.phase_names.get(Phase.FAILURE, Phase.FAILURE)
+
+    @property
     def has_outdated_status(self) -> bool:
         """Whether the object has no status yet, or was edited after it became ready."""
         observed = (self.raw.get("status") or {}).get("observedGeneration", self.generation)

@@ -39,3 +39,9 @@ def test_other_invalid_resources_are_not_blamed(invalid):
 def test_a_resource_that_is_being_deleted_is_not_called_missing():
     missing, _ = invalid_references.explain(PLANS, [], [STORE])[USER].blocked
     assert missing.message.startswith("it needs CephObjectStore s3, which is being deleted")
+
+
+def test_a_paused_resource_is_not_called_missing_and_is_no_failure():
+    missing, _ = invalid_references.explain(PLANS, [], [], [STORE])[USER].blocked
+    assert missing.message.startswith("it cannot be checked without CephObjectStore s3, which has")
+    assert missing.transient

@@ -241,11 +241,63 @@ def test_replication_is_unknown_while_the_cluster_holds_its_resources_up(cluster
     assert [call.args[1] for call in write_replication.call_args_list] == [None]
 
 
-def states_written_by_a_pass(cluster, resource):
+@pytest.mark.parametrize(
+    ("cluster", "why"),
+    [
+        (SHUT_DOWN, outages.CLUSTER_SHUT_DOWN),
+        (NO_ANSWER, outages.UNANSWERED),
+        (INVALID, outages.CLUSTER_INVALID),
+    ],
+)
+def test_an_edit_ends_an_old_failure_also_during_an_outage(cluster, why):
+    pool = pool_with_status("Failure", "a mistake of the former spec")
+    assert states_written_by_a_pass(cluster, pool, {pool.child.uid: 0}) == [why]
+
+
+def test_during_health_err_a_deletion_names_that_and_not_an_earlier_blocker():
+    pool = pool_with_status("Deleting", "it has images")
+    pool.raw["metadata"] |= {"deletionTimestamp": "now", "finalizers": [BLOCK_POOL.finalizer]}
+    ceph = {"health": "HEALTH_ERR", "details": {"OSD_FULL": {"severity": "HEALTH_ERR"}}}
+
+    with mock.patch.object(Removals, "without_dependents", return_value=[pool]):
+        (state,) = states_written_by_a_pass({"status": {"ceph": ceph}}, pool)
+
+    assert state.message == ceph_health.describe_errors(["OSD_FULL"])
+
+
+@pytest.mark.parametrize(
+    ("is_admitted", "reported"), [(True, ["fails"]), (False, ["fails", "new"])]
+)
+def test_only_work_that_a_next_step_will_try_goes_without_a_status(is_admitted, reported):
+    pools = [replace(pool_with_status("Ready"), child=make_pool(name)) for name in ("fails", "new")]
+    changes = [
+        Change(action=Action.CREATE, subject=Subject(Noun.POOL, pool.child.key.name), reason="new")
+        for pool in pools
+    ]
+    plans = {
+        pool.child.key: ObjectPlan(changes=(change,))
+        for pool, change in zip(pools, changes, strict=True)
+    }
+    work = mock.MagicMock()
+    work.reporter.write_statuses.return_value = {Phase.PROGRESSING}
+    before, after = work.gather_and_plan.return_value, work.plan_again.return_value
+    before.plan.first.changes = changes[:1]
+    after.valid, after.plan.resources = pools, plans
+    after.plan.changes = changes if is_admitted else changes[:1]
+
+    with mock.patch.object(object_passes, "_validate", return_value=(work, pools)):
+        object_passes._apply_and_remove(work, pools, (), 0)
+
+    written = work.reporter.write_statuses.call_args.args[0]
+    assert [pool.child.key.name for pool in written] == reported
+
+
+def states_written_by_a_pass(cluster, resource, unready_generations=()):
     spec = {"cephVersion": {"image": "quay.io/ceph/ceph:v20"}, "dataDirHostPath": "/var/lib/rook"}
     raw = {"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster", "spec": spec, **cluster}
     raw["metadata"] = {"namespace": "rook-ceph", "name": "c", "uid": "1", **raw.get("metadata", {})}
     store, managed = mock.MagicMock(), mock.MagicMock(uid="1")
+    managed.unready_generations = dict(unready_generations)
     store.connection.get.return_value, store.found.return_value = raw, [resource]
     store.read_admin_resources.return_value = [resource]
     managed.source.as_planned, managed.statuses.get.return_value = dict, raw.get("status", {})
