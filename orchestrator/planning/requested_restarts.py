@@ -8,14 +8,16 @@ work, and is None if that is unknown, as on an unreachable host.
 """
 
 from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
 from typing import TypedDict
 
-from orchestrator.model.daemons import roster
+from orchestrator.model.daemons import roster, supervisor
 from orchestrator.model.daemons.roster import Row
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.plan import Action, Change, Reason, RestartStep
 from orchestrator.model.view import View
 from orchestrator.planning import ok_to_stop
+from orchestrator.planning.decommissioning import reboots
 from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.gate import Gate
 from orchestrator.planning.inputs import Inputs
@@ -155,6 +157,12 @@ def _blockers(host: Host, daemon: Daemon, view: View) -> Iterator[str]:
     # A restart would upgrade a pinned daemon too early.
     if directive.is_pinned or directive.upgrade_to:
         yield "it would get another version of Ceph; the upgrade restarts it in its turn"
+    elif _comes_back_with_another_version(host, daemon):
+        yield (
+            f"it would get another version of Ceph ({host.ceph_version} instead of "
+            f"{daemon.version}); for an upgrade in Ceph's order, name that version in "
+            "spec.cephVersion.image"
+        )
     if daemon.type is DaemonType.OSD:  # OSDs have no standbys
         return
     rows = roster.rows(view)
@@ -163,6 +171,13 @@ def _blockers(host: Host, daemon: Daemon, view: View) -> Iterator[str]:
     may_be_serving = daemon_row.serves is not False
     if may_be_serving and (idle := _idle_peers(daemon_row, rows)):
         yield f"{join_limited(idle)} cannot stand in for it"
+
+
+def _comes_back_with_another_version(host: Host, daemon: Daemon) -> bool:
+    """Ask what a reboot asks. A host can get other packages although no upgrade is under way."""
+    if supervisor.runs_image(host):
+        return False  # a new pod has the image of the old one
+    return any(reboots.version_change_reasons(replace(host, daemons=(daemon,))))
 
 
 def peers(daemon_row: Row, rows: Sequence[Row]) -> list[Row]:

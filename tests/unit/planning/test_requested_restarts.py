@@ -60,6 +60,30 @@ def test_no_daemon_gets_a_version_out_of_turn_or_starts_in_maintenance():
         assert (planned.steps, planned.blocked[0].code) == ((), "RestartWaits")
 
 
+@pytest.mark.parametrize("name", ["mon.b", "mgr.b", "osd.1"])
+@pytest.mark.parametrize(
+    ("running", "installed", "restarts"),
+    [
+        ("20.2.4", "20.2.5", False),
+        ("20.2.4", "20.2.3", False),
+        ("20.2.4", "20.2.4-1noble", True),
+        ("", "20.2.5", True),  # it does not run, so it has no version to lose
+        ("20.2.4", "", True),
+    ],
+)
+def test_no_daemon_gets_the_version_of_packages_that_no_upgrade_asked_for(
+    name, running, installed, restarts
+):
+    host = HEALTHY.hosts["store-b"]
+    daemons = tuple(replace(daemon, version=running) for daemon in host.daemons)
+    host = replace(host, daemons=daemons, ceph_version=installed)
+
+    planned = plan_restarts(facts.with_changes(HEALTHY, host), name)
+
+    assert [change.subject for change in planned.changes] == ([name] if restarts else [])
+    assert [why.code for why in planned.blocked] == ([] if restarts else ["RestartWaits"])
+
+
 REFUSAL = StopAnswer(osd=0, ok=False, reason="pg 1.0 would become inactive")
 ONE_AT_A_TIME = {"storage": {"osdMaxUpdatesInParallel": 1}}
 SERVED_CERTIFICATE = "web"
