@@ -15,6 +15,7 @@ from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.formats import hours
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Action, Change, Reason
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.shared.wording import join_limited
 
 REQUIRE_APPROVAL = "ceph-orchestrator/require-approval"
@@ -30,6 +31,8 @@ APPROVAL = "ApprovalNeeded"
 CONFLICT = "NewerFilesApplied"
 ROTATION = descriptions.digest("rotation")
 """The signature of all steps of a key rotation, which a plan shows only as far as it can go."""
+DASHBOARD_CERTIFICATE = Subject(Noun.PART, "dashboard certificate")
+"""The terms must know this subject, because the mgrs restart to load another certificate."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

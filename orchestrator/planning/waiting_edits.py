@@ -92,9 +92,13 @@ def _restarts_daemon(view: View, change: Change) -> bool:
 
 
 def _restarts_mgrs(view: View, change: Change) -> bool:
+    """Return whether all mgrs restart for it, although it names none of them."""
+    if view.cluster is None or not view.cluster.mgr.available:
+        return False
+    if change.subject == terms.DASHBOARD_CERTIFICATE:  # the first one is loaded without a restart
+        return bool(view.cluster.dashboard and view.cluster.dashboard.certificate)
     is_switch = change.action in {Action.ENABLE, Action.DISABLE, Action.RESTART}
-    has_mgr = view.cluster is not None and view.cluster.mgr.available
-    return is_switch and change.subject.noun is Noun.MGR_MODULE and has_mgr
+    return is_switch and change.subject.noun is Noun.MGR_MODULE
 
 
 def _moves(view: View, change: Change) -> bool:

@@ -8,7 +8,7 @@ certificate is replaced only by one from a Secret.
 from collections.abc import Iterator
 from dataclasses import replace
 
-from orchestrator.model import certificates, unreadable_secrets
+from orchestrator.model import certificates, terms, unreadable_secrets
 from orchestrator.model.daemons import mgr_report
 from orchestrator.model.facts import Cluster
 from orchestrator.model.facts import Dashboard as DashboardState
@@ -77,7 +77,7 @@ def _certificate_changes(context: Context, current: DashboardState) -> Iterator[
     has_certificate_file = cluster is not None and any(
         option.name == "mgr/dashboard/crt_file" for option in cluster.config
     )
-    subject = Subject(Noun.PART, "dashboard certificate")
+    subject = terms.DASHBOARD_CERTIFICATE
     if secret_digest := _secret_certificate_digest(context):
         if secret_digest != current.certificate_digest:
             secret_name = certificates.dashboard_secret_name(context.spec)

@@ -5,15 +5,17 @@ only a `digest` of each secret. A `transient` reason is expected to pass by itse
 """
 
 from dataclasses import replace
+from datetime import UTC, datetime
 
 import pytest
 
 from orchestrator.ansible.kubernetes import manifest_secrets
-from orchestrator.model import certificates
+from orchestrator.model import certificates, terms
 from orchestrator.model.facts import Dashboard, Mgr, MgrModules, Setting
 from orchestrator.model.manifest.checks import mgr_rules
 from orchestrator.model.plan import CreationStep, MgrStep, OsdStep, SecretKey
 from orchestrator.planning.mgrs import dashboard
+from orchestrator.reconcile.memory import Memory
 from tests.fakes import facts
 from tests.fakes.mon_store import digest
 from tests.fakes.plans import plan_for
@@ -168,6 +170,39 @@ def test_the_named_secret_gives_the_certificate():
         replace(CONFIGURED_DASHBOARD, certificate_digest=digest("chain")), secrets={"web": pair}
     )
     assert dashboard_change_lines(served, sslCertificateRef="web") == []
+
+
+@pytest.mark.parametrize(
+    ("annotation", "value", "code"),
+    [
+        (terms.REQUIRE_APPROVAL, "true", "ApprovalNeeded"),
+        (terms.RESTART_HOURS, "02:00-03:00", "OutsideRestartHours"),
+        (terms.LIMIT, "store-a", "RolloutLimited"),
+    ],
+)
+@pytest.mark.parametrize(
+    ("served_until", "waits"),
+    [("2030-03-01T00:00:00Z", True), ("2030-01-05T00:00:00Z", False), ("", False)],
+    ids=["two months left", "four days left", "the first certificate"],
+)
+def test_a_certificate_that_restarts_the_mgrs_waits_for_the_terms(  # noqa: PLR0917 - two tables
+    monkeypatch, annotation, value, code, served_until, waits
+):
+    expiries = {certificates.DASHBOARD: served_until} if served_until else {}
+    monkeypatch.setattr(certificates, "expiries", lambda _facts: expiries)
+    pair = {"tls.crt": digest("chain"), "tls.key": digest("key")}
+    state = replace(CONFIGURED_DASHBOARD, certificate=bool(served_until))
+
+    planned = plan_for(
+        facts.make_spec(mgr={"count": 2}, dashboard={**SSL_DASHBOARD, "sslCertificateRef": "web"}),
+        dashboard_facts(state, secrets={"web": pair}),
+        annotations={annotation: value},
+        memory=Memory(now=datetime(2030, 1, 1, tzinfo=UTC)),
+    )
+
+    changes = planned.postponed if waits else planned.changes
+    assert "dashboard certificate" in [change.subject for change in changes]
+    assert not waits or code in {why.code for why in planned.blocked}
 
 
 def test_only_a_named_secret_is_missed():
