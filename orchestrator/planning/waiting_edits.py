@@ -42,6 +42,7 @@ _EXPIRY_WARNING = timedelta(days=14)  # as the alert CephCertificateExpires
 _TENANTS_DATA = frozenset({Noun.BUCKET, Noun.BUCKET_CLAIM})
 _ADDRESS_SETTINGS = frozenset({"address", "port", "secure_port"})
 _SHOWN_CHANGES = 4
+_EDITS_COME_ALONG = ". The upgrade brings the waiting edits of its daemons along, even later ones"
 
 
 def blocker(view: View, change: Change) -> Reason | None:
@@ -52,7 +53,9 @@ def blocker(view: View, change: Change) -> Reason | None:
         return conflict
     signature = terms.signature(change)
     if change.action is Action.UPGRADE:
-        return None  # the upgrade has asked the terms before it chose this daemon
+        # The upgrade has asked the terms before it chose this daemon. To hold it for an edit would
+        # leave the cluster on two versions, so its approval says that edits come along.
+        return None
     if _restarts_daemon(view, change):
         return (
             view.terms.lacks_approval(signature)
@@ -305,7 +308,7 @@ def _describe(plan: Plan, view: View, changes: Sequence[Change], *, is_upgrade: 
         ).items()
     ]
     details = f" ({join_limited(lines, _SHOWN_CHANGES, '; ')})" if lines else ""
-    return f"it {', '.join(costs)}{details}"
+    return f"it {', '.join(costs)}{details}{_EDITS_COME_ALONG if is_upgrade else ''}"
 
 
 def _costs(plan: Plan, view: View, changes: Sequence[Change]) -> Iterator[str]:

@@ -103,6 +103,17 @@ def test_no_server_of_a_resource_restarts_for_an_edit_that_waits(hold, edit):
     assert play(life, "approve run" if hold == "require_approval" else f"{hold} run")
 
 
+@pytest.mark.parametrize("edit", ["edit_gateway_port", "edit_servers:0"])
+def test_an_upgrade_says_that_it_brings_edits_along_and_is_not_stranded_by_one(edit):
+    life = ClientsWithTerms(3, 1, 3, gently=False)
+    play(life, "require_approval upgrade run")
+    (approval,) = life.run().plan.approvals
+    assert "brings the waiting edits of its daemons along" in approval.reason.message
+
+    play(life, f"approve {edit} run")
+    assert life.run().plan.converged
+
+
 @pytest.mark.parametrize("hold", HOLDS)
 def test_a_repair_and_a_requested_restart_do_not_wait(on_hosts, hold):
     play(on_hosts, f"{hold} edit_osds run")
