@@ -64,6 +64,7 @@ class Terms:
     - `versions`: by label, the version of each object, to which an approval is tied
     - `is_saved_plan`: the approval is a file of `plan --save`
     - `conflicts`: by label, why an object must stay as another writer has made it
+    - `without_quorum`: why no running mon restarts for an edit while Ceph does not answer
     """
 
     now: datetime | None = None
@@ -73,9 +74,11 @@ class Terms:
     versions: Mapping[str, str] = field(default_factory=dict)
     is_saved_plan: bool = False
     conflicts: Mapping[str, Reason] = field(default_factory=dict)
+    without_quorum: Reason | None = None
 
     def __bool__(self) -> bool:
-        return bool(self.restart_hours or self.limit or self.conflicts) or self.approved is not None
+        holds = self.restart_hours or self.limit or self.conflicts or self.without_quorum
+        return bool(holds) or self.approved is not None
 
     def lacks_approval(self, signature: str) -> Reason | None:
         if self.approved is None or signature in self.approved:
@@ -98,6 +101,26 @@ class Terms:
 
 
 NO_TERMS = Terms()
+
+
+def without_quorum(
+    annotations: Mapping[str, str], now: datetime | None, *, is_saved_plan: bool
+) -> Terms:
+    """Return the terms while Ceph does not answer. They hold back only edits of running mons.
+
+    Approvals and CRUSH buckets are in the mons' store. That they cannot be read is no consent.
+    """
+    is_holding = {
+        REQUIRE_APPROVAL: requires_approval(annotations) and not is_saved_plan,
+        RESTART_HOURS: bool(Terms(now=now, restart_hours=read_hours(annotations)).next_hours),
+        LIMIT: LIMIT in annotations,
+    }
+    names = [name for name, holds in is_holding.items() if holds]
+    if not names:
+        return NO_TERMS
+    text = "Ceph does not answer; if this edit is meant to bring the quorum back, remove the "
+    text += f"annotation {' and '.join(names)}"
+    return Terms(without_quorum=Reason(code="RestartWaits", message=text, transient=True))
 
 
 def signature(change: Change) -> str:

@@ -11,7 +11,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from orchestrator.model import certificates, descriptions, terms
-from orchestrator.model.daemons import overview
+from orchestrator.model.daemons import overview, supervisor
 from orchestrator.model.derived import derived, grouped
 from orchestrator.model.descriptions import CLUSTER, label
 from orchestrator.model.facts import DaemonType
@@ -49,13 +49,13 @@ def blocker(view: View, change: Change) -> Reason | None:
     """Return why the admin's terms, or the newer files of another writer, hold this change back."""
     if not view.terms:
         return None
-    if conflict := _conflict(view, change):
+    if view.terms.without_quorum:
+        return view.terms.without_quorum if _restarts_running_mon(view, change) else None
+    # An upgrade has asked the terms before it chose this daemon. To hold it for an edit would leave
+    # the cluster on two versions, so its approval says that edits come along.
+    if (conflict := _conflict(view, change)) or change.action is Action.UPGRADE:
         return conflict
     signature = terms.signature(change)
-    if change.action is Action.UPGRADE:
-        # The upgrade has asked the terms before it chose this daemon. To hold it for an edit would
-        # leave the cluster on two versions, so its approval says that edits come along.
-        return None
     if _restarts_daemon(view, change):
         return (
             view.terms.lacks_approval(signature)
@@ -92,6 +92,14 @@ def _restarts_daemon(view: View, change: Change) -> bool:
     return bool(
         is_edit and change.stops and not change.takes_over
     ) and change.stops not in _cannot_wait(view)
+
+
+def _restarts_running_mon(view: View, change: Change) -> bool:
+    """Return whether an edit restarts a mon that has a process, and so may be in a quorum."""
+    return _restarts_daemon(view, change) and any(
+        mon.name == change.stops and mon.running and not supervisor.awaits_process(host, mon)
+        for host, mon in view.daemons(DaemonType.MON)
+    )
 
 
 def _restarts_mgrs(view: View, change: Change) -> bool:

@@ -60,9 +60,12 @@ def read_terms(objects: Objects, facts: Facts, memory: Memory) -> Terms:
     """
     if memory.mode and not isinstance(memory.mode, Resources):
         return terms.NO_TERMS
-    if objects.cluster.deleting or memory.is_new_cluster or facts.cluster is None:
+    if objects.cluster.deleting or memory.is_new_cluster:
         return terms.NO_TERMS
     annotations = objects.cluster.annotations
+    if facts.cluster is None:
+        is_saved_plan = memory.saved_plan is not None
+        return terms.without_quorum(annotations, memory.now, is_saved_plan=is_saved_plan)
     approved = memory.saved_plan
     versions = {}
     if approved is not None or terms.requires_approval(annotations):

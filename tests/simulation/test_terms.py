@@ -10,12 +10,14 @@ picks a host or an OSD, and in `killed_run:2` it counts the changes before the k
 
 import copy
 import random
+from dataclasses import replace
 from datetime import timedelta
 from unittest import mock
 
 import pytest
 
 from orchestrator.model import new_fields, terms
+from orchestrator.reconcile import one_round
 from tests.fakes.machines import Disk
 from tests.simulation import lives
 from tests.simulation.with_clients import SimulationWithClients
@@ -129,6 +131,37 @@ def test_the_repair_of_a_daemon_that_serves_brings_no_waiting_edit_along(life, h
 
     assert play(life, f"{hold} edit_mons run") == set()
     assert HOLDS[hold] in codes(life)
+
+
+def plan_without_an_answer(life):
+    """Return the plan of a pass in which all hosts answer, but Ceph does not."""
+    dependencies = life.dependencies()
+    cluster = dependencies.specs.cluster
+    facts, _ = one_round.get_or_gather_facts(cluster.key, dependencies, cluster)
+    return one_round.compute_plan(cluster, dependencies, replace(facts, cluster=None))[1]
+
+
+@pytest.mark.parametrize("hold", HOLDS)
+def test_an_edit_of_the_mons_still_waits_when_ceph_does_not_answer(life, hold):
+    play(life, f"{hold} edit_mons run")
+    plan = plan_without_an_answer(life)
+    assert (plan.steps, plan.approvals) == ((), ())
+    assert {why.code for why in plan.blocked} == {"RestartWaits", "NoQuorum"}
+
+    play(life, hold)  # the admin removes the annotation, as the edit is the repair
+    assert plan_without_an_answer(life).first.stops
+
+
+@pytest.mark.parametrize("stopped", [2, 3])
+@pytest.mark.parametrize("hold", HOLDS)
+def test_stopped_mons_start_without_a_quorum_although_an_edit_waits(life, hold, stopped):
+    play(life, f"{hold} edit_mons run")
+    for _, unit in list(life.ceph.units("mon"))[:stopped]:
+        unit.active = "inactive"
+    life.ceph.settle()
+
+    assert play(life, "run") == set()
+    assert len(life.ceph.quorum()) == 3
 
 
 @pytest.mark.parametrize("edit", ["edit_osds", "upgrade"])

@@ -10,6 +10,7 @@ from orchestrator.model.deltas import Delta
 from orchestrator.model.facts import Certificate
 from orchestrator.model.plan import Action, Change
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.model.terms import Terms
 from orchestrator.planning import waiting_edits
 
 SOON, LATE = "2030-01-05T00:00:00Z", "2030-06-01T00:00:00Z"
@@ -45,7 +46,7 @@ def test_a_short_certificate_alone_lets_no_edit_pass(monkeypatch, served, given,
 )
 def test_an_address_of_clients_changes_only_with_approval(monkeypatch, addon, delta, waits):
     monkeypatch.setattr(waiting_edits, "_expiring_secrets", lambda _view: set())
-    view = mock.Mock(cluster=None, **{"terms.conflicts": {}, "terms.is_saved_plan": False})
+    view = mock.Mock(cluster=None, terms=Terms(approved=frozenset()))
     subject = Subject(Noun.SERVICE, addon)
     change = Change(action=Action.UPDATE, subject=subject, reason="", differs=(delta,))
     assert bool(waiting_edits.blocker(view, change)) is waits
