@@ -12,11 +12,13 @@ from typing import Any
 from orchestrator.addons import monitoring, needrestart, orch_backend, virtual_addresses
 from orchestrator.addons.wanted import Addon, Group
 from orchestrator.kinds.daemon_sets import ports
+from orchestrator.kinds.nfs import servers
 from orchestrator.model import addon_requests
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.packages import PackageRequest
+from orchestrator.model.deltas import Delta
 from orchestrator.model.derived import grouped
-from orchestrator.model.facts import Facts, FoundAddon, HeldPort, Host
+from orchestrator.model.facts import DaemonType, Facts, FoundAddon, HeldPort, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Objects
 from orchestrator.model.phases import Phase
@@ -36,6 +38,7 @@ _PACKAGE_REMEDIES = {
     **dict.fromkeys(("haproxy", "keepalived"), "enable AppStream on the host"),
 }
 """How to get the packages that are not in EPEL, on RHEL-like systems."""
+_SERVICE_TYPES = {"CephObjectStore": DaemonType.RGW, "CephNFS": DaemonType.NFS}
 
 
 def with_mgr_options(objects: Objects, facts: Facts) -> Objects:
@@ -138,9 +141,9 @@ def _with_later_work(
 def _proposal_for_current_daemons(
     layout: Layout, groups: Sequence[Group], objects: Objects, view: View
 ) -> Proposal:
-    removals = list(_removals(groups, objects, view))
+    removals = _removals_now_and_later(groups, objects, view)
     # Each group gets its own step, so that a failure does not block the other groups.
-    parts = [(removals, []), *(_now_and_later(view, group) for group in groups)]
+    parts = [*removals, *(_now_and_later(view, group) for group in groups)]
     steps = [_step(now, layout, view) for now, _ in parts if now]
     return Proposal(
         steps=(*steps, *orch_backend.steps(objects.cluster, layout, view)),
@@ -346,7 +349,57 @@ def _outages(view: View, group: Group) -> Iterator[Reason]:
             yield Reason(code="NotServing", host=addon.host.name, message=text, transient=True)
 
 
-def _removals(groups: Sequence[Group], objects: Objects, view: View) -> Iterator[AddonChange]:
+def _removals_now_and_later(
+    groups: Sequence[Group], objects: Objects, view: View
+) -> Iterator[tuple[list[AddonChange], list[AddonChange]]]:
+    """Yield the removals in parts. A dropped virtual IP may wait for approval, so it is apart."""
+    without_address = _services_without_address(objects)
+
+    def dropped_service(change: Change) -> str:
+        service = change.subject.name.partition(".")[2]
+        return service if service in without_address else ""
+
+    for service, changes in grouped(_removals(groups, objects, view), dropped_service).items():
+        now: list[AddonChange] = []
+        later: list[AddonChange] = []
+        for change in changes:
+            removal = _with_lost_address(change, view) if service else change
+            is_needed = change.host in _hosts_in_failover(service, view)
+            (later if is_needed else now).append((removal, None))
+        yield now, later
+
+
+def _services_without_address(objects: Objects) -> set[str]:
+    """Return the services, such as `rgw.s3`, that go on serving, and ask for no virtual IP."""
+    return {
+        f"{daemon_type}.{child.key.name}"
+        for kind, daemon_type in _SERVICE_TYPES.items()
+        for child in objects.of(kind)
+        if not child.deleting and not addon_requests.address(child.annotations)
+    }
+
+
+def _with_lost_address(removal: Change, view: View) -> Change:
+    """Return the removal. That of keepalived names the address that clients lose with it."""
+    name = removal.subject.name
+    if not name.startswith("keepalived."):
+        return removal
+    host = view.hosts[removal.host or HostName("")]
+    installed = next(addon for addon in host.addons if addon.name == name)
+    lost = Delta("address", "", installed.hashed_settings.get("address"))
+    return replace(removal, differs=(lost,))
+
+
+def _hosts_in_failover(service: str, view: View) -> set[HostName]:
+    """Return the hosts whose NFS server stands by without keepalived, until it has restarted."""
+    daemon_type, _, name = service.partition(".")
+    placed = servers.existing(name, view).values() if daemon_type == DaemonType.NFS else ()
+    return {
+        host.name for host, server in placed if server.hashed_settings.get("mode") == "failover"
+    }
+
+
+def _removals(groups: Sequence[Group], objects: Objects, view: View) -> Iterator[Change]:
     protected_names = {name for group in groups if group.validation_errors for name in group.names}
     protected_names |= virtual_addresses.addons_of_unlisted_resources(objects, view)
     desired = {(addon.host.name, addon.name) for group in groups for addon in group.addons}
@@ -357,8 +410,7 @@ def _removals(groups: Sequence[Group], objects: Objects, view: View) -> Iterator
             if installed.name not in protected_names and (host.name, installed.name) not in desired:
                 subject = Subject(Noun.SERVICE, installed.name)
                 why = "the manifest does not ask for it here"
-                change = Change(action=Action.REMOVE, subject=subject, host=host.name, reason=why)
-                yield change, None
+                yield Change(action=Action.REMOVE, subject=subject, host=host.name, reason=why)
 
 
 def _step(work: Sequence[AddonChange], layout: Layout, facts: Facts) -> AddonStep:

@@ -130,7 +130,7 @@ def _moves_address(view: View, change: Change) -> bool:
         change.subject.noun is Noun.SERVICE
         and is_proxy
         and any(delta.name in _ADDRESS_SETTINGS and delta.was != "0" for delta in change.differs)
-        and not _expiring_secrets(view)
+        and (change.action is Action.REMOVE or not _expiring_secrets(view))
     )
 
 
@@ -227,7 +227,9 @@ def explain(plan: Plan, view: View, waiting: Sequence[tuple[Step, Change, Reason
     unapproved += [
         (terms.signature(change), change)
         for change in plan.postponed
-        if _restarts_daemon(view, change) or change.action is Action.REBUILD
+        if _restarts_daemon(view, change)
+        or _moves_address(view, change)
+        or change.action is Action.REBUILD
         if (why := blocker(view, change)) and why.code == terms.APPROVAL
     ]
     approvals = tuple(_approvals(plan, view, list(dict.fromkeys(unapproved))))

@@ -14,16 +14,17 @@ import pytest
 from orchestrator.addons import planning, virtual_addresses
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
-from orchestrator.model import addon_requests
+from orchestrator.model import addon_requests, terms
 from orchestrator.model.daemons.packages import Offers, PackageRequest, Packages
 from orchestrator.model.facts import DaemonType, FoundAddon, HeldPort, Host, System
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Layout
+from orchestrator.planning import gate
 from orchestrator.planning.moves import power_off
 from tests.fakes import facts
 from tests.fakes.clusters import make_ceph_cluster
-from tests.fakes.plans import plan_of_planner
+from tests.fakes.plans import plan_of_planner, planner_inputs
 
 VIRTUAL_IP = "192.0.2.100"
 
@@ -242,6 +243,89 @@ def test_it_goes_with_its_annotation_and_stays_with_an_unlisted_store():
         "remove"
     ] * 6
     assert plan_addons(replace(make_objects(), children=()), cluster_facts).converged
+
+
+def plan_with_approval(objects, cluster_facts, *approvals):
+    """Return the add-ons' plan after the gate, if only these plans are approved."""
+    signatures = (
+        text for plan in approvals for texts in plan.signatures.values() for text in texts
+    )
+    view = replace(cluster_facts, terms=terms.Terms(approved=frozenset(signatures)))
+    return gate.admit(plan_addons(objects, view), planner_inputs(view, objects))
+
+
+def without_gateways(cluster_facts, letters):
+    for letter in letters:
+        host = cluster_facts.hosts[f"store-{letter}"]
+        daemons = tuple(daemon for daemon in host.daemons if daemon.type is not DaemonType.RGW)
+        cluster_facts = facts.with_changes(cluster_facts, replace(host, daemons=daemons))
+    return cluster_facts
+
+
+@pytest.mark.parametrize(
+    ("objects", "gone", "removed", "waiting"),
+    [
+        (make_objects(""), "", 0, 6),
+        (replace(make_objects(), children=()), "ab", 6, 0),
+        (make_objects(), "ab", 6, 0),
+        (make_objects(), "b", 3, 0),
+    ],
+    ids=["annotation dropped", "store deleted", "deleted but listed", "one gateway less"],
+)
+def test_a_removal_waits_only_if_clients_lose_the_address(objects, gone, removed, waiting):
+    cluster_facts = without_gateways(converged_facts(make_objects()), gone)
+
+    planned = plan_with_approval(objects, cluster_facts)
+
+    assert [change.action for change in planned.changes].count("remove") == removed
+    assert (len(planned.postponed), bool(planned.approvals)) == (waiting, bool(waiting))
+    assert not plan_with_approval(objects, cluster_facts, *planned.approvals).postponed
+
+
+def test_other_removals_do_not_wait_with_an_address():
+    cluster_facts = converged_facts(make_objects())
+    host = replace(cluster_facts.hosts["store-c"], addons=(FoundAddon(name="keepalived.rgw.old"),))
+    planned = plan_with_approval(make_objects(""), facts.with_changes(cluster_facts, host))
+    assert [change.subject.name for change in planned.changes] == ["keepalived.rgw.old"]
+
+
+def test_one_approval_covers_all_hosts_of_a_new_address():
+    planned = plan_with_approval(make_objects("192.0.2.101"), converged_facts(make_objects()))
+    (approval,) = planned.approvals
+    keepalived = [change for change in planned.postponed if "keepalived" in change.subject.name]
+    assert {change.host for change in keepalived} == {"store-a", "store-b"}
+    assert {*map(terms.signature, keepalived)} <= {*approval.signatures["CephCluster"]}
+
+
+def nfs_behind_keepalived(in_failover):
+    """Return facts with two NFS servers. Those on the hosts `in_failover` have not restarted."""
+    cluster_facts = facts.healthy_cluster()
+    keepalived = FoundAddon(name="keepalived.nfs.n", described={"address": VIRTUAL_IP})
+    for letter in "ab":
+        settings = {"mode": "failover"} if letter in in_failover else {}
+        server = facts.daemon(DaemonType.NFS, f"n.{letter}", described=settings)
+        host = cluster_facts.hosts[f"store-{letter}"]
+        host = replace(host, daemons=(*host.daemons, server), addons=(keepalived,))
+        cluster_facts = facts.with_changes(cluster_facts, host)
+    return cluster_facts
+
+
+@pytest.mark.parametrize(("in_failover", "removed"), [("ab", ""), ("b", "a"), ("", "ab")])
+def test_keepalived_stays_until_its_nfs_server_serves_without_it(in_failover, removed):
+    nfs = Child(
+        key=ObjectKey("CephNFS", "rook-ceph", "n"),
+        spec=NfsSpec.model_validate({"server": {"active": 2}}),
+    )
+    objects = replace(make_objects(), children=(nfs,))
+    (first_approval,) = plan_with_approval(objects, nfs_behind_keepalived("ab")).approvals
+    cluster_facts = nfs_behind_keepalived(in_failover)
+
+    for planned in (
+        plan_addons(objects, cluster_facts),
+        plan_with_approval(objects, cluster_facts, first_approval),
+    ):
+        assert "".join(change.host[-1] for change in planned.changes) == removed
+        assert "".join(change.host[-1] for change in planned.postponed) == in_failover
 
 
 @pytest.mark.parametrize(

@@ -50,3 +50,12 @@ def test_an_address_of_clients_changes_only_with_approval(monkeypatch, addon, de
     subject = Subject(Noun.SERVICE, addon)
     change = Change(action=Action.UPDATE, subject=subject, reason="", differs=(delta,))
     assert bool(waiting_edits.blocker(view, change)) is waits
+
+
+@pytest.mark.parametrize(("action", "waits"), [(Action.UPDATE, False), (Action.REMOVE, True)])
+def test_an_expiring_certificate_lets_no_address_be_removed(monkeypatch, action, waits):
+    monkeypatch.setattr(waiting_edits, "_expiring_secrets", lambda _view: {"tls"})
+    subject = Subject(Noun.SERVICE, "keepalived.rgw.s3")
+    lost = Delta("address", "", "192.0.2.8")
+    change = Change(action=action, subject=subject, reason="", differs=(lost,))
+    assert waiting_edits._moves_address(mock.Mock(), change) is waits
