@@ -15,7 +15,7 @@ from orchestrator.model.view import View
 from orchestrator.planning.options import config_hashes
 
 UPGRADE_ORDER = "it must keep its version until its turn in the upgrade of Ceph"
-_STALE_SUFFIX = ".stale"
+STALE_SUFFIX = ".stale"
 """The suffix of the config hash of a pod that lacks settings of the CephCluster."""
 
 
@@ -77,15 +77,15 @@ def _needed_change(daemon: Daemon, record: str, directive: Directive) -> str:
     set if settings of the CephCluster are the cause. `drifted` lists our configuration files that
     are missing or were changed.
     """
-    stored_hash = daemon.config_hash.removesuffix(_STALE_SUFFIX)
+    # An admin may edit the files of a suspended daemon by hand.
+    damage = () if directive.suspension else daemon.drifted
+    stored_hash = daemon.config_hash.removesuffix(STALE_SUFFIX)
     if daemon.config_hash and stored_hash not in _matching_hashes(record, daemon):
         text, _ = config_hashes.compare(record, daemon.hashed_settings)
-        return text
+        return "; ".join((*damage, text))
     if daemon.pod_settings:
-        return daemon.stale
-    if directive.suspension:
-        return ""  # an admin may edit the files of a suspended daemon by hand
-    return "; ".join(daemon.drifted) or daemon.stale
+        return "; ".join((*damage, daemon.stale))
+    return "" if directive.suspension else "; ".join(damage) or daemon.stale
 
 
 def _matching_hashes(record: str, daemon: Daemon) -> set[str]:
