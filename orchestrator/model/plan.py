@@ -68,6 +68,7 @@ class Change:
     - `differs`: the settings that it changes, each with its old and its new value
     - `edited_settings`: the names of a daemon's settings that change, even in an upgrade
     - `takes_over`: it only marks something that already exists as managed by us
+    - `keeps_version`: it repairs a daemon without touching its pod template, during an upgrade
     - `risk`: what can be lost afterwards, if the change lowers the safety of data
     - `needs_confirmation`: whether a user at a terminal is asked first
     - `loss`: set if the change recreates something that Ceph has lost
@@ -88,6 +89,7 @@ class Change:
     differs: tuple[Delta, ...] = ()
     edited_settings: tuple[str, ...] = field(default=(), compare=False)
     takes_over: bool = False
+    keeps_version: bool = False
     risk: str = ""
     needs_confirmation: bool = False
     loss: Loss | None = None

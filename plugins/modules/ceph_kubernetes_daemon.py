@@ -53,6 +53,15 @@ options:
     type: list
     elements: dict
     required: true
+  pinned:
+    description:
+      - The daemons, such as C(mgr.a), that must keep their pod template, and so their version of
+        Ceph. Their Deployments only get back the replicas that were taken away by hand.
+      - Their Services, ConfigMaps and disruption budgets are repaired only if nothing but the image
+        differs between their pods and the manifest.
+    type: list
+    elements: str
+    default: []
   files:
     description:
       - Files that all these daemons need, as that module documents them. If a file is a program,
@@ -130,7 +139,7 @@ from ..module_utils.kubernetes.updates import absence as kubernetes_absence
 from ..module_utils.kubernetes.updates import adoption as kubernetes_adoption
 from ..module_utils.kubernetes.updates import drift as kubernetes_drift
 from ..module_utils.kubernetes.updates import maintenance as kubernetes_maintenance
-from ..module_utils.kubernetes.updates import old_ports, privileges
+from ..module_utils.kubernetes.updates import old_ports, privileges, restoring
 from ..module_utils.kubernetes.updates import renewal as kubernetes_renewal
 from ..module_utils.kubernetes.volumes import mon_claims as kubernetes_mon_claims
 from ..module_utils.shared import kube_names
@@ -218,6 +227,46 @@ class DaemonReconciler:
         daemons = [
             self._with_mon_pvc(self._with_certificate_type(daemon)) for daemon in requested_daemons
         ]
+        self._ensure_objects_beside(daemons)
+        # As in Rook, this ConfigMap exists only while the node's OSDs are being deployed.
+        osd_status_map = None if self._check else self._builder.status_map(daemons)
+        if osd_status_map:
+            self._api.ensure(osd_status_map)
+        self._ensure_deployments(daemons)
+        if osd_status_map:
+            self._api.delete("ConfigMap", osd_status_map["metadata"]["name"])
+        if not self._check:
+            self._await_pods(daemons)
+
+    def restore(self, daemons: Sequence[Mapping[str, Any]]) -> None:
+        """Repair the objects and the replicas of these daemons, and keep their pod templates."""
+        for daemon in daemons:
+            kind = str(daemon["type"])
+            name = kubernetes_cluster.deployment_name(kind, str(daemon["id"]))
+            live = self._api.get("Deployment", name)
+            if live is None or self._is_in_maintenance(daemon):
+                continue
+            is_edited = kubernetes_cluster.record(live) != daemon.get("record")
+            if not is_edited and restoring.pods_fit_cluster(self._cluster, kind, live):
+                self._ensure_objects_beside([daemon])
+            if replicas := restoring.lost_replicas(live):
+                self._scale(live, replicas)
+
+    def _scale(self, live: Mapping[str, Any], replicas: int) -> None:
+        name = live["metadata"]["name"]
+        self.run.before[name] = "spec.replicas"
+        self.run.actions.append(f"change Deployment {name}")
+        if not self._check:
+            self._api.replace({**live, "spec": {**live["spec"], "replicas": replicas}})
+
+    def finish(self) -> None:
+        """Write the ports that have waited for the pods, and report the daemons that failed."""
+        self._change_ports_of_services()
+        if self.run.refused:
+            raise kubernetes_api.ObjectsError(self.run.refused)
+
+    def _ensure_objects_beside(self, daemons: Sequence[Mapping[str, Any]]) -> None:
+        """Write what these daemons need besides their Deployments."""
         kinds = {str(daemon["type"]) for daemon in daemons}
         budget_api_version = self._api.newest(kubernetes_cluster.BUDGET)
         drain_state = self._api.get("ConfigMap", PDB_STATE) if "mon" in kinds else None
@@ -231,18 +280,6 @@ class DaemonReconciler:
         if "mgr" in kinds and self._cluster.section("dashboard").get("enabled"):
             self._ensure_dashboard_password()
         self._ensure_supporting_objects(daemons)
-        # As in Rook, this ConfigMap exists only while the node's OSDs are being deployed.
-        osd_status_map = None if self._check else self._builder.status_map(daemons)
-        if osd_status_map:
-            self._api.ensure(osd_status_map)
-        self._ensure_deployments(daemons)
-        if osd_status_map:
-            self._api.delete("ConfigMap", osd_status_map["metadata"]["name"])
-        if not self._check:
-            self._await_pods(daemons)
-        self._change_ports_of_services()
-        if self.run.refused:
-            raise kubernetes_api.ObjectsError(self.run.refused)
 
     def _ensure_deployments(self, daemons: Sequence[Mapping[str, Any]]) -> None:
         without_service = {failure.object for failure in self.run.refused}
@@ -591,8 +628,13 @@ def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     daemons = parameters["daemons"]
     present = [daemon for daemon in daemons if daemon.get("state", "present") == "present"]
     reconciler.absent([daemon for daemon in daemons if daemon not in present])
-    if present:
-        reconciler.present(present)
+    pinned = [
+        daemon for daemon in present if f"{daemon['type']}.{daemon['id']}" in parameters["pinned"]
+    ]
+    reconciler.restore(pinned)
+    if free := [daemon for daemon in present if daemon not in pinned]:
+        reconciler.present(free)
+    reconciler.finish()
     run = reconciler.run
     return {
         "changed": bool(run.actions),
@@ -618,6 +660,7 @@ def main() -> None:
             "fsid": {"type": "str", "default": ""},
             "conf": {"type": "dict", "default": {}},
             "daemons": {"type": "list", "elements": "dict", "required": True},
+            "pinned": {"type": "list", "elements": "str", "default": []},
             "files": {"type": "list", "elements": "dict", "default": []},
             "wait": {"type": "float", "default": 60.0},
         },

@@ -103,6 +103,9 @@ def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:
     if step.redeployed:
         # `ceph_renewed` lists the daemons to redeploy with their host's current runtime and image.
         extra["ceph_renewed"] = list(step.redeployed)
+    if pinned := [str(change.subject) for change in step.changes if change.keeps_version]:
+        # `ceph_pinned` lists the daemons whose repair must leave their pod template as it is.
+        extra["ceph_pinned"] = pinned
     if service_variables:
         extra["service_hosts"] = [str(name) for name in service_variables]
     return Variables(

@@ -89,6 +89,7 @@ def _member(
     approval_or_window_blocker = (
         waiting_edits.blocker(view, needed_change.change) if needed_change else None
     )
+    is_restored = needed_change is not None and needed_change.change.keeps_version
     # A Deployment without a config hash was created by Rook. Taking it over only writes
     # annotations, and restarts nothing.
     return rollout.Member(
@@ -96,8 +97,10 @@ def _member(
         is_down=is_down,
         outage=outage,
         needed_change=needed_change,
-        restarts=bool(daemon.config_hash),
+        restarts=bool(daemon.config_hash) and not is_restored,
         stop_blocker=approval_or_window_blocker or gate.start_blocker(view, daemon.name),
-        postponed=tuple(postponed_edits.reasons(daemon, directive, wanted_hash)),
+        postponed=()
+        if is_restored
+        else tuple(postponed_edits.reasons(daemon, directive, wanted_hash)),
         suspension=directive.suspension,
     )

@@ -52,7 +52,10 @@ class PodDaemons(Daemons):
 
     @cached_property
     def plan(self) -> SetPlan:
-        return SetPlan() if self.waits_for_upgrade else in_pods.plan(self._daemon_set, self.view)
+        plan = in_pods.plan(self._daemon_set, self.view)
+        if not self.waits_for_upgrade:
+            return plan
+        return SetPlan(to_set_up=tuple(mds for mds in plan.to_set_up if mds.change.keeps_version))
 
     def _entry(self, daemon_id: str) -> dict[str, Any]:
         """Describe one MDS for Ansible. `min_available` daemons must run during a node drain."""

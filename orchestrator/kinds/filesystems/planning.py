@@ -286,10 +286,12 @@ class _ComparedFilesystem:
     def interrupts_mds(self) -> bool:
         """Whether the run must wait until the filesystem has active MDS daemons again.
 
-        This is needed if the run starts MDS pods, or restarts an MDS on a host.
+        This is needed if the run starts MDS pods, or restarts an MDS on a host. A repair that keeps
+        their version does not count, because the task that waits would also apply waiting edits.
         """
+        is_set_up = any(not mds.change.keeps_version for mds in self.mds_to_set_up)
         restarts_on_host = self.mds.plan.restarts and not self.is_blocked
-        return bool(self.mds_to_set_up) and (self.in_pods or restarts_on_host)
+        return is_set_up and (self.in_pods or restarts_on_host)
 
     @property
     def blocked(self) -> tuple[Reason, ...]:

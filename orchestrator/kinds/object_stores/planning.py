@@ -233,16 +233,20 @@ def _roles(stores: list[ComparedStore]) -> Mapping[str, Mapping[str, Any]]:
     roles: dict[str, Mapping[str, Any]] = (
         {pools.ROLE: {pools.VARIABLE: pool_entries}} if pool_entries else {}
     )
-    if zones := [store.entry for store in stores if not store.adopted_ids]:
+    # A repair that keeps the gateways' version must not bring along the edits that wait.
+    edited = [
+        store for store in stores if not all(change.keeps_version for change in store.changes)
+    ]
+    if zones := [store.entry for store in edited if not store.adopted_ids]:
         roles[ROLE] = {"object_stores_wanted": zones}
     if secret_settings := [
-        setting for store in stores for setting in store.secret_settings.values()
+        setting for store in edited for setting in store.secret_settings.values()
     ]:
         roles[ROLE] = {**roles.get(ROLE, {}), "object_stores_secret_settings": secret_settings}
     if any(store.gateways.plan.changes for store in stores):
         settings = [
             {"section": section, "name": name, "value": value}
-            for store in stores
+            for store in edited
             for section, name, value in store.gateways.settings
         ]
         roles["rgw"] = {"rgw_settings": settings} if settings else {}

@@ -50,6 +50,9 @@ class Daemon(Supervised, Configured):
     - `stale`: why its pod is outdated even if `record` is unchanged
     - `pod_settings`: for a stale pod, the CephCluster's current and previous settings
     - `drifted`: our configuration files that are missing or were changed
+    - `restorable`: the entries of `drifted` that are beside its Deployment, such as its Service;
+      empty if its pods lack settings of the CephCluster other than the image
+    - `scaled_down`: its Deployment has lost replicas, and its pod template is as we wrote it
     - `running_seconds`: how long the process has run; -1 if unknown
     - `uptime`, `memory_bytes`: of its process on a host; only for messages
     - `made_seconds`: the age of the daemon's Deployment; -1 if unknown
@@ -106,6 +109,8 @@ class Daemon(Supervised, Configured):
     record: str = ""
     described: Mapping[str, Any] = field(default_factory=dict, hash=False)
     drifted: tuple[str, ...] = ()
+    restorable: tuple[str, ...] = ()
+    scaled_down: bool = False
     osd_uuid: str = ""
     mon_state: str = ""
     monmap_epoch: int = -1

@@ -25,6 +25,7 @@ from orchestrator.model.mons import endpoints
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import Action, Change, PlacedMon
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning.daemons.postponed_edits import STALE_SUFFIX
 from orchestrator.planning.network import addresses
 from orchestrator.planning.options import config_hashes
 
@@ -69,10 +70,10 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
     """
     if daemon.store:
         return None  # its store is unusable, so every repair would fail to start it
-    if directive.is_pinned:
-        return None  # the repair might start the new version before the upgrade reaches it
     if directive.suspension:
         return None  # it is suspended, and even a repair of ceph.conf would (re)start it
+    if directive.is_pinned:  # the usual repair might start the new version before its turn
+        return _repair_keeping_version(host, daemon, record)
     daemon_fault = _unit_fault(daemon) or _file_fault(daemon, record, directive)
     if directive.upgrade_to:
         daemon_fault = Action.UPGRADE, f"from Ceph {daemon.version} to {directive.upgrade_to}"
@@ -122,6 +123,33 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
         stops=daemon.name if restarts else "",
     )
     return Repair(change=change, restarts=restarts, conf_only=daemon_fault is None)
+
+
+def _repair_keeping_version(host: Host, daemon: Daemon, record: str) -> Repair | None:
+    """Return the repair of the faults that need no new pod template, or None if there are none.
+
+    A Service is built from the manifest, so it waits while an edit of the daemon waits.
+    """
+    if not daemon.config_hash:
+        return None
+    faults = []
+    if not daemon.keyring and daemon.lost_secrets:
+        faults.append(missing_keyring(daemon.lost_secrets))
+    if daemon.config_hash.removesuffix(STALE_SUFFIX) == record:
+        faults += daemon.restorable
+    if daemon.scaled_down:
+        faults.append("its Deployment was scaled down")
+    if not faults:
+        return None
+    change = Change(
+        action=Action.REPAIR,
+        subject=daemon.subject,
+        host=host.name,
+        reason="; ".join((*faults, "it keeps its version")),
+        keeps_version=True,
+        stops="",
+    )
+    return Repair(change=change, restarts=False, conf_only=False)
 
 
 def _shown_deltas(

@@ -330,7 +330,7 @@ def candidates(context: Context) -> tuple[Host, ...]:
 def _repairs(context: Context) -> Iterator[MgrChange]:
     for host, mgr in _existing_mgrs(context.view):
         directive = context.view.directive(host, mgr)
-        if host.skipped or directive.is_pinned:
+        if host.skipped:
             continue
         target = _target(context, mgr.id, host.name)
         # Removing a mgr first deletes its Ceph user. Do not recreate the user of a surplus mgr.
@@ -346,6 +346,8 @@ def _repairs(context: Context) -> Iterator[MgrChange]:
         )
         if repair:
             yield MgrChange(change=repair.change, target=target, needs_own_step=repair.restarts)
+        elif directive.is_pinned:
+            continue  # the role that opens its ports might restart it
         elif change := firewall.open_ports_change(host, mgr.name, target.closed_ports):
             yield MgrChange(change=change, target=target)
 

@@ -176,7 +176,7 @@ def _directive(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) ->
     if releases.parse_version(host.ceph_version) != wanted or daemon.has_do_not_reconcile_label:
         return Directive()  # a restart would not give it the new version
     is_down = supervisor.awaits_process(host, daemon)
-    if is_down and (daemon.drifted or not daemon.keyring):
+    if is_down and _needs_full_repair(daemon):
         return Directive()  # its repair cannot wait
     # Bad cluster health does not block the upgrade of a daemon that is already down, because the
     # new version may fix that daemon.
@@ -190,6 +190,13 @@ def _directive(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) ->
     if daemon.type is upgrade.current and not is_blocked:
         return Directive(upgrade_to=upgrade.target)
     return Directive(is_pinned=True)
+
+
+def _needs_full_repair(daemon: Daemon) -> bool:
+    """Return whether a daemon that is down may not come back by a repair that keeps its version."""
+    if daemon.scaled_down:
+        return False
+    return not daemon.keyring or not set(daemon.drifted) <= set(daemon.restorable)
 
 
 def _versions(facts: Facts) -> Iterator[Version]:

@@ -29,7 +29,7 @@ from .pods import programs as kubernetes_programs
 from .pods import services as kubernetes_services
 from .updates import drift as kubernetes_drift
 from .updates import maintenance as kubernetes_maintenance
-from .updates import old_ports, privileges
+from .updates import old_ports, privileges, restoring
 from .updates import rollout as kubernetes_rollout
 from .volumes import volume_claims as kubernetes_volume_claims
 
@@ -367,6 +367,12 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
     lost = _lost_keyrings(snapshot, kind, name)
     refusal = pending_pods.why_not_created(deployment)
     supporting_objects = str(annotations.get(kubernetes_cluster.SUPPORTING_OBJECTS) or "")
+    drift_beside = [
+        *_shared_object_drift(snapshot, kind, name),
+        *_supporting_object_drift(snapshot, supporting_objects),
+        *_outdated_budget(snapshot, deployment),
+        *old_ports.drift(deployment, supporting_objects.split(","), snapshot.services),
+    ]
     report = {
         **_empty_report(kind, name),
         "data": True,
@@ -378,12 +384,10 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
         "drifted": [
             *_edit_messages(deployment, edited),
             *_lost_owner(snapshot, deployment),
-            *_shared_object_drift(snapshot, kind, name),
             *_lost_programs(snapshot, deployment),
-            *_supporting_object_drift(snapshot, supporting_objects),
-            *_outdated_budget(snapshot, deployment),
-            *old_ports.drift(deployment, supporting_objects.split(","), snapshot.services),
+            *drift_beside,
         ],
+        **({} if kind == "osd" else _restorable(snapshot, kind, deployment, drift_beside)),
         "left_alone": in_maintenance,
         "version": _ceph_version(deployment),
         "running_seconds": -1.0 if in_maintenance else _running_seconds(snapshot, kind, deployment),
@@ -412,6 +416,18 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
         if kind == "rgw":
             report.update(served_gateways.report(deployment, pods, snapshot.services))
     return _mark_if_outdated(report, outdated=outdated)
+
+
+def _restorable(
+    snapshot: Snapshot, kind: str, deployment: Mapping[str, Any], drift_beside: list[str]
+) -> Object:
+    """Return the facts `restorable` and `scaled_down`: the drift that needs no new pod template."""
+    facts: Object = {}
+    if drift_beside and restoring.pods_fit_cluster(snapshot.cluster, kind, deployment):
+        facts["restorable"] = drift_beside
+    if restoring.lost_replicas(deployment):
+        facts["scaled_down"] = True
+    return facts
 
 
 def _required_node_affinity(deployment: Mapping[str, Any]) -> Object:

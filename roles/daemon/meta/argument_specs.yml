@@ -15,6 +15,10 @@ argument_specs:
         description: The settings from which each config hash (C(record)) was computed. They are stored with the hash,
           so that later plans can show what has changed.
         type: dict
+      ceph_pinned:
+        description: In Kubernetes, daemons whose repair must keep their pod template, such as C(mgr.a).
+        type: list
+        elements: str
       ceph_renewed:
         description: Daemons to redeploy now with the host's current runtime and image, such as C(osd.3). They restart.
         type: list
