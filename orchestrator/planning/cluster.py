@@ -14,6 +14,7 @@ from dataclasses import replace
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import DaemonType, Facts
+from orchestrator.model.mons.without_quorum import has_running_majority
 from orchestrator.model.plan import Change, Reason
 from orchestrator.model.view import View
 from orchestrator.planning import budgets, gate, takeover, waiting_edits
@@ -244,6 +245,6 @@ def _no_quorum(facts: Facts) -> Reason:
     is_certain = any(mon.mon_state for _, mon in facts.daemons(DaemonType.MON))
     doubt = "" if is_certain else ", or the orchestrator cannot reach them"
     text = f"the mons have no quorum ({states}){doubt}; nothing else is done until they have one"
-    if not census.has_running_majority(facts):
+    if not has_running_majority(facts):
         text += ". If the missing mons are gone for good, run `orchestrator recover`"
     return Reason(code="NoQuorum", message=text, transient=True)

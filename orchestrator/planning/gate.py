@@ -25,6 +25,7 @@ from orchestrator.model.facts import (
     StartBlocker,
     StopAnswer,
 )
+from orchestrator.model.mons import without_quorum
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import (
     AbsentStep,
@@ -43,7 +44,6 @@ from orchestrator.planning import ok_to_stop, preparations, waiting_edits
 from orchestrator.planning.daemons import deleted_pvcs, drained_nodes
 from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.placement import placing, tolerations
-from orchestrator.planning.recovery import census
 from orchestrator.shared.wording import CANCEL_RESTART, join_limited
 
 _HOST_BOUND_TYPES = (DaemonType.MON, DaemonType.OSD)
@@ -169,7 +169,7 @@ class Gate:
         No restart can bring the quorum back then, and a recovery needs this mon's store. If a
         majority runs without a quorum, an edit may be the repair.
         """
-        if self.view.cluster or census.has_running_majority(self.view):
+        if self.view.cluster or without_quorum.has_running_majority(self.view):
             return None
         if not any(
             mon.running and mon.name == name for _, mon in self.view.daemons(DaemonType.MON)

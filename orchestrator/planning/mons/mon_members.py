@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from orchestrator.model.facts import Daemon, DaemonType, Facts
-from orchestrator.model.mons import endpoints
+from orchestrator.model.mons import endpoints, without_quorum
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import PlacedMon, Reason
 from orchestrator.model.spec import CephClusterSpec
@@ -72,9 +72,7 @@ def _members_from_disks(facts: Facts) -> Iterator[PlacedMon]:
 
     This monmap is used if there is no quorum that could report the current monmap.
     """
-    with_data = [mon for _, mon in facts.daemons(DaemonType.MON) if mon.fsid]
-    newest = max(with_data, key=lambda mon: mon.monmap_epoch, default=None)
-    for member in newest.monmap if newest else ():
+    for member in without_quorum.newest_monmap(facts):
         _, ports = endpoints.parse_ip_and_ports(member.addrs)
         ports_or_default = ports if member.addrs else endpoints.BOTH
         yield PlacedMon(name=member.name, host=None, address=member.addr, ports=ports_or_default)

@@ -57,11 +57,6 @@ def mon_states(facts: Facts) -> tuple[CountedMon, ...]:
     return tuple(_classify(facts, mon) for mon in members)
 
 
-def has_running_majority(facts: Facts) -> bool:
-    """Return whether enough mons are known to run for a quorum."""
-    return 2 * sum(mon.running for _, mon in facts.daemons(DaemonType.MON)) > len(mon_states(facts))
-
-
 def _classify(facts: Facts, mon: PlacedMon) -> CountedMon:
     if mon.host is None:
         return _classify_without_host(facts, mon)
