@@ -262,7 +262,9 @@ class _Address:
         is_https_port_taken = any(
             port.port == wanted_https and port.daemon != gateway.name for port in host.held_ports
         )
-        https = ports["https"] or (0 if is_https_port_taken else wanted_https)
+        # Only a gateway that does not run is sure to get the manifest's port at its next start.
+        lacks_https = is_https_port_taken or served.listens(host, gateway)
+        https = ports["https"] or (0 if lacks_https else wanted_https)
         return _GatewayPorts(ports.get("http", wanted_http), https if wanted_https else 0)
 
     def _earlier_ports(self, host_name: str) -> _GatewayPorts:
@@ -434,6 +436,8 @@ class _Address:
     def _haproxy(self, host: Host) -> Addon:
         name = f"haproxy.{self.service}"
         ports = self._ports
+        if not any(gateway.gateway_secure_port for gateway in self._gateway_ports.values()):
+            ports["secure_port"] = 0  # haproxy could only answer 503 there
         spec = self.child.spec
         conf = f"{wanted.folder(name)}/haproxy.cfg"
         pem = f"{wanted.folder(name)}/certificate.pem"

@@ -16,7 +16,7 @@ from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model import addon_requests, terms
 from orchestrator.model.daemons.packages import Offers, PackageRequest, Packages
-from orchestrator.model.facts import DaemonType, FoundAddon, HeldPort, Host, System
+from orchestrator.model.facts import Certificate, DaemonType, FoundAddon, HeldPort, Host, System
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Layout
@@ -536,3 +536,24 @@ def test_haproxy_follows_only_the_gateway_that_has_the_new_port(is_other_reachab
     plan = plan_addons(make_objects(port=9100), cluster_facts)
 
     assert backends_of(plan) == {"192.0.2.1:9100", "192.0.2.2:8080"}
+
+
+@pytest.mark.parametrize("has_https", [False, True])
+def test_haproxy_opens_https_only_once_a_gateway_has_it(has_https):
+    cluster_facts = with_listening(converged_facts(make_objects()), "a", 8080)
+    cluster_facts = with_listening(cluster_facts, "b", 8080)
+    host = cluster_facts.hosts["store-a"]
+    started = {"securePort": "8444"} if has_https else {}
+    gateway = facts.daemon(DaemonType.RGW, "s3.a", described=started)
+    host = replace(host, daemons=(*host.daemons[:-1], gateway), certificates={"tls": Certificate()})
+    objects = make_objects()
+    https = {"gateway": {"port": 8080, "securePort": 8444, "sslCertificateRef": "tls"}}
+    store = replace(objects.children[0], spec=ObjectStoreSpec.model_validate(https))
+
+    plan = plan_addons(replace(objects, children=(store,)), facts.with_changes(cluster_facts, host))
+
+    def opens_https(changes):
+        return any("secure_port 443, was 0" in change.reason for change in changes)
+
+    assert opens_https(plan.changes) is has_https
+    assert has_https or opens_https(plan.postponed)
