@@ -55,7 +55,10 @@ class PodDaemons(Daemons):
         plan = in_pods.plan(self._daemon_set, self.view)
         if not self.waits_for_upgrade:
             return plan
-        return SetPlan(to_set_up=tuple(mds for mds in plan.to_set_up if mds.change.keeps_version))
+        return SetPlan(
+            to_set_up=tuple(mds for mds in plan.to_set_up if mds.change.keeps_version),
+            blocked=tuple(reason for reason in plan.blocked if reason.code == "NotServing"),
+        )
 
     def _entry(self, daemon_id: str) -> dict[str, Any]:
         """Describe one MDS for Ansible. `min_available` daemons must run during a node drain."""

@@ -28,6 +28,7 @@ from orchestrator.model.plan import WANTED_WAITS, Action, Change, ObjectPlan, Re
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.view import View
 from orchestrator.planning.upgrades import health_checks
+from orchestrator.planning.upgrades.directives import core_daemons_differ_from_image
 from orchestrator.planning.upgrades.mds_ranks import RankChange
 from orchestrator.shared.kube_names import LABEL_LIMIT
 from orchestrator.shared.stored import TAKEN_PREFIX
@@ -262,10 +263,15 @@ class _ComparedFilesystem:
     def _is_refusing_standbys(self) -> bool:
         """Whether all ranks have failed, and the mons give none to the filesystem's standbys.
 
-        They do that to standbys with newer features while standby-replay is allowed.
+        They do that to standbys with newer features while standby-replay is allowed. If all MDS
+        return during an upgrade, that is foreseen: Ceph may still list a deleted one as active.
         """
         existing, cluster = self.existing, self.mds.view.cluster
-        if not (existing and cluster and self.is_ours and existing.ranks) or existing.active:
+        if not (existing and cluster and self.is_ours and existing.ranks):
+            return False
+        if self.in_pods and not self.mds.existing and not self.mds.adopted:
+            return core_daemons_differ_from_image(self.mds.view)
+        if existing.active:
             return False
         states = existing.mds_states or {}
         own_states = {states[name] for name in self.mds.existing if name in states}
@@ -367,11 +373,14 @@ class _ComparedFilesystem:
         for name in settings:
             if module_input[name] != getattr(existing, name):
                 reason = f"{module_input[name]} instead of {getattr(existing, name)}"
+                part = name
                 if self.mds.is_upgrade and name in SINGLE_MDS:
                     reason += ", until its MDS are upgraded"
                 elif name == "standby_replay" and self._is_refusing_standbys:
                     reason += ", until a rank is active; Ceph needs that for MDS of a newer release"
-                yield Change(action=Action.SET, subject=subject.part(name), reason=reason)
+                    # Setting it back is then new work, and no sign that this change has failed.
+                    part = f"temporary {name}"
+                yield Change(action=Action.SET, subject=subject.part(part), reason=reason)
 
     @property
     def module_input(self) -> dict[str, Any]:

@@ -134,6 +134,17 @@ def test_deleted_mds_return_during_an_upgrade_only_if_no_old_one_is_left(mons, r
         missing
     )
     assert ("create mds.files-a" in change_lines(plan)) == (not missing)
+    # Ceph still lists the deleted MDS as active.
+    is_off = "set temporary standby_replay of filesystem files" in change_lines(plan)
+    assert is_off == (not missing)
+
+
+def test_a_filesystem_that_waits_for_its_turn_names_an_mds_that_does_not_serve(config_hashes):
+    waiting = kubernetes_facts(*config_hashes.values(), image="20.3.0")
+    down = facts.with_daemon_fields(
+        waiting, "store-a", facts.DaemonType.MDS, running_seconds=-1.0, not_serving="it crashes"
+    )
+    assert "NotServing" in reason_codes(plan_filesystem(down).blocked)
 
 
 @pytest.mark.parametrize(
