@@ -5,7 +5,7 @@ from ipaddress import ip_address
 
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
-from cryptography.hazmat.primitives.asymmetric import rsa
+from cryptography.hazmat.primitives.asymmetric import ec, rsa
 
 
 def make_tls_secret(
@@ -13,9 +13,11 @@ def make_tls_secret(
 ) -> dict[str, str]:
     """Return a certificate and its key. It is valid for 90 days, of which `days_left` are left.
 
-    `names` are its alternative names: DNS names, or addresses such as `IP:192.0.2.1`.
+    `names` are its alternative names: DNS names, or addresses such as `IP:192.0.2.1`. With
+    `bits=0` the key is on an elliptic curve.
     """
-    key, name = rsa.generate_private_key(65537, bits), x509.Name.from_rfc4514_string(subject)
+    key = rsa.generate_private_key(65537, bits) if bits else ec.generate_private_key(ec.SECP256R1())
+    name = x509.Name.from_rfc4514_string(subject)
     end, pem = datetime.now(UTC) + timedelta(days_left, hours=12), serialization.Encoding.PEM
     draft = x509.CertificateBuilder(name, name, key.public_key(), 1, end - timedelta(90), end)
     listed = [

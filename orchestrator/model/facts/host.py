@@ -66,6 +66,7 @@ class Certificate:
     subject: str = ""
     issuer: str = ""
     names: tuple[str, ...] = ()
+    rsa: bool = True
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

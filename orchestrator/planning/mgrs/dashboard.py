@@ -18,10 +18,12 @@ from orchestrator.planning.config import secrets
 from orchestrator.planning.context import Context
 from orchestrator.planning.handover import as_found
 from orchestrator.planning.mgrs import modules
+from orchestrator.planning.upgrades import releases
 from orchestrator.shared import redact
 
 NAME = "dashboard"
 ADMIN = "admin"
+_FIRST_WITH_ALL_KEYS = 21
 PASSWORD = SecretKey(name="rook-ceph-dashboard-password", key="password")
 """The Secret for the dashboard password, named as in Rook. A user may create it in advance."""
 
@@ -142,11 +144,29 @@ def certificate_blockers(context: Context) -> Iterator[Reason]:
         yield Reason(
             code="SecretMissing", message=text, transient=facts.platform.missing_objects_may_appear
         )
+    elif _cannot_load_key(context, secret):
+        text = (
+            f"the dashboard stays as it is: the key in the Secret {secret} is no RSA key, and "
+            f"before Ceph {_FIRST_WITH_ALL_KEYS} the dashboard starts with no other; replace it"
+        )
+        yield Reason(code="CertificateRefused", message=text)
     elif secret in certificates.by_secret(facts):
         served_host_names = certificates.names_of_dashboard(facts)
         yield from certificates.lost_names(
             secret, "the dashboard", served_host_names, context.droppable_certificate_names, facts
         )
+
+
+def _cannot_load_key(context: Context, secret: str) -> bool:
+    """Return whether the mgrs' check of the private key would end the dashboard."""
+    certificate, cluster = certificates.by_secret(context.view).get(secret), context.view.cluster
+    if certificate is None or certificate.rsa:
+        return False
+    stored = cluster.dashboard.certificate_digest if cluster and cluster.dashboard else ""
+    if cluster and NAME in cluster.mgr.services and stored == _chain_digest(context):
+        return False  # a build may have the fix earlier
+    versions = releases.count_daemons_by_version(cluster, "mon")
+    return not versions or min(versions)[0] < _FIRST_WITH_ALL_KEYS
 
 
 def _admin_user_changes(current: DashboardState, password_digest: str) -> Iterator[Change]:

@@ -50,9 +50,10 @@ def identity(chain: str) -> dict[str, Any]:
     """Return the subject, issuer, names and expiry time of the chain's first certificate.
 
     An IP address is listed as `IP:ADDRESS`. If there is no DNS name among the subject alternative
-    names, use the common name, as clients such as curl do.
+    names, use the common name, as clients such as curl do. `rsa` is False for another kind of key.
     """
     from cryptography import x509  # noqa: PLC0415
+    from cryptography.hazmat.primitives.asymmetric.rsa import RSAPublicKey  # noqa: PLC0415
 
     leaf = x509.load_pem_x509_certificate(chain.encode())
     extensions = (extension.value for extension in leaf.extensions)
@@ -68,6 +69,7 @@ def identity(chain: str) -> dict[str, Any]:
         "issuer": leaf.issuer.rfc4514_string(),
         "names": sorted({*(host.lower().rstrip(".") for host in hosts), *addresses}),
         "expires": _time(leaf, "not_valid_after"),
+        **({} if isinstance(leaf.public_key(), RSAPublicKey) else {"rsa": False}),
     }
 
 

@@ -16,6 +16,7 @@ from orchestrator.model.manifest.checks import mgr_rules
 from orchestrator.model.plan import CreationStep, MgrStep, OsdStep, SecretKey
 from orchestrator.planning.mgrs import dashboard
 from orchestrator.reconcile.memory import Memory
+from tests import pem
 from tests.fakes import facts
 from tests.fakes.mon_store import digest
 from tests.fakes.plans import plan_for
@@ -240,3 +241,34 @@ def test_a_certificate_without_ssl_gets_a_warning():
     spec = facts.make_spec(dashboard={"enabled": True, "sslCertificateRef": "web"})
     (finding,) = mgr_rules.warn_unused_certificate(spec)
     assert finding.remedy == "set spec.dashboard.ssl to true"
+
+
+@pytest.mark.parametrize(
+    ("bits", "version", "is_served", "is_refused"),
+    [
+        (2048, "20.2.4", False, False),
+        (0, "20.2.4", False, True),
+        (0, "20.2.4", True, False),
+        (0, "21.2.0", False, False),
+    ],
+)
+def test_a_key_that_would_end_the_dashboard_is_refused(bits, version, is_served, is_refused):
+    certificate = certificates.read(pem.make_tls_secret(30, bits=bits)["tls.crt"])
+    state = replace(
+        CONFIGURED_DASHBOARD, certificate_digest=digest("chain" if is_served else "old")
+    )
+    found = dashboard_facts(state, secrets={"web": {"cert": digest("chain")}})
+    hosts = (replace(host, certificates={"web": certificate}) for host in found.hosts.values())
+    cluster = replace(
+        found.cluster,
+        versions={"mon": {f"ceph version {version} (0) x": 3}},
+        mgr=replace(found.cluster.mgr, services={"dashboard": "https://192.0.2.1:8443/"}),
+    )
+    context = facts.planner_context(
+        facts.with_changes(found, *hosts, cluster=cluster),
+        dashboard={**SSL_DASHBOARD, "sslCertificateRef": "web"},
+    )
+
+    codes = [reason.code for reason in dashboard.certificate_blockers(context)]
+
+    assert codes == ["CertificateRefused"] * is_refused
