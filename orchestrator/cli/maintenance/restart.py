@@ -79,6 +79,7 @@ def restart(  # noqa: PLR0913 - one for each option
     keys = [StoredRequests.restarts.key(name) for name in chosen]
     keys_to_add = [] if cancel else keys
     keys_to_remove = keys if cancel else []
+    requested = restarting.Request.of(chosen, facts, time.monotonic())
     store_outcome = workstation.store_requests(plan, keys_to_add, keys_to_remove)
     mon_playbooks.require_ok(workstation, store_outcome)
     if cancel:
@@ -93,13 +94,14 @@ def restart(  # noqa: PLR0913 - one for each option
         # Without an inventory the cluster is in Kubernetes. None then means that we take no lock,
         # and only wait while the operator restarts the daemons.
         own_lock_seconds = lock_seconds if target.inventories else None
-        result = restarting.follow(workstation, chosen, wait_limit, own_lock_seconds)
+        result = restarting.follow(workstation, requested, wait_limit, own_lock_seconds)
     if output == "json":
         echo(documents.dumps_line("result", documents.result_document(result)))
     if result.failed or result.plan.blocked:
-        ending.print_to_stderr(
-            "open requests stay for a day, or until `orchestrator restart --cancel`"
-        )
+        if all(reason.code != restarting.CANCELED for reason in result.plan.blocked):
+            ending.print_to_stderr(
+                "open requests stay for a day, or until `orchestrator restart --cancel`"
+            )
         ending.finish(workstation, result)
     ending.print_to_stderr(f"{workstation.cluster.key}: restarted and serving")
     sys.exit(ending.CONVERGED)

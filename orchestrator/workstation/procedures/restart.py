@@ -1,7 +1,8 @@
 """Carries out `orchestrator restart`. `planning.requested_restarts` makes its decisions."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from contextlib import suppress
+from dataclasses import dataclass
 
 from orchestrator.model.daemons import roster
 from orchestrator.model.disks import decommissioning
@@ -15,11 +16,41 @@ from orchestrator.planning.gate import Gate
 from orchestrator.reconcile import one_round, planner, start_checks, views
 from orchestrator.reconcile.converge import WaitLimit
 from orchestrator.reconcile.one_round import Result
+from orchestrator.shared.wording import join_limited
 from orchestrator.stores import BusyError
 from orchestrator.workstation.on_hosts import Workstation
 from orchestrator.workstation.procedures import mon_playbooks
 
 _PAUSE_SECONDS = 3.0
+CANCELED = "RestartCanceled"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Request:
+    """The daemons to restart, with their ages in seconds, and the time before it was stored.
+
+    A stored request vanishes both when it is done and when it is taken back. Only the age of the
+    daemon tells the two apart.
+    """
+
+    ages: Mapping[str, int]
+    time: float
+
+    @classmethod
+    def of(cls, names: Collection[str], facts: Facts, time: float) -> "Request":
+        ages = {row.name: row.age_seconds or 0 for row in roster.rows(facts)}
+        return cls(ages={name: ages.get(name, 0) for name in names}, time=time)
+
+    def not_restarted(self, facts: Facts, now: float) -> list[str]:
+        """Return the daemons whose process is older than the request."""
+        # The earlier age guards against a node whose clock is behind.
+        return [
+            row.name
+            for row in roster.rows(facts)
+            if row.name in self.ages
+            and (row.age_seconds or 0) > now - self.time
+            and (row.age_seconds or 0) >= self.ages[row.name]
+        ]
 
 
 def checked_restart_order(
@@ -71,7 +102,7 @@ def _check_placement_groups(workstation: Workstation, osd: OsdId) -> None:
 
 def follow(
     workstation: Workstation,
-    names: Collection[str],
+    request: Request,
     wait_limit: WaitLimit,
     lock_seconds: float | None,
 ) -> Result:
@@ -87,7 +118,17 @@ def follow(
             result = workstation.run(timeout_seconds=wait_limit.seconds, lock_seconds=lock_seconds)
             if result.failed or result.plan.blocked:
                 return result
-    return _wait_for_restarts(workstation, names, wait_limit)
+    result = _wait_for_restarts(workstation, request.ages, wait_limit)
+    if result.plan.blocked or not (
+        result.facts and request.not_restarted(result.facts, wait_limit.clock())
+    ):
+        return result
+    # A host may have been asked just before its restart, and the mons just after it.
+    workstation.dependencies.cache.facts.pop(workstation.cluster.key, None)
+    if names := request.not_restarted(mon_playbooks.gather_facts(workstation), wait_limit.clock()):
+        text = f"not restarted, because the request was taken back: {join_limited(names)}"
+        return Result(plan=Plan(blocked=(Reason(code=CANCELED, message=text),)))
+    return result
 
 
 def _wait_for_restarts(
@@ -100,7 +141,7 @@ def _wait_for_restarts(
         facts = mon_playbooks.gather_facts(workstation)
         remaining = _unfinished(facts, names)
         if not remaining:
-            return Result(plan=Plan())
+            return Result(plan=Plan(), facts=facts)
         text = f"still to restart, or to serve again: {', '.join(remaining)}"
         wait_reason = Reason(code="RestartWaits", message=text)
         if len(remaining) < fewest_remaining:
@@ -108,7 +149,9 @@ def _wait_for_restarts(
             deadline = timeout.clock() + timeout.seconds
             workstation.dependencies.on_wait(wait_reason)
         if timeout.clock() >= deadline:
-            return Result(plan=Plan(blocked=(wait_reason, *workstation.plan()[0].blocked)))
+            return Result(
+                plan=Plan(blocked=(wait_reason, *workstation.plan()[0].blocked)), facts=facts
+            )
         timeout.sleep(_PAUSE_SECONDS)
         hosts = {row.host for row in roster.rows(facts) if row.host and row.name in remaining}
         one_round.expire_facts(workstation.cluster.key, workstation.dependencies, hosts)
