@@ -71,6 +71,7 @@ def mark_daemons_for_upgrade(
         current=current.type,
         blockers=(
             *upgrade_blockers.pause_blockers(annotations, cluster, current.type),
+            *upgrade_blockers.tag_blockers(spec, facts, wanted),
             *upgrade_blockers.safety_blockers(
                 spec, facts, cluster, current, begun=bool(progress[0].upgraded)
             ),
@@ -171,7 +172,10 @@ def _directive(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) ->
 
     `host.ceph_version` is the version that a restart would give it.
     """
-    if not parts.is_managed(host, daemon) or not parts.is_outdated(daemon, wanted):
+    is_managed = parts.is_managed(host, daemon)
+    if is_managed and _would_get_third_version(host, daemon, wanted):
+        return Directive(is_pinned=not supervisor.awaits_process(host, daemon))
+    if not is_managed or not parts.is_outdated(daemon, wanted):
         return Directive()
     if releases.parse_version(host.ceph_version) != wanted or daemon.has_do_not_reconcile_label:
         return Directive()  # a restart would not give it the new version
@@ -190,6 +194,13 @@ def _directive(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) ->
     if daemon.type is upgrade.current and not is_blocked:
         return Directive(upgrade_to=upgrade.target)
     return Directive(is_pinned=True)
+
+
+def _would_get_third_version(host: Host, daemon: Daemon, wanted: Version) -> bool:
+    """Return whether a restart gives neither its version nor the target, as after an OS update."""
+    running = releases.parse_version(daemon.version)
+    installed = releases.parse_version(host.ceph_version)
+    return running is not None and installed not in {None, running, wanted}
 
 
 def _needs_full_repair(daemon: Daemon) -> bool:

@@ -102,8 +102,8 @@ def newest_offered(tag: Tag, hosts: Iterable[Host]) -> Version | None:
 def upgrade_version(spec: CephClusterSpec, facts: Facts) -> Version | None:
     """Return the version to which the daemons are upgraded.
 
-    Return None if no upgrade is asked for. A tag such as `v20` causes no upgrade if all
-    daemons already run a version 20.x.y.
+    Return None if no upgrade is asked for, and none is unfinished. A tag such as `v20` starts no
+    upgrade if all daemons already run a version 20.x.y.
     """
     tag = asked_version(spec, facts)
     hosts = [host for host in facts.hosts.values() if host.daemons]
@@ -114,6 +114,28 @@ def upgrade_version(spec: CephClusterSpec, facts: Facts) -> Version | None:
         for kind in kinds
         for version in releases.count_daemons_by_version(facts.cluster, kind)
     }
+    return _version_of_tag(tag, hosts, running) or _unfinished_version(tag, facts, running)
+
+
+def _unfinished_version(tag: Tag, facts: Facts, running: set[Version]) -> Version | None:
+    """Return the version of an upgrade that we have begun, and that older daemons still lack.
+
+    Neither an edit of the tag nor other packages on a host end that upgrade: without it, any
+    restart would change a daemon's version, out of order and during a pause.
+    """
+    requests = facts.requests
+    mon_versions = releases.count_daemons_by_version(facts.cluster, DaemonType.MON)
+    ahead = {version for version in mon_versions if version > min(running)}
+    if requests.autoscaler_hold is None:
+        # There is no hold if the flag is the admin's. A pause alone may be meant for later, so it
+        # counts only together with our record of upgraded mons.
+        recorded = versions(name.partition("/")[0] for name in requests.upgrade_times)
+        ahead &= recorded if requests.upgrade_pause else set()
+    return max(matching(tag, ahead) or ahead, default=None)
+
+
+def _version_of_tag(tag: Tag, hosts: list[Host], running: set[Version]) -> Version | None:
+    """Return the version that the tag asks for, or None if it runs already or cannot be had."""
     if running == matching(tag, running):
         return None
     # `unfinished` is the version of a package installation that was interrupted.

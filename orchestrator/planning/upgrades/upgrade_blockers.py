@@ -13,7 +13,13 @@ from orchestrator.model.daemons.upgrade import (
 from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
-from orchestrator.planning.upgrades import health_checks, mds_ranks, passing_causes
+from orchestrator.planning.upgrades import (
+    health_checks,
+    host_target,
+    mds_ranks,
+    passing_causes,
+    releases,
+)
 from orchestrator.shared import wording
 
 
@@ -30,19 +36,39 @@ def pauses(annotations: Mapping[str, str], cluster: Cluster | None) -> Iterator[
         yield pause.before, "run `orchestrator upgrade resume`"
 
 
+def is_reached(before: str, current: DaemonType) -> bool:
+    """Return whether a pause applies in the turn of `current`. One before a later type does not."""
+    return before not in ORDER[ORDER.index(current) + 1 :]
+
+
 def pause_blockers(
     annotations: Mapping[str, str], cluster: Cluster, kind: DaemonType
 ) -> Iterator[UpgradeBlocker]:
-    """Yield a blocker for each pause that stops the upgrade of this daemon type.
-
-    `ORDER` lists the types in the order of the upgrade. A pause before a later type does not apply
-    yet.
-    """
+    """Yield a blocker for each pause that stops the upgrade of this daemon type."""
     for before, remedy in pauses(annotations, cluster):
-        later_types = ORDER[ORDER.index(kind) + 1 :]
-        if before not in later_types:
+        if is_reached(before, kind):
             text = f"the upgrade is paused before the next {kind}; to go on, {remedy}"
             yield UpgradeBlocker(code="UpgradePaused", message=text, transient=False)
+
+
+def tag_blockers(
+    spec: CephClusterSpec, facts: Facts, wanted: releases.Version
+) -> Iterator[UpgradeBlocker]:
+    """Yield a blocker if the manifest no longer names the version of the unfinished upgrade."""
+    tag = host_target.asked_version(spec, facts)
+    if facts.platform.has_one_image or host_target.matching(tag, [wanted]):
+        return
+    version = releases.format_version(wanted)
+    text = (
+        f"the upgrade to Ceph {version} is not finished, but spec.cephVersion.image names "
+        f"{releases.format_version(tag)}; name {version} again"
+    )
+    if tag[0] < wanted[0]:
+        text += ", because Ceph cannot go back to an older release"
+        yield UpgradeBlocker(code="DowngradeRefused", message=text, transient=False)
+    else:
+        text += ", or install the other version on all hosts"
+        yield UpgradeBlocker(code="UpgradeRefused", message=text, transient=False)
 
 
 def terms_blocker(view: View, upgrade: Upgrade, part: Part) -> UpgradeBlocker | None:
