@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from orchestrator.model.daemons import key_generations, overview, roster
+from orchestrator.model.daemons.upgrade import ORDER, Upgrade
 from orchestrator.model.disks import decommissioning, pace
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.names import HostName
@@ -28,7 +29,14 @@ from orchestrator.planning.inputs import Planner
 from orchestrator.planning.keys import members, rotation
 from orchestrator.planning.moves import power_off
 from orchestrator.planning.packages import conversions
-from orchestrator.planning.upgrades import autoscaler, releases, upgrade_blockers, upgrade_reasons
+from orchestrator.planning.upgrades import (
+    autoscaler,
+    directives,
+    releases,
+    target,
+    upgrade_blockers,
+    upgrade_reasons,
+)
 from orchestrator.shared.wording import join_limited, pluralize
 
 _RUN_COMMAND = "orchestrator run"
@@ -208,10 +216,7 @@ def _reboots(state: _State) -> Iterator[Operation]:
 
 
 def _upgrade(state: _State) -> Iterator[Operation]:
-    """Yield the upgrade, if one is under way.
-
-    Only a plan knows the target. Without a plan, daemons of two versions indicate an upgrade.
-    """
+    """Yield the upgrade, if one is under way, or the mixed versions that no upgrade will end."""
     planned_upgrade = state.view.upgrade
     is_autoscaler_paused = autoscaler.is_paused_by_us(state.cluster)
     running = releases.count_daemons_by_version(state.cluster, "overall")
@@ -229,19 +234,35 @@ def _upgrade(state: _State) -> Iterator[Operation]:
             cancel="orchestrator upgrade pause",
             blocks_release=is_autoscaler_paused or planned_upgrade is not None,
         )
-        yield _with_pause(operation, state)
+        # The status is written from a view that no plan has marked.
+        upgrade = (
+            planned_upgrade or directives.mark_daemons_for_upgrade(state.spec, state.view).upgrade
+        )
+        is_image_unknown = state.view.platform.has_one_image and not target.image_version(
+            state.view
+        )
+        if upgrade or is_autoscaler_paused or is_image_unknown:
+            yield _with_pause(operation, upgrade, state)
+        else:
+            progress = (
+                f"{operation.progress}; the versions are mixed, but no upgrade is in progress"
+            )
+            yield replace(operation, progress=progress, owner="nobody", resume="", cancel="")
 
 
-def _with_pause(upgrade: Operation, state: _State) -> Operation:
-    """Return the upgrade with its pause, if it has one. A run alone does not end a pause."""
-    pause = next(upgrade_blockers.pauses(state.annotations, state.cluster), None)
-    if pause is None:
-        return upgrade
-    next_stage, remedy = pause
-    progress = f"{upgrade.progress}; it is paused"
+def _with_pause(operation: Operation, upgrade: Upgrade | None, state: _State) -> Operation:
+    """Return the operation with its pause, if it has one. A run alone does not end a pause."""
+    current = upgrade.current if upgrade else ORDER[0]
+    pauses = list(upgrade_blockers.pauses(state.annotations, state.cluster))
+    reached = [pause for pause in pauses if upgrade_blockers.is_reached(pause[0], current)]
+    if not pauses:
+        return operation
+    next_stage, remedy = (reached or pauses)[0]
+    progress = f"{operation.progress}; it {'is paused' if reached else 'will pause'}"
     if next_stage:
         progress += f" before the next {next_stage}"
-    return replace(upgrade, progress=f"{progress} until you {remedy}", cancel="")
+    cancel = "" if reached else operation.cancel
+    return replace(operation, progress=f"{progress} until you {remedy}", cancel=cancel)
 
 
 def _key_rotation(state: _State) -> Iterator[Operation]:

@@ -81,14 +81,14 @@ def test_what_is_done_is_not_listed():
     )
 
 
-def test_daemons_of_two_versions_show_an_upgrade():
+def test_daemons_of_two_versions_are_shown():
     overall = {"ceph version 20.2.4 (x)": 3, "ceph version 19.2.3 (y)": 5, "": 1}
     (operation,) = open_operations(
         with_ceph_state(three_host_facts(), versions={"overall": overall})
     )
     assert (operation["kind"], operation["progress"]) == (
         "upgrade",
-        "daemons: 5 of 19.2.3, 3 of 20.2.4",
+        "daemons: 5 of 19.2.3, 3 of 20.2.4; the versions are mixed, but no upgrade is in progress",
     )
 
 

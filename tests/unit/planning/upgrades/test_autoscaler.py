@@ -151,4 +151,5 @@ def test_the_splits_of_ceph_21_are_announced(old, new, mode, option, codes):
 def test_status_says_what_ends_a_pause(upgrade_facts, stored, annotations, ending):
     cluster_facts = with_upgraded(upgrade_facts, "mon", intents={**NOTE, **stored}, osd_flags=FLAG)
     (upgrade,) = operations.find_open(facts.make_spec(), cluster_facts, annotations)
-    assert (ending in upgrade.progress, upgrade.cancel) == (True, "")
+    lies_ahead = "next osd" in ending  # until then, the upgrade can be paused at once
+    assert (ending in upgrade.progress, bool(upgrade.cancel)) == (True, lies_ahead)
