@@ -6,14 +6,14 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
-from orchestrator.planning.upgrades import host_target, releases
+from orchestrator.planning.upgrades import host_target, releases, target
 from orchestrator.shared import wording
 
 
 def notices(spec: CephClusterSpec, view: View) -> Iterator[Reason]:
     yield from _image_not_followed(spec, view)
     if view.upgrade is None:
-        yield from _not_restarted(view)
+        yield from _not_restarted(spec, view)
 
 
 def _image_not_followed(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
@@ -46,8 +46,9 @@ def _image_not_followed(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]
         yield Reason(code="ImageNotFollowed", message=text)
 
 
-def _not_restarted(facts: Facts) -> Iterator[Reason]:
+def _not_restarted(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
     """Report daemons from packages that run another version than the one installed on the host."""
+    wanted = target.desired_version(spec, facts)
     for host in facts.hosts.values():
         installed = releases.parse_version(host.ceph_version)
         if host.containers.in_use:
@@ -61,9 +62,12 @@ def _not_restarted(facts: Facts) -> Iterator[Reason]:
             text = (
                 f"Ceph {host.ceph_version} is installed, "
                 f"but {wording.join_limited(daemons_with_other_version)}, so any "
-                "restart changes the version; for an upgrade in Ceph's order, name that version "
-                "in spec.cephVersion.image"
+                "restart changes the version"
             )
-            if not host_target.is_managed(host):
-                text += ", install it on all hosts, and set ceph_packages in the inventory"
+            if installed != wanted:  # otherwise the admin has done all this already
+                text += (
+                    "; for an upgrade in Ceph's order, name that version in spec.cephVersion.image"
+                )
+                if not host_target.is_managed(host):
+                    text += ", install it on all hosts, and set ceph_packages in the inventory"
             yield Reason(code="VersionsDiffer", host=host.name, message=text)
