@@ -36,6 +36,9 @@ def progress_lines(upgrade: Upgrade) -> Iterator[str]:
         yield from (f"              {line}" for line in _details(part))
     release = f"; require-osd-release {upgrade.osd_release}" if upgrade.osd_release else ""
     yield f"  last   services such as the crash collector{release}"
+    if upgrade.unreachable_hosts:
+        hosts = wording.join_limited(upgrade.unreachable_hosts)
+        yield f"  not counted: daemons that are down on unreachable hosts ({hosts})"
 
 
 def new_image_lines(plan: Plan) -> Iterator[str]:

@@ -81,6 +81,7 @@ class Upgrade:
     - `osd_release`: the value to set for `require-osd-release` at the end; empty if no change
       is needed
     - `excluded_hosts`: the hosts outside the admin's limit. Only their mons and mgrs are upgraded.
+    - `unreachable_hosts`: the hosts whose daemons count only as far as Ceph still lists them
     """
 
     sources: tuple[str, ...]
@@ -90,6 +91,7 @@ class Upgrade:
     blockers: tuple[UpgradeBlocker, ...] = ()
     osd_release: str = ""
     excluded_hosts: tuple[str, ...] = ()
+    unreachable_hosts: tuple[str, ...] = ()
 
     def is_excluded(self, host: str, kind: DaemonType) -> bool:
         """Return whether the limit keeps these daemons back. Ceph needs all mons and mgrs first."""

@@ -1,10 +1,12 @@
 """Reports the state of an unfinished upgrade, and explains why it waits."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from orchestrator.model.daemons.upgrade import Upgrade
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Plan, Reason
+from orchestrator.model.view import View
 from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.proposals import NOTHING, Proposal
 from orchestrator.planning.upgrades import (
@@ -27,7 +29,7 @@ def propose(inputs: Inputs) -> Proposal:
     blockers = view.upgrade.blockers if view.upgrade else ()
     return Proposal(
         # `stops_upgrade` means that a host cannot get its packages, so the upgrade cannot begin.
-        upgrade=None if inputs.packages.stops_upgrade else view.upgrade,
+        upgrade=None if inputs.packages.stops_upgrade else _with_unreachable_hosts(view),
         blocked=tuple(
             Reason(code=blocker.code, message=blocker.message, transient=blocker.transient)
             for blocker in blockers
@@ -40,6 +42,14 @@ def propose(inputs: Inputs) -> Proposal:
             *insecure_keys.notices(spec, view),
         ),
     )
+
+
+def _with_unreachable_hosts(view: View) -> Upgrade | None:
+    """Return the upgrade with the hosts whose daemons its numbers may lack."""
+    if view.upgrade is None or view.platform.places_daemons:  # the API lists a dead node's daemons
+        return view.upgrade
+    names = tuple(host.name for host in view.hosts.values() if not host.reachable)
+    return replace(view.upgrade, unreachable_hosts=names)
 
 
 def waiting_reasons(plan: Plan, facts: Facts) -> Iterator[Reason]:
