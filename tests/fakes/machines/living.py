@@ -38,6 +38,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import (
 
 from orchestrator.model.daemons.containers import Runtime
 from orchestrator.model.daemons.packages import Policy
+from orchestrator.model.daemons.upgrade import ORDER
 from orchestrator.model.facts import USUAL_QUERY, Lock
 from orchestrator.model.outcome import Failure, Outcome
 from tests.fakes.machines import containers, playbooks, rescue
@@ -199,7 +200,9 @@ class Living(Machines):
     def stop_for_restart(self, unit):
         name = f"{unit.type}.{unit.id}"
         host = next(host for host, other in self.units(unit.type) if other is unit)
-        if "upgrade/pause" in self.requests() and unit.version:
+        pause = self.requests().get("upgrade/pause")
+        types_to_come = ORDER[ORDER.index(unit.type) + 1 :]
+        if pause is not None and pause.get("before") not in types_to_come and unit.version:
             assert unit.version == (unit.image or host.version), f"{name} is upgraded in a pause"
         self.act(f"the restart of {name}", lambda: setattr(unit, "active", ""))
         self.wait(_RESTART_SECONDS)

@@ -1,0 +1,131 @@
+"""An upgrade that has begun keeps its order and its pause, and is reported as it is.
+
+The admin installs the packages. An upgrade goes from 20.2.4 to 20.2.5.
+"""
+
+from unittest import mock
+
+import pytest
+
+from orchestrator.addons import alerts
+from orchestrator.console import upgrades
+from orchestrator.planning import operations
+from tests.simulation.lives import Crush, Simulation, maps, parse_events
+
+PAUSED = "pause_before_osds upgrade run"
+
+
+class Upgrading(Simulation):
+    def pause_before_osds(self, _number):
+        self._store("upgrade/pause", {"before": "osd"})
+
+    def name_patch(self, number):
+        self.spec["cephVersion"] = {"image": f"example.test/ceph:v20.2.{number}"}
+
+    def name_release(self, number):
+        self.spec["cephVersion"] = {"image": f"example.test/ceph:v{number}"}
+
+    def update_host(self, number):
+        self.ceph.machines["store-3"].version = f"20.2.{number}"
+
+    def power_cycle(self, _number):
+        self.ceph.machines["store-3"].reachable = False
+        self.ceph.settle()
+        self.ceph.boot("store-3")
+
+    def lose_hold(self, _number):
+        """Make `noautoscale` the admin's own flag."""
+        (key,) = (key for key in self.ceph.keys if "autoscale" in key)
+        del self.ceph.keys[key]
+
+
+@pytest.fixture
+def after():
+    """Return a function that plays events, and returns the simulation, its plan and its facts."""
+
+    def play(events):
+        life = Upgrading(3, 1, 3, gently=False)
+        life.play(parse_events(events))
+        workstation = life.workstation()
+        plan, _ = workstation.plan()
+        return life, plan, workstation.dependencies.cache.facts[workstation.cluster.key]
+
+    with mock.patch.object(maps, "CrushMap", Crush):
+        yield play
+
+
+def shown_operation(life, facts):
+    (operation,) = operations.find_open(life.workstation().cluster.spec, facts)
+    return operation
+
+
+@pytest.mark.parametrize(
+    ("events", "codes"),
+    [
+        ("name_patch:4", {"UpgradePaused", "UpgradeRefused"}),
+        ("name_patch:7", {"UpgradePaused", "UpgradeRefused"}),
+        ("name_patch:4 resume_upgrade", {"UpgradeRefused"}),
+        ("name_patch:4 lose_hold", {"UpgradePaused", "UpgradeRefused"}),
+        ("name_release:19", {"UpgradePaused", "DowngradeRefused"}),
+        ("name_release:20", {"UpgradePaused"}),
+        ("update_host:6", {"UpgradePaused"}),
+    ],
+)
+def test_neither_an_edit_nor_other_packages_end_an_upgrade(after, events, codes):
+    life, plan, _ = after(f"{PAUSED} {events} run edit_osds edit_mons run")
+
+    assert {unit.version for _, unit in life.ceph.units("osd")} == {"20.2.4"}
+    assert {unit.version for _, unit in life.ceph.units("mon")} == {"20.2.5"}
+    assert plan.upgrade.target == "20.2.5"
+    assert codes <= {reason.code for reason in plan.blocked}
+
+
+@pytest.mark.parametrize("events", ["name_patch:4 run name_patch:5", "name_release:20"])
+def test_the_upgrade_can_still_be_finished(after, events):
+    life, plan, _ = after(f"{PAUSED} {events} resume_upgrade run")
+
+    assert plan.converged
+    assert {unit.version for _, unit in life.ceph.units("osd")} == {"20.2.5"}
+
+
+@pytest.mark.parametrize("events", ["", "pause_before_osds"])
+def test_the_update_of_one_host_is_no_upgrade(after, events):
+    life, plan, facts = after(f"{events} update_host:5 power_cycle run")
+    operation = shown_operation(life, facts)
+
+    assert plan.converged
+    assert (operation.owner, operation.resume, operation.cancel) == ("nobody", "", "")
+    assert alerts.open_operations(life.workstation().cluster.spec, facts) == []
+
+
+@pytest.mark.parametrize(
+    ("run", "words", "can_pause"),
+    [("killed_run:2", "it will pause before the next osd", True), ("run", "it is paused", False)],
+)
+def test_a_pause_that_lies_ahead_is_not_called_paused(after, run, words, can_pause):
+    life, _, facts = after(f"pause_before_osds upgrade {run}")
+    operation = shown_operation(life, facts)
+
+    assert words in operation.progress
+    assert bool(operation.cancel) == can_pause
+
+
+@pytest.mark.parametrize(
+    ("events", "hosts"),
+    [("", ()), ("host_fails:0", ("store-1",)), ("maintenance:0 host_fails:0", ("store-1",))],
+)
+def test_the_totals_name_the_hosts_that_they_leave_out(after, events, hosts):
+    _, plan, _ = after(f"{PAUSED} {events}")
+
+    assert plan.upgrade.unreachable_hosts == hosts
+    assert ("not counted" in "".join(upgrades.progress_lines(plan.upgrade))) == bool(hosts)
+
+
+@pytest.mark.parametrize(
+    ("events", "advises"), [("update_host:5", True), ("upgrade host_fails:0 host_fails:1", False)]
+)
+def test_nobody_is_told_to_begin_the_upgrade_that_is_asked_for(after, events, advises):
+    _, plan, _ = after(events)
+    (notice,) = (notice for notice in plan.notices if notice.code == "VersionsDiffer")
+
+    assert ("name that version" in notice.message) == advises
