@@ -44,12 +44,13 @@ def status(target: options.Target, output: str) -> NoReturn:
             plan, blocked=tuple(blocker for blocker in plan.blocked if blocker.object is None)
         )
     facts = workstation.dependencies.cache.facts.get(workstation.cluster.key)
-    all_pauses = list(pauses(workstation.cluster.annotations, facts.cluster if facts else None))
+    cluster = facts.cluster if facts else None
+    all_pauses = list(pauses(workstation.cluster.annotations, cluster))
     if output == "text":
         if plan.upgrade:
             lines = [*upgrades.progress_lines(plan.upgrade)]
-        elif any(reason.code == "NoQuorum" for reason in plan.blocked):
-            lines = ["without a quorum, it is not known whether an upgrade is in progress"]
+        elif cluster is None and plan.blocked:  # without a blocker, it is yet to be created
+            lines = ["Ceph does not answer, so it is not known whether an upgrade is in progress"]
         else:
             lines = ["no upgrade is in progress", *upgrades.new_image_lines(plan)]
         if all(reason.code != "UpgradePaused" for reason in plan.blocked):

@@ -86,6 +86,17 @@ def test_the_status_without_an_upgrade(orchestrator_with_cluster):
     assert document == {"upgrade": None, "blocked": []}
 
 
+@pytest.mark.parametrize("lost", [2, 3])
+def test_without_an_answer_the_status_does_not_deny_an_upgrade(
+    orchestrator_with_cluster, fake_runner, lost
+):
+    for machine in list(fake_runner.machines.machines.values())[:lost]:
+        machine.reachable = False
+    result = orchestrator_with_cluster("upgrade", "status", *HOSTS)
+    assert result.exit_code == 3
+    assert result.stdout.startswith("Ceph does not answer, so it is not known whether")
+
+
 @pytest.mark.parametrize(("value", "before"), [("osd", "osd"), ('"true"', "daemon")])
 def test_the_status_shows_a_pause_that_lies_ahead(
     orchestrator_with_cluster, tmp_path, value, before
