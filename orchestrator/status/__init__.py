@@ -464,6 +464,12 @@ def with_devices(status: Mapping[str, Any], devices: Sequence[Decision]) -> dict
     return {**status, "storage": {**other_fields, **device_report.status_fields(devices)}}
 
 
+def health_checks(cluster: Cluster, now: datetime) -> dict[str, str]:
+    """Return Ceph's active health checks as {code: message}. Muted checks are left out."""
+    details = _ceph_status(cluster, {}, now)["details"]
+    return {code: check["message"] for code, check in details.items()}
+
+
 def _ceph_status(
     cluster: Cluster | None, previous: Mapping[str, Any], now: datetime
 ) -> dict[str, Any]:

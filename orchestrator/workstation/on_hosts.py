@@ -298,12 +298,6 @@ class Workstation:
         stored = self.dependencies.statuses.get(self.cluster.key)
         return str((stored.get("ceph") or {}).get("health", ""))
 
-    def health_checks(self) -> dict[str, str]:
-        """Return Ceph's active health checks as {code: message}. Muted checks are left out."""
-        ceph = self.dependencies.statuses.get(self.cluster.key).get("ceph") or {}
-        checks = ceph.get("details") or {}
-        return {code: str(check.get("message", "")) for code, check in checks.items()}
-
 
 def last_status(home: files.Home, key: ClusterKey) -> dict[str, Any]:
     """Return the last stored status of the cluster.

@@ -155,6 +155,7 @@ def exit_code_and_messages(
 
     `memory.mode` says whether the run does a special job, such as deleting single resources.
     """
+    from orchestrator import status
     from orchestrator.console import links, plans
     from orchestrator.reconcile.planner import ObjectDeletion
 
@@ -189,8 +190,9 @@ def exit_code_and_messages(
     deleting = workstation.cluster.deleting or isinstance(
         workstation.dependencies.memory.mode, ObjectDeletion
     )
-    ceph_answered = result.facts and result.facts.cluster
-    checks = workstation.health_checks() if ceph_answered and not deleting else {}
+    # The stored status may be days old, because a special job does not write it.
+    ceph = result.facts.cluster if result.facts and not deleting else None
+    checks = status.health_checks(ceph, workstation.dependencies.now()) if ceph else {}
     lines = (
         *(escaping.line(f"health: {code}: {message}") for code, message in checks.items()),
         *plans.note_lines(result.plan.notices, short=True),
