@@ -1,6 +1,7 @@
 """Builds the connection details for applications, with the Ceph user of a CephClient."""
 
 import re
+from collections.abc import Mapping
 from typing import Any
 
 from orchestrator.kinds.clients.spec import ClientSpec
@@ -25,23 +26,30 @@ def client_access(child: Child[ClientSpec], wanted: Objects, facts: Facts) -> Ac
 def pool_access(child: Child[Any], wanted: Objects, facts: Facts) -> Access:
     """Return the connection details that an application needs to use a pool.
 
-    We choose the first CephClient that has caps for this pool. If there is none, the result
-    only tells the admin to add such a CephClient. We never hand out an unrelated user's key.
+    We choose the first CephClient that has caps for this pool, in the manifest and in Ceph. Without
+    one, the result only tells the admin what to do. We never hand out an unrelated user's key.
     """
-    del facts
     pool = child.spec.name or child.key.name
-    clients = (client for client in wanted.of(KIND) if _has_caps_for_pool(client.spec, pool))
-    first_client = next(clients, None)
-    if first_client is None:
+    users = [
+        ceph_user_name(client) for client in wanted.of(KIND) if _name_pool(client.spec.caps, pool)
+    ]
+    if not users:
         text = (
             f"no CephClient of the manifest may use the pool {pool}; add one with the caps "
             f"mon: profile rbd and osd: profile rbd pool={pool}"
         )
         return Access(problem=text)
-    user = ceph_user_name(first_client)
+    pools = facts.cluster.pools if facts.cluster else None
+    if pools is not None and all(found.name != pool for found in pools):
+        return Access(problem=f"the cluster has no pool {pool} yet; `orchestrator run` makes it")
+    caps = {entry.entity: entry.caps for entry in facts.cluster.auth} if facts.cluster else {}
+    user = next((name for name in users if _name_pool(caps.get(name, {}), pool)), users[0])
+    if user in caps and not _name_pool(caps[user], pool):  # the caller reports a missing user
+        text = f"{user} may not use the pool {pool} yet; `orchestrator run` sets its caps"
+        return Access(problem=text)
     example = f"rbd --id {user.removeprefix('client.')} ls {pool}"
     return Access(user=user, values={"pool": pool}, example=example)
 
 
-def _has_caps_for_pool(spec: ClientSpec, pool: str) -> bool:
-    return bool(re.search(rf"\bpool[= ]{re.escape(pool)}(?![\w.-])", spec.caps.get("osd", "")))
+def _name_pool(caps: Mapping[str, str], pool: str) -> bool:
+    return bool(re.search(rf"\bpool[= ]{re.escape(pool)}(?![\w.-])", caps.get("osd", "")))

@@ -38,6 +38,14 @@ def run_credentials(orchestrator_with_cluster, fake_runner, tmp_path):
     return lambda *words: orchestrator_with_cluster("credentials", *words, "-f", "F", "-i", "I")
 
 
+@pytest.fixture
+def applied(run_credentials, orchestrator_with_cluster, fake_runner):
+    """Let a run make the pool, and give the user its caps."""
+    del run_credentials
+    orchestrator_with_cluster("run", "-f", "F", "-i", "I")
+    fake_runner.machines.caps["client.glance"]["osd"] = "profile rbd pool=images"
+
+
 def test_the_text_is_a_configuration_with_the_key(run_credentials, fake_runner):
     result = run_credentials("CephClient/glance")
     (fsid,) = fake_runner.machines.fsids
@@ -57,6 +65,22 @@ def test_the_text_is_a_configuration_with_the_key(run_credentials, fake_runner):
     ]
 
 
+@pytest.mark.parametrize(
+    ("has_pool", "text"),
+    [(False, "has no pool images yet"), (True, "client.glance may not use the pool images yet")],
+)
+def test_no_key_is_given_that_cannot_use_the_pool(
+    run_credentials, fake_runner, request, has_pool, text
+):
+    if has_pool:
+        request.getfixturevalue("applied")
+        fake_runner.machines.caps["client.glance"] = {"osd": "profile rbd pool=other"}
+    result = run_credentials("CephBlockPool/images")
+    assert (result.exit_code, result.stdout) == (3, "")
+    assert text in result.stderr
+
+
+@pytest.mark.usefixtures("applied")
 def test_a_pool_is_reached_as_the_user_who_may_use_it(run_credentials, fake_runner):
     credentials_json = json.loads(run_credentials("cephbp/images", "-o", "json").stdout)
     (fsid,) = fake_runner.machines.fsids
@@ -66,6 +90,7 @@ def test_a_pool_is_reached_as_the_user_who_may_use_it(run_credentials, fake_runn
     assert credentials_json == {"user": "glance", "key": key, "fsid": fsid, "pool": "images"}
 
 
+@pytest.mark.usefixtures("applied")
 def test_a_shell_reads_the_lines_for_the_environment(run_credentials):
     lines = run_credentials("CephBlockPool/images", "-o", "env").stdout.splitlines()
     variables = dict(shlex.split(line)[0].split("=", 1) for line in lines)
