@@ -6,7 +6,7 @@ The loop itself is in `watching`.
 import os
 import sys
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 from pathlib import Path
 from typing import NoReturn
@@ -21,11 +21,14 @@ from orchestrator.console import documents
 from orchestrator.console.output import echo
 from orchestrator.console.progress import ProgressView
 from orchestrator.model import manifest
+from orchestrator.model.facts import Facts
 from orchestrator.model.manifest import SpecError
 from orchestrator.model.objects import Children
+from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephCluster
+from orchestrator.reconcile import one_round
 from orchestrator.reconcile.one_round import Result
-from orchestrator.workstation import on_hosts
+from orchestrator.workstation import metrics_files, on_hosts
 from orchestrator.workstation.watching import backups
 from orchestrator.workstation.watching.loop import Callbacks, Conclusion, UnusableError, Watch
 from orchestrator.workstation.watching.pace import Pace
@@ -147,11 +150,29 @@ def _back_up_and_report(
     metrics: PassMetrics, workstation: on_hosts.Workstation, result: Result
 ) -> str:
     """Take the backup, and then report on it and on the run to Prometheus. Return any warnings."""
-    warning = backups.after_run(workstation, result)
     converged = _summarize_run(workstation, result).converged
-    notices = metrics.store(workstation, result, converged=converged, backup_failed=bool(warning))
+    notices: tuple[Reason, ...] = ()
+    if facts := _facts_after_failed_step(workstation, result):
+        result = replace(result, facts=facts)
+        notices = metrics_files.store_operations(
+            workstation.cluster, facts, workstation.dependencies
+        )
+    warning = backups.after_run(workstation, result)
+    notices += metrics.store(workstation, result, converged=converged, backup_failed=bool(warning))
     warnings = (warning, *(f"Warning: {notice.code}: {notice.message}" for notice in notices))
     return "\n".join(filter(None, warnings))
+
+
+def _facts_after_failed_step(workstation: on_hosts.Workstation, result: Result) -> Facts | None:
+    """Gather the facts that a failed step has dropped. Return None after any other run.
+
+    Without them, backups would stop unnoticed for as long as that step fails.
+    """
+    if result.facts or result.step is None or workstation.interruption.event.is_set():
+        return None
+    cluster = workstation.cluster
+    facts, _ = one_round.get_or_gather_facts(cluster.key, workstation.dependencies, cluster)
+    return None if workstation.interruption.event.is_set() else facts
 
 
 def _message_printer(output: str) -> Callable[[str], None]:
