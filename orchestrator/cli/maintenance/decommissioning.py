@@ -41,7 +41,7 @@ from orchestrator.reconcile import one_round
 from orchestrator.reconcile.converge import WaitLimit
 from orchestrator.reconcile.one_round import Result
 from orchestrator.stores import BusyError, StoreError
-from orchestrator.workstation import on_hosts
+from orchestrator.workstation import metrics_files, on_hosts
 from orchestrator.workstation.procedures import maintenance, requests
 
 Propose = Callable[[Facts], RequestChange]
@@ -102,6 +102,7 @@ def begin_maintenance(call: Invocation, propose: Propose, host: HostName) -> NoR
     if call.target.inventories:  # bare hosts: write the status. In Kubernetes the operator does.
         with suppress(StoreError):  # the request is stored, even if the local disk is full
             session.workstation.refresh(wait_seconds=0)
+        _report_operations(session.workstation)
     if missing_protection := maintenance.await_guards(session.workstation, host, time.sleep):
         blocker = Reason(
             code="HostInMaintenance", message=f"keep {host} on for now: {missing_protection}"
@@ -112,6 +113,15 @@ def begin_maintenance(call: Invocation, propose: Propose, host: HostName) -> NoR
         )
     session.print_result(Result(plan=warnings))
     ending.stop(ending.CONVERGED, final_message)
+
+
+def _report_operations(workstation: on_hosts.Workstation) -> None:
+    """Tell Prometheus of the maintenance now, because no run may follow if it is forgotten."""
+    if facts := workstation.dependencies.cache.facts.get(workstation.cluster.key):
+        notices = metrics_files.store_operations(
+            workstation.cluster, facts, workstation.dependencies
+        )
+        _print_reasons(Plan(notices=notices))
 
 
 class _Session:
