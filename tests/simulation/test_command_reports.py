@@ -1,0 +1,98 @@
+"""What a command reports at its end, to the admin and to Prometheus, is true at that time."""
+
+from contextlib import suppress
+from functools import partial
+from unittest import mock
+
+import click
+import pytest
+
+from orchestrator.cli import watch
+from orchestrator.cli.common import ending
+from orchestrator.cli.maintenance import decommissioning
+from orchestrator.model.outcome import Outcome
+from orchestrator.model.plan import Plan
+from orchestrator.planning.decommissioning import host_requests
+from orchestrator.reconcile import planner
+from orchestrator.reconcile.converge import WaitLimit, converge
+from orchestrator.reconcile.one_round import Result
+from orchestrator.workstation import metrics_files
+from orchestrator.workstation.procedures import mon_playbooks, restart
+from orchestrator.workstation.watching.pass_metrics import PassMetrics
+from tests.simulation.lives import Crush, Simulation, maps, parse_events
+
+
+@pytest.fixture
+def life():
+    with mock.patch.object(maps, "CrushMap", Crush):
+        yield Simulation(3, 1, 3, gently=False)
+
+
+@pytest.fixture
+def metrics(monkeypatch):
+    """Return the texts that the hosts' Prometheus gets, by the name of their file."""
+    texts = {}
+    monkeypatch.setattr(
+        metrics_files, "store", lambda name, text, *_: texts.update({name: text}) or ()
+    )
+    return texts
+
+
+def limit_of(life):
+    return WaitLimit(seconds=60, sleep=life.ceph.wait, clock=life.ceph.time)
+
+
+@pytest.mark.parametrize(
+    ("events", "is_mon_down"), [("host_fails:2 run host_returns:0", False), ("host_fails:2", True)]
+)
+def test_a_restart_ends_with_the_present_health(life, events, is_mon_down):
+    life.play(parse_events(events))
+    workstation = life.workstation()
+    workstation.dependencies.memory.mode = planner.Restarts()
+    result = converge(workstation.cluster.key, workstation.dependencies, limit_of(life))
+
+    _, lines = ending.exit_code_and_messages(workstation, result)
+    assert any(line.startswith("health: MON_DOWN") for line in lines) == is_mon_down
+
+
+@pytest.mark.parametrize(("restarts", "codes"), [(True, []), (False, [restart.CANCELED])])
+def test_a_request_that_was_taken_back_is_no_restart(life, restarts, codes):
+    life.ceph.wait(600)
+    facts = mon_playbooks.gather_facts(life.workstation())
+    request = restart.Request.of(["mon.a"], facts, life.ceph.time())
+    if restarts:
+        next(unit for _, unit in life.ceph.units("mon") if unit.id == "a").started = life.ceph.clock
+    life.ceph.wait(30)
+
+    result = restart.follow(life.workstation(), request, limit_of(life), None)
+    assert [reason.code for reason in result.plan.blocked] == codes
+
+
+@pytest.mark.parametrize("backup_works", [True, False])
+def test_the_service_backs_up_and_reports_after_a_failed_step(
+    life, metrics, monkeypatch, backup_works
+):
+    life.play(parse_events("maintenance:2 edit_osds"))
+    monkeypatch.setattr(watch.backups.destination, "read", lambda _environment: mock.MagicMock())
+    backup = Outcome(ok=backup_works, run="2", playbook="backup.yml")
+    monkeypatch.setattr(mon_playbooks, "run", lambda *_: backup)
+    monkeypatch.setattr(watch, "_summarize_run", lambda *_: mock.Mock(converged=False))
+    failed = Result(
+        plan=Plan(), step=mock.Mock(), outcome=Outcome(ok=False, run="1", playbook="mons.yml")
+    )
+
+    watch._back_up_and_report(PassMetrics(interval=300), life.workstation(), failed)
+    assert float(metrics["service"].split()[-1]) == backup_works
+    assert 'kind="maintenance"' in metrics["operations"]
+
+
+@pytest.mark.parametrize("host", ["store-1", "store-3"])
+def test_a_maintenance_is_published_without_a_run(life, metrics, monkeypatch, host):
+    monkeypatch.setattr(
+        decommissioning.workstations, "build_workstation", lambda *_: life.workstation()
+    )
+    call = mock.Mock(output="plain", check=False)
+
+    with click.Context(click.Command("host")), suppress(SystemExit):
+        decommissioning.begin_maintenance(call, partial(host_requests.maintenance, name=host), host)
+    assert f'kind="maintenance",subject="{host}"' in metrics["operations"]
