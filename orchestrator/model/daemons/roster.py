@@ -292,16 +292,16 @@ def _role(daemon: Daemon, facts: Facts) -> str:
     if facts.cluster and daemon.type in {DaemonType.MGR, DaemonType.MDS}:
         if is_leader_or_active(daemon, facts):
             return "active"
-        return "standby" if _is_standby(daemon, facts.cluster) else ""
+        return _standby_role(daemon, facts.cluster)
     return daemon.mon_state
 
 
-def _is_standby(daemon: Daemon, cluster: Cluster) -> bool:
-    """Return whether Ceph lists the mgr or MDS as a standby. It drops one that hangs."""
+def _standby_role(daemon: Daemon, cluster: Cluster) -> str:
+    """Return Ceph's word for a standby mgr or MDS, or "". Ceph drops one that hangs."""
     if daemon.type is DaemonType.MGR:
-        return daemon.id in cluster.mgr.standbys
-    states = (filesystem.mds_states or {} for filesystem in cluster.filesystems or ())
-    return any("standby" in by_name.get(daemon.id, "") for by_name in states)
+        return "standby" if daemon.id in cluster.mgr.standbys else ""
+    states = ((each.mds_states or {}).get(daemon.id, "") for each in cluster.filesystems or ())
+    return next((state.removeprefix("up:") for state in states if "standby" in state), "")
 
 
 def is_leader_or_active(daemon: Daemon, facts: Facts) -> bool:

@@ -21,7 +21,7 @@ def test_a_mgr_that_ceph_has_dropped_is_no_standby(standbys, role):
 
 @pytest.mark.parametrize(
     ("states", "role"),
-    [({"b": "up:standby"}, "standby"), ({"b": "up:standby-replay"}, "standby"), ({}, "")],
+    [({"b": "up:standby"}, "standby"), ({"b": "up:standby-replay"}, "standby-replay"), ({}, "")],
 )
 def test_an_mds_that_ceph_has_dropped_is_no_standby(states, role):
     healthy = facts.healthy_cluster()
