@@ -70,9 +70,15 @@ def find_rejected_mon(
     """Find a running mon that cannot join the quorum, probably because a peer rejects it.
 
     Return the first such mon, or None. Faulty mons are ignored, because they will be
-    replaced.
+    replaced. So are mons with the label `do-not-reconcile`: we may not restart one, and its admin
+    may keep it out of quorum on purpose.
     """
     quorum = facts.cluster.quorum_names if facts.cluster else ()
+    members = [
+        mon
+        for mon in members
+        if not any(daemon.has_do_not_reconcile_label for daemon in _daemons_of(facts, mon))
+    ]
     mons_in_quorum = _with_daemons(facts, [mon for mon in members if mon.name in quorum])
     monmap_age = min(
         (daemon.monmap_age for _, daemon in mons_in_quorum if daemon.monmap_age >= 0), default=None

@@ -120,6 +120,11 @@ class Snapshot:
         return kubernetes_maintenance.find_in_deployments(self.deployments)
 
     @cached_property
+    def with_maintenance_copy(self) -> frozenset[tuple[str, str]]:
+        """The type and id of each daemon whose pod is a stand-in that runs no Ceph process."""
+        return kubernetes_maintenance.find_with_copy(self.deployments)
+
+    @cached_property
     def daemons(self) -> Sequence[Mapping[str, Any]]:
         """One Deployment for each daemon."""
         return kubernetes_maintenance.one_deployment_per_daemon(self.deployments)
@@ -363,7 +368,6 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
         applied_settings_hash != wanted_settings_hash
         or privileges.are_missing(snapshot.cluster, deployment)
     )
-    in_maintenance = snapshot.is_in_maintenance(kind, name)
     lost = _lost_keyrings(snapshot, kind, name)
     refusal = pending_pods.why_not_created(deployment)
     supporting_objects = str(annotations.get(kubernetes_cluster.SUPPORTING_OBJECTS) or "")
@@ -388,9 +392,9 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
             *drift_beside,
         ],
         **({} if kind == "osd" else _restorable(snapshot, kind, deployment, drift_beside)),
-        "left_alone": in_maintenance,
+        "left_alone": snapshot.is_in_maintenance(kind, name),
         "version": _ceph_version(deployment),
-        "running_seconds": -1.0 if in_maintenance else _running_seconds(snapshot, kind, deployment),
+        "running_seconds": _running_seconds(snapshot, kind, deployment),
         "made_seconds": _deployment_age(snapshot, deployment),
         **({"not_serving": refusal} if refusal else {}),
         **({"claim": claim_of(deployment)} if claim_of(deployment) else {}),
@@ -498,6 +502,9 @@ def _mon_state(snapshot: Snapshot, name: str, *, runs: bool) -> str:
 
 def _running_seconds(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any]) -> float:
     """Return how long the daemon's process has run, or -1 if it does not run."""
+    # The pod of a maintenance copy matches the selector too, but its container only sleeps.
+    if (kind, id_of(deployment)) in snapshot.with_maintenance_copy:
+        return -1.0
     pods = (pod for pod in snapshot.pods_of(deployment) if not _is_terminating(pod))
     statuses = (
         status

@@ -50,6 +50,16 @@ def find_in_deployments(deployments: Iterable[Object]) -> frozenset[tuple[str, s
     )
 
 
+def find_with_copy(deployments: Iterable[Object]) -> frozenset[tuple[str, str]]:
+    """Return the type and id of each daemon that has a maintenance copy of its Deployment."""
+    return find_in_deployments(
+        deployment
+        for deployment in deployments
+        if kind_of(deployment)
+        and not _is_regular_deployment(deployment, kind_of(deployment), id_of(deployment))
+    )
+
+
 def fetch_daemons(api: Api) -> frozenset[tuple[str, str]]:
     """Fetch the type and id of each daemon that has a Deployment labelled `do-not-reconcile`."""
     return find_in_deployments(api.list("Deployment", DO_NOT_RECONCILE))

@@ -234,3 +234,11 @@ def test_a_mon_is_not_restarted_on_a_cordoned_node_even_to_let_another_in():
 
     assert restart_steps(cluster_facts) == []
     assert "NodeCordoned" in {reason.code for reason in make_plan(cluster_facts).blocked}
+
+
+@pytest.mark.parametrize(("labelled", "restarts"), [("b", []), ("c", [("a",)])])
+def test_a_labelled_mon_neither_restarts_nor_causes_a_restart(labelled, restarts):
+    seen = facts.with_daemon_fields(
+        rejected_mon(), f"store-{labelled}", DaemonType.MON, left_alone=True
+    )
+    assert [step.restarts for step in restart_steps(seen)] == restarts

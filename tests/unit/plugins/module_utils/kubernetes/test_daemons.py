@@ -709,3 +709,26 @@ def test_a_lost_secret_is_named(loss, secret):
     snapshot = make_snapshot(deployments=[applied_mon("a", "node-1")], **loss)
     (report,) = kubernetes_daemons.list_on_node(snapshot, "node-1", first=False)
     assert report["lost_secrets"] == [secret]
+
+
+@pytest.mark.parametrize(
+    ("marked", "has_pod", "seconds"),
+    [
+        ("labels", True, 5.0),
+        ("annotations", True, 5.0),
+        ("labels", False, -1.0),
+        ("copy", True, -1.0),
+        ("only the copy", True, -1.0),
+    ],
+)
+def test_a_marked_daemon_runs_unless_its_pod_is_a_stand_in(marked, has_pod, seconds):
+    deployments = [applied_mon("a", "node-1")]
+    if marked in {"labels", "annotations"}:
+        deployments[0]["metadata"][marked][DO_NOT_RECONCILE] = "true"
+    else:
+        stopped, stand_in = maintenance_deployments(deployments[0])
+        deployments = [stopped, stand_in] if marked == "copy" else [stand_in]
+    pods = [mon_pod("2030-01-02T03:04:05Z")] if has_pod else []
+    snapshot = make_snapshot(deployments=deployments, pods=pods, now=LATER)
+    report = only_item(kubernetes_daemons.list_on_node(snapshot, "node-1", first=False))
+    assert (report["left_alone"], report["running_seconds"]) == (True, seconds)
