@@ -7,11 +7,13 @@ deployed.
 A daemon's directive is what an upgrade or a maintenance requires of it.
 """
 
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from orchestrator.kinds import pod_daemons
 from orchestrator.kinds.daemon_sets import rollout
 from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, SetPlan
+from orchestrator.model.daemons.directive import Suspension
 from orchestrator.model.facts import Daemon, Host
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.view import View
@@ -57,7 +59,36 @@ def plan(wanted: DaemonSet, view: View, starting: Reason | None = None) -> SetPl
         if daemon_change.change.action is Action.CREATE
     ]
     ordered = rollout.plan(wanted, members, creations, removals)
-    return replace(ordered, blocked=(*ordered.blocked, *postponed_removals))
+    outages = _suspended_outages(wanted, view, members)
+    return replace(ordered, blocked=(*ordered.blocked, *outages, *postponed_removals))
+
+
+def _suspended_outages(
+    wanted: DaemonSet, view: View, members: Sequence[rollout.Member]
+) -> Iterator[Reason]:
+    """Yield the outages of the suspended daemons, if no pod of the set is left to serve.
+
+    A suspended daemon may be down without a word only while clients have another one. An RGW
+    Deployment that lacks some of its pods still serves with the others.
+    """
+    if any(member.serves or member.daemon.ready_pods for member in members):
+        return
+    host_by_id = {daemon.id: host for host, daemon in wanted.existing}
+    for member in members:
+        if not member.suspension:
+            continue
+        daemon = member.daemon
+        why = _why_not_serving(wanted, daemon)
+        yield rollout.outage(host_by_id[daemon.id], daemon, why, view.namespace)
+        # Kubernetes may yet start a pod during a maintenance, but we never scale up a labelled one.
+        if member.suspension is Suspension.LABEL:
+            yield postponed_edits.reason(f"{daemon.name} (its start)", member.suspension)
+
+
+def _why_not_serving(wanted: DaemonSet, daemon: Daemon) -> str:
+    if daemon.not_serving:
+        return daemon.not_serving
+    return "no pod runs" if daemon.running_seconds < 0 else wanted.why_not_working(daemon)
 
 
 def _member(
@@ -73,9 +104,7 @@ def _member(
     """
     host, daemon = host_and_daemon
     is_down = daemon.running_seconds < 0  # it is -1 if no pod runs
-    why_not_serving = daemon.not_serving
-    if not why_not_serving:
-        why_not_serving = "no pod runs" if is_down else wanted.why_not_working(daemon)
+    why_not_serving = _why_not_serving(wanted, daemon)
     outage = (
         rollout.outage(host, daemon, why_not_serving, view.namespace) if why_not_serving else None
     )

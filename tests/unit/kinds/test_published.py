@@ -30,6 +30,7 @@ from orchestrator.model.daemons.directive import Directive, Suspension
 from orchestrator.model.facts import DaemonType, Dashboard, FoundAddon, HeldPort, Setting
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan
+from orchestrator.model.view import View
 from orchestrator.planning.upgrades import directives
 from tests import pem
 from tests.fakes import facts
@@ -371,3 +372,52 @@ def test_an_advertised_endpoint_stays_if_the_user_sets_the_dns_names(names):
     spec = ObjectStoreSpec.model_validate({"gateway": gateway, "hosting": ADVERTISED})
     pods = replace(facts.gateway_pods("objects"), described={"rgw_dns_name": names})
     assert served._is_advertised_endpoint_served(spec, {"http": 80}, pods)
+
+
+def suspended(view, kind, suspension, **state):
+    """Return `view` in which all daemons of this type are suspended, and have these facts."""
+    directives_by_daemon = {}
+    for host, daemon in list(view.daemons(kind)):
+        view = facts.with_daemon_fields(view, host.name, kind, **state)
+        directives_by_daemon[host.name, daemon.name] = Directive(suspension=suspension)
+    return View.of(view).with_directives(directives_by_daemon)
+
+
+@pytest.mark.parametrize("suspension", [Suspension.MAINTENANCE, Suspension.LABEL])
+@pytest.mark.parametrize(
+    ("state", "is_outage"),
+    [
+        pytest.param({}, False, id="serves"),
+        pytest.param({"running_seconds": -1.0}, True, id="scaled to 0"),
+        pytest.param({"running_seconds": -1.0, "not_serving": "0 of 1"}, True, id="pending"),
+        pytest.param({"not_serving": "0 of 1"}, True, id="fails its probe"),
+    ],
+)
+@pytest.mark.parametrize("kind", EDITS)
+def test_a_suspension_does_not_hide_that_no_pod_serves(kind, state, is_outage, suspension):
+    view = suspended(facts_with_running_daemons(kind, pods=True), kind, suspension, **state)
+    plan = plan_of(EDITS[kind][0], view)
+    outages = [reason for reason in plan.blocked if reason.code == "NotServing"]
+    assert bool(outages) == is_outage
+    assert all(reason.is_harmless for reason in outages)
+    assert bool(waiting_messages(plan)) == (is_outage and suspension is Suspension.LABEL)
+    assert not [change for change in plan.changes if change.stops]
+
+
+@pytest.mark.parametrize("suspension", [Suspension.MAINTENANCE, Suspension.LABEL])
+@pytest.mark.parametrize(
+    ("state", "codes"),
+    [
+        pytest.param({"served_ports": {"http": 80}}, [], id="serves"),
+        pytest.param({"served_ports": {"http": 80}, "not_serving": "1 of 2"}, [], id="one is left"),
+        pytest.param({"served_ports": {}}, ["RestartWaits"], id="no Service"),
+    ],
+)
+def test_suspended_gateways_need_one_pod_behind_their_service(state, codes, suspension):
+    view = in_pods.node_facts(
+        *in_pods.POD_STORE_POOLS,
+        daemons=[in_pods.running_gateway_pods()],
+        config=in_pods.GATEWAY_OPTIONS,
+    )
+    view = suspended(view, DaemonType.RGW, suspension, ready_pods=1, **state)
+    assert [reason.code for reason in in_pods.plan_pod_store(view).blocked] == codes

@@ -16,7 +16,6 @@ from orchestrator.kinds.object_stores.rgw import gateway_secrets, options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.sites import Site
 from orchestrator.model.daemons import supervisor
-from orchestrator.model.daemons.directive import Suspension
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.names import pod_gateway_id
 from orchestrator.model.objects import Child
@@ -89,17 +88,21 @@ class PodGateways:
             creation_reason=f"{self.count} wanted for {owner}",
         )
         plan = in_pods.plan(wanted, self.view, self._no_pod_yet_reason)
-        # We do not start a Deployment that has Rook's do-not-reconcile label.
-        if any(
-            gateway.has_do_not_reconcile_label and not gateway.ready_pods
-            for _, gateway in self.existing
-        ):
-            stopped = postponed_edits.reason(f"{RGW}.{self._id} (its start)", Suspension.LABEL)
-            plan = replace(plan, blocked=(*plan.blocked, stopped))
+        plan = replace(plan, blocked=(*plan.blocked, *self._postponed_service_repair()))
         changed_options = [*(name for _, name, _ in self.settings), *self._dropped_options()]
         if plan.to_set_up or not changed_options:
             return plan
         return self._with_option_update(plan, changed_options)
+
+    def _postponed_service_repair(self) -> Iterator[Reason]:
+        """Yield a reason if suspended gateways are ready, but no Service leads clients to them."""
+        for host, gateway in self.existing:  # there is at most one
+            suspension = self.view.directive(host, gateway).suspension
+            # With `rgw_frontends`, clients may use a Service that the user created.
+            is_reachable = gateway.served_ports or options.custom_frontends(self.spec)
+            if suspension and gateway.ready_pods and not is_reachable:
+                subject = f"{gateway.name} (no port of its Service answers)"
+                yield postponed_edits.reason(subject, suspension)
 
     def _with_option_update(self, plan: SetPlan, changed_options: list[str]) -> SetPlan:
         reason = f"options {', '.join(changed_options)}"
