@@ -33,6 +33,7 @@ def status(target: options.Target, output: str) -> NoReturn:
     """Show how far the upgrade is, and what it waits for."""
     from orchestrator.cli.common import reading, workstations
     from orchestrator.console import documents, plans, upgrades
+    from orchestrator.planning.upgrades import former_pods
     from orchestrator.planning.upgrades.upgrade_blockers import pauses
 
     workstation = workstations.build_workstation(target, reading.quiet_progress_view(), warn=False)
@@ -44,6 +45,8 @@ def status(target: options.Target, output: str) -> NoReturn:
             plan, blocked=tuple(blocker for blocker in plan.blocked if blocker.object is None)
         )
     facts = workstation.dependencies.cache.facts.get(workstation.cluster.key)
+    if facts:
+        plan = former_pods.add_to(plan, facts)
     cluster = facts.cluster if facts else None
     all_pauses = list(pauses(workstation.cluster.annotations, cluster))
     if output == "text":

@@ -112,11 +112,22 @@ class PodShell:
     def _rows_of_pods(self, row: Row) -> Iterator[Row]:
         """Yield a row for each pod of the daemon. The gateways of a store share one name."""
         pods = self._pods_of(row)
+        newest = max(
+            pods, key=lambda pod: text_at(pod, "metadata", "creationTimestamp"), default={}
+        )
         for pod in pods:
+            # The version is the Deployment's, and a pod that it has not replaced yet has another.
+            version = row.version if _image(pod) == _image(newest) else ""
             node = pod["spec"].get("nodeName")
             if node and (problem := self._node_problem(pod)):  # the pod's status is outdated
                 yield replace(
-                    row, host=node, state="unknown", serves=False, detail=problem, age_seconds=None
+                    row,
+                    host=node,
+                    state="unknown",
+                    serves=False,
+                    detail=problem,
+                    version=version,
+                    age_seconds=None,
                 )
                 continue
             status = _main_status(pod)
@@ -136,6 +147,7 @@ class PodShell:
                 host=node,
                 state=state,
                 serves=pod_serves if len(pods) > 1 else row.serves,
+                version=version,
                 ports=_ports(pod),
                 memory_bytes=self._memory.get(pod["metadata"]["uid"]) or None,
                 age_seconds=int((datetime.now(UTC) - began).total_seconds()) if began else None,
@@ -222,6 +234,10 @@ def _ports(pod: Raw) -> tuple[int, ...]:
                 endpoint.port for endpoint in frontends.endpoints(argument.partition("=")[2])
             )
     return tuple(sorted(set(listed)))
+
+
+def _image(pod: Raw) -> str:
+    return text_at(pod["spec"]["containers"][0], "image")
 
 
 def _main_status(pod: Raw) -> Raw:

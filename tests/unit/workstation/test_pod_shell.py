@@ -99,3 +99,19 @@ def test_a_ready_pod_is_not_said_to_serve_while_ceph_does_not_answer(shell_with_
         None,
         False,
     ]
+
+
+@pytest.mark.parametrize("old_node", ["up", "off"])
+@pytest.mark.parametrize(("old_image", "version"), [("ceph:v20.2.4", "20.2.4"), ("ceph:v19", "")])
+def test_a_former_pod_is_not_listed_with_the_new_version(
+    shell_with_pods_on, old_node, old_image, version
+):
+    shell = shell_with_pods_on(old_node, None)
+    images_by_year = {2026: old_image, 2027: "ceph:v20.2.4"}
+    for pod, (year, image) in zip(shell._daemon_pods, images_by_year.items(), strict=True):
+        pod["metadata"]["creationTimestamp"] = f"{year}-01-01T00:00:00Z"
+        pod["spec"]["containers"][0]["image"] = image
+
+    rows = shell.add_details([replace(OSD, version="20.2.4")])
+
+    assert {row.host: row.version for row in rows} == {old_node: version, None: "20.2.4"}

@@ -1,0 +1,49 @@
+"""`upgrade status` does not call a Deployment upgraded while a former pod runs the old Ceph."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.model.facts import DaemonType
+from orchestrator.model.plan import Plan
+from orchestrator.planning.upgrades import directives, former_pods
+from tests.fakes import facts
+
+OLD, NEW = "20.2.3", "20.2.4"
+STUCK = {"not_serving": "1 of 2 pods are ready"}
+
+
+def facts_with_gateways(listed, state):
+    """Return facts with an RGW Deployment of the new image. Ceph lists an RGW of `listed`."""
+    seen = facts.healthy_cluster()
+    hosts = (replace(host, pods=True, ceph_version=NEW) for host in seen.hosts.values())
+    cluster = replace(seen.cluster, versions={"rgw": {f"ceph version {listed}": 1}})
+    gateways = replace(facts.gateway_pods("s3"), **{"version": NEW, **state})
+    return facts.with_extra_daemons(facts.with_changes(seen, *hosts, cluster=cluster), gateways)
+
+
+@pytest.mark.parametrize(
+    ("listed", "state", "is_left"),
+    [
+        pytest.param(OLD, STUCK, True, id="a former pod serves"),
+        pytest.param(OLD, {}, False, id="Ceph lists a stopped or foreign RGW"),
+        pytest.param(NEW, STUCK, False, id="a new pod is missing"),
+        pytest.param(OLD, {**STUCK, "running_seconds": -1.0}, False, id="no pod runs"),
+        pytest.param(OLD, {**STUCK, "version": OLD}, False, id="the planners count it already"),
+    ],
+)
+def test_a_deployment_is_left_while_its_former_pod_runs(listed, state, is_left):
+    shown = former_pods.add_to(Plan(), facts_with_gateways(listed, state))
+
+    if not is_left:
+        assert shown == Plan()
+        return
+    part = next(part for part in shown.upgrade.parts if part.type is DaemonType.RGW)
+    assert (shown.upgrade.sources, shown.upgrade.current) == ((OLD,), DaemonType.RGW)
+    assert (part.upgraded, part.total, part.waiting) == (0, 1, ("rgw.s3.a",))
+    assert [reason.code for reason in shown.blocked] == ["UpgradeWaits"]
+
+
+def test_the_planners_do_not_wait_for_a_former_pod():
+    seen = facts_with_gateways(OLD, STUCK)
+    assert directives.mark_daemons_for_upgrade(facts.make_spec(), seen).upgrade is None
