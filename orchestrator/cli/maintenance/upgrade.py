@@ -46,7 +46,8 @@ def status(target: options.Target, output: str) -> NoReturn:
         )
     facts = workstation.dependencies.cache.facts.get(workstation.cluster.key)
     if facts:
-        plan = former_pods.add_to(plan, facts)
+        progress, waits = former_pods.add_to(plan.upgrade, facts)
+        plan = replace(plan, upgrade=progress, blocked=(*plan.blocked, *waits))
     cluster = facts.cluster if facts else None
     all_pauses = list(pauses(workstation.cluster.annotations, cluster))
     if output == "text":

@@ -10,15 +10,15 @@ from dataclasses import replace
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.upgrade import ORDER, Part, Upgrade
 from orchestrator.model.facts import Daemon, Facts
-from orchestrator.model.plan import Plan, Reason
+from orchestrator.model.plan import Reason
 from orchestrator.planning.upgrades import parts, releases, target
 
 
-def add_to(plan: Plan, facts: Facts) -> Plan:
-    """Return the plan in which these Deployments are left to upgrade, each with its cause."""
+def add_to(planned: Upgrade | None, facts: Facts) -> tuple[Upgrade | None, tuple[Reason, ...]]:
+    """Return the upgrade in which these Deployments are left, and the cause for each of them."""
     cluster, wanted = facts.cluster, target.image_version(facts)
     if cluster is None or wanted is None:
-        return plan
+        return planned, ()
     unfinished: list[Daemon] = []
     sources: set[releases.Version] = set()
     # The other types have one pod, which stops before the next one starts.
@@ -36,9 +36,9 @@ def add_to(plan: Plan, facts: Facts) -> Plan:
             unfinished += rolling
             sources |= others
     if not unfinished:
-        return plan
+        return planned, ()
     progress = (parts.upgrade_progress(kind, facts, cluster, wanted) for kind in ORDER)
-    upgrade = plan.upgrade or Upgrade(
+    upgrade = planned or Upgrade(
         sources=tuple(map(releases.format_version, sorted(sources))),
         target=releases.format_version(wanted),
         parts=tuple(part for part in progress if part.total),
@@ -54,8 +54,8 @@ def add_to(plan: Plan, facts: Facts) -> Plan:
         )
         for daemon in unfinished
     )
-    upgrade = replace(upgrade, parts=tuple(_reopen(part, unfinished) for part in upgrade.parts))
-    return replace(plan, upgrade=upgrade, blocked=(*plan.blocked, *reasons))
+    reopened = tuple(_reopen(part, unfinished) for part in upgrade.parts)
+    return replace(upgrade, parts=reopened), tuple(reasons)
 
 
 def _reopen(part: Part, unfinished: list[Daemon]) -> Part:

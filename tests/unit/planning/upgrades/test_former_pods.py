@@ -5,7 +5,6 @@ from dataclasses import replace
 import pytest
 
 from orchestrator.model.facts import DaemonType
-from orchestrator.model.plan import Plan
 from orchestrator.planning.upgrades import directives, former_pods
 from tests.fakes import facts
 
@@ -33,15 +32,15 @@ def facts_with_gateways(listed, state):
     ],
 )
 def test_a_deployment_is_left_while_its_former_pod_runs(listed, state, is_left):
-    shown = former_pods.add_to(Plan(), facts_with_gateways(listed, state))
+    upgrade, waits = former_pods.add_to(None, facts_with_gateways(listed, state))
 
     if not is_left:
-        assert shown == Plan()
+        assert (upgrade, waits) == (None, ())
         return
-    part = next(part for part in shown.upgrade.parts if part.type is DaemonType.RGW)
-    assert (shown.upgrade.sources, shown.upgrade.current) == ((OLD,), DaemonType.RGW)
+    part = next(part for part in upgrade.parts if part.type is DaemonType.RGW)
+    assert (upgrade.sources, upgrade.current) == ((OLD,), DaemonType.RGW)
     assert (part.upgraded, part.total, part.waiting) == (0, 1, ("rgw.s3.a",))
-    assert [reason.code for reason in shown.blocked] == ["UpgradeWaits"]
+    assert [reason.code for reason in waits] == ["UpgradeWaits"]
 
 
 def test_the_planners_do_not_wait_for_a_former_pod():
