@@ -120,9 +120,27 @@ def _secret_certificate_digest(context: Context) -> str:
 
 def blockers(context: Context) -> Iterator[Reason]:
     yield from certificate_blockers(context)
+    yield from _former_certificate_reasons(context)
     unreadable = unreadable_secrets.refusal(PASSWORD.name, "the dashboard's login", context.view)
     if unreadable and context.spec.dashboard.enabled:
         yield unreadable
+
+
+def _former_certificate_reasons(context: Context) -> Iterator[Reason]:
+    """Say so if Ceph has the Secret's certificate, but no restart is left that would load it."""
+    cluster, digest = context.view.cluster, _secret_certificate_digest(context)
+    if not (cluster and cluster.dashboard and digest and context.spec.dashboard.enabled):
+        return
+    mgr, secret = f"mgr.{cluster.mgr.active}", certificates.dashboard_secret_name(context.spec)
+    is_due = not cluster.requests.are_known or mgr in cluster.requests.restarts
+    if digest != cluster.dashboard.certificate_digest or is_due or not cluster.dashboard.served:
+        return
+    if certificates.describe_if_new(secret, cluster.dashboard.served, context.view):
+        text = (
+            f"the dashboard serves another certificate than that of the Secret {secret}; "
+            f"`orchestrator restart {mgr}` loads it"
+        )
+        yield Reason(code="RestartCanceled", message=text)
 
 
 def certificate_blockers(context: Context) -> Iterator[Reason]:

@@ -20,6 +20,7 @@ from tests import pem
 from tests.fakes import facts
 from tests.fakes.mon_store import digest
 from tests.fakes.plans import plan_for
+from tests.fakes.retirement import with_ceph_state
 
 NAMES = ("dashboard", "prometheus")
 MODULES_ENABLED = MgrModules(enabled=NAMES, available=NAMES)
@@ -272,3 +273,23 @@ def test_a_key_that_would_end_the_dashboard_is_refused(bits, version, is_served,
     codes = [reason.code for reason in dashboard.certificate_blockers(context)]
 
     assert codes == ["CertificateRefused"] * is_refused
+
+
+@pytest.mark.parametrize(
+    ("serves_former", "intents", "codes"),
+    [(False, {}, []), (True, {}, ["RestartCanceled"]), (True, {"restart/mgr.a": {}}, [])],
+)
+def test_a_stored_certificate_that_no_restart_will_load_blocks(serves_former, intents, codes):
+    former, renewed = (pem.make_tls_secret(days, bits=0)["tls.crt"] for days in (10, 80))
+    served = former if serves_former else renewed
+    state = replace(CONFIGURED_DASHBOARD, certificate_digest=digest("chain"), served=served)
+    found = dashboard_facts(state, secrets={"web": {"cert": digest("chain")}})
+    in_secret = {"web": certificates.read(renewed)}
+    hosts = (replace(host, certificates=in_secret) for host in found.hosts.values())
+    mgr = replace(found.cluster.mgr, active="a", services={"dashboard": "https://192.0.2.1:8443/"})
+    context = facts.planner_context(
+        with_ceph_state(facts.with_changes(found, *hosts), mgr=mgr, intents=intents),
+        dashboard={**SSL_DASHBOARD, "sslCertificateRef": "web"},
+    )
+
+    assert [reason.code for reason in dashboard.blockers(context)] == codes
