@@ -142,13 +142,18 @@ def with_counts(
             if counts[kind]["running"] and (by_version := versions.get(kind)):
                 counts[kind]["running"] = sum(by_version.values())
         # An RGW Deployment that lacks some of its pods still serves with the others.
-        if ready_pods := sum(daemon.ready_pods for _, daemon in facts.daemons(DaemonType.RGW)):
-            counts[DaemonType.RGW]["running"] = ready_pods
+        ready = {daemon.id: daemon.ready_pods for _, daemon in facts.daemons(DaemonType.RGW)}
+        if any(ready.values()):
+            down = [name for name in counts[DaemonType.RGW]["down"] if not ready.get(name)]
+            counts[DaemonType.RGW] |= {"running": sum(ready.values()), "down": down}
     for kind, number in wanted.items():
         counts.setdefault(kind, {})["wanted"] = number
     if FIELD in status and facts.cluster:
         overview = {name: value for name, value in status[FIELD].items() if name != "certificates"}
-        expiries = certificates.expiries(facts, dashboard)
+        # If the mons have ceased to answer meanwhile, a missing date is unknown and not gone.
+        earlier = status[FIELD].get("certificates", ()) if facts.cluster.failed_queries else ()
+        expiries = {row["secret"]: row["expires"] for row in earlier}
+        expiries |= certificates.expiries(facts, dashboard)
         if expiries:
             overview["certificates"] = [
                 {"secret": name, "expires": end} for name, end in expiries.items()

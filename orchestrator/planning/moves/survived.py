@@ -18,7 +18,7 @@ FIELD = "survives"
 def into_status(status: Mapping[str, Any], facts: Facts) -> dict[str, Any]:
     """Return the status with `survives` updated. Without a quorum, keep the previous value."""
     cluster = facts.cluster
-    if cluster is None or overview.FIELD not in status:
+    if cluster is None or cluster.pools is None or overview.FIELD not in status:
         return dict(status)
     fields = {name: value for name, value in status[overview.FIELD].items() if name != FIELD}
     if cluster.pools and cluster.crush_rules and cluster.crush_hosts:

@@ -7,6 +7,7 @@ import io
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
+import pytest
 from rich.console import Console
 
 from orchestrator import status
@@ -165,3 +166,10 @@ def test_daemons_beyond_the_list_of_those_that_are_down_are_not_called_unseen():
 
     assert "40 of 100" in text
     assert "not seen" not in text
+
+
+@pytest.mark.parametrize(("failed_queries", "is_kept"), [((), False), (("dashboard",), True)])
+def test_a_certificates_date_stays_if_the_mons_cease_to_answer(failed_queries, is_kept):
+    earlier = {"overview": {"certificates": [{"secret": "web", "expires": "2030-01-01T00:00:00Z"}]}}
+    found = replace(HEALTHY, cluster=replace(HEALTHY.cluster, unanswered=failed_queries))
+    assert ("certificates" in overview.with_counts(earlier, found, {}, "")["overview"]) is is_kept
