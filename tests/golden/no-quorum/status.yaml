@@ -9,11 +9,11 @@ conditions:
   lastHeartbeatTime: '2030-01-02T03:04:05Z'
   lastTransitionTime: '2030-01-02T03:04:05Z'
 - type: Ready
-  status: 'True'
+  status: 'False'
   reason: ClusterCreated
-  message: Cluster created successfully
-  lastHeartbeatTime: '2029-12-31T00:00:00Z'
-  lastTransitionTime: '2029-12-01T00:00:00Z'
+  message: the health check gets no answer from the mons
+  lastHeartbeatTime: '2030-01-02T03:04:05Z'
+  lastTransitionTime: '2030-01-02T03:04:05Z'
 - type: UpToDate
   status: 'False'
   reason: ChangesPending
