@@ -142,6 +142,10 @@ class ObjectPasses:
         else:
             query = USUAL_QUERY
             resources, list_error = self._read_all(managed, cluster)
+        if is_external:
+            resources, usable = reconcile_without_ceph(writer, cluster, resources), True
+            if not resources:
+                return RESYNC_SECONDS
         errors = blocking_errors(raw.get("status") or {})
         if not is_external and is_unanswered(raw.get("status") or {}):
             withdraw_old_failures(writer, managed, resources, UNANSWERED)
@@ -150,10 +154,6 @@ class ObjectPasses:
         elif cluster.deleting:
             kept = [resource for resource in resources if not resource.deleting]
             report_outage(writer, kept, CLUSTER_DELETED)
-        if is_external:
-            resources, usable = reconcile_without_ceph(writer, cluster, resources), True
-            if not resources:
-                return RESYNC_SECONDS
         work = ObjectWork(
             writer=writer,
             removals=Removals(writer=writer, tenant_list_error=list_error),
