@@ -21,6 +21,7 @@ from orchestrator.planning.decommissioning import reboots
 from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.gate import Gate
 from orchestrator.planning.inputs import Inputs
+from orchestrator.planning.packages import version_notices
 from orchestrator.planning.proposals import NOTHING, Proposal
 from orchestrator.shared.wording import CANCEL_RESTART, join_limited
 
@@ -160,8 +161,7 @@ def _blockers(host: Host, daemon: Daemon, view: View) -> Iterator[str]:
     elif _comes_back_with_another_version(host, daemon):
         yield (
             f"it would get another version of Ceph ({host.ceph_version} instead of "
-            f"{daemon.version}); for an upgrade in Ceph's order, name that version in "
-            "spec.cephVersion.image"
+            f"{daemon.version}); {version_notices.upgrade_advice(host)}"
         )
     if daemon.type is DaemonType.OSD:  # OSDs have no standbys
         return

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from orchestrator.model.facts import Facts
+from orchestrator.model.facts import Facts, Host
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
@@ -65,9 +65,13 @@ def _not_restarted(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
                 "restart changes the version"
             )
             if installed != wanted:  # otherwise the admin has done all this already
-                text += (
-                    "; for an upgrade in Ceph's order, name that version in spec.cephVersion.image"
-                )
-                if not host_target.is_managed(host):
-                    text += ", install it on all hosts, and set ceph_packages in the inventory"
+                text += f"; {upgrade_advice(host)}"
             yield Reason(code="VersionsDiffer", host=host.name, message=text)
+
+
+def upgrade_advice(host: Host) -> str:
+    """Say how the daemons get the version that is installed on this host."""
+    text = "for an upgrade in Ceph's order, name that version in spec.cephVersion.image"
+    if host_target.is_managed(host):
+        return text
+    return f"{text}, install it on all hosts, and set ceph_packages in the inventory"
