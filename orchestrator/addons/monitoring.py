@@ -13,7 +13,7 @@ Fields of `Addon` whose names do not explain them:
 """
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 from typing import Any
@@ -282,8 +282,19 @@ def _alertmanager(host: Host, peers: Mapping[str, str]) -> Addon:
     )
 
 
+def probes_without(services: Collection[str], objects: Objects, facts: Facts) -> Iterator[Addon]:
+    """Yield the probe exporters without the targets of these services, such as `rgw.s3`."""
+    hosts = _prometheus_hosts(objects.cluster, facts)
+    return _probe_exporters(hosts, objects, facts, is_forecast=False, without=services)
+
+
 def _probe_exporters(
-    hosts: Sequence[Host], objects: Objects, facts: Facts, *, is_forecast: bool
+    hosts: Sequence[Host],
+    objects: Objects,
+    facts: Facts,
+    *,
+    is_forecast: bool,
+    without: Collection[str] = (),
 ) -> Iterator[Addon]:
     if not hosts:
         return
@@ -291,7 +302,8 @@ def _probe_exporters(
     stored_texts = [
         addon.hashed_settings.get("targets", "") for addon in installed if addon.name == PROBE
     ]
-    probed = probe_targets.find(objects, facts, stored_texts, is_forecast=is_forecast)
+    found = probe_targets.find(objects, facts, stored_texts, is_forecast=is_forecast)
+    probed = [target for target in found if target.service not in without]
     # The first entry of `targets` lists the mgrs.
     mgr_urls = [f"http://{mgr}" for mgr in targets(objects.cluster, facts)[0]["targets"]]
     folder = wanted.folder(PROBE)

@@ -14,13 +14,13 @@ from orchestrator.addons.wanted import Addon, Group
 from orchestrator.kinds.daemon_sets import ports
 from orchestrator.kinds.nfs import servers
 from orchestrator.model import addon_requests
-from orchestrator.model.daemons import supervisor
+from orchestrator.model.daemons import overview, supervisor
 from orchestrator.model.daemons.packages import PackageRequest
 from orchestrator.model.deltas import Delta
 from orchestrator.model.derived import grouped
 from orchestrator.model.facts import DaemonType, Facts, FoundAddon, HeldPort, Host
 from orchestrator.model.names import HostName
-from orchestrator.model.objects import Objects
+from orchestrator.model.objects import Child, Objects
 from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, AddonStep, Change, Layout, Reason
 from orchestrator.model.subjects import Noun, Subject
@@ -83,6 +83,29 @@ def propose(inputs: Inputs) -> Proposal:
             proposal, invalid_names, objects, new_daemons.with_daemons(view, planned_daemons)
         )
     return proposal
+
+
+def propose_after_deletion(inputs: Inputs, deleted: Sequence[Child[Any]]) -> Proposal:
+    """Propose that the installed probe exporters forget resources that `delete` has removed.
+
+    They would raise critical alerts until the next run. All other work on add-ons waits for it.
+    """
+    view, _ = foreign_hosts.exclude(inputs.views.all_in_service)
+    services = {
+        f"{daemon_type}.{child.key.name}"
+        for daemon_type, (kind, _) in overview.SETS.items()
+        for child in deleted
+        if child.key.kind == kind
+    }
+    if not services or inputs.layout.admin_host is None:
+        return NOTHING
+    updates = [
+        (change, addon)
+        for addon in monitoring.probes_without(services, inputs.objects, view)
+        if _may_change(view, addon) and (change := _change(addon))
+        if change.action is Action.UPDATE
+    ]
+    return Proposal(steps=(_step(updates, inputs.layout, view),)) if updates else NOTHING
 
 
 def _groups(objects: Objects, facts: Facts) -> Iterator[Group]:

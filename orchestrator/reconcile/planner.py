@@ -141,8 +141,7 @@ def _planners_of_task(
         case Adoption():
             return (*CLUSTER_PLANNERS, *operations.PLANNERS, first_step.propose)
         case ObjectDeletion(objects=to_delete):
-            deletion = partial(leaving.propose_deletion, to_delete=to_delete)
-            return cluster.require_admin_host, deletion
+            return cluster.require_admin_host, partial(_delete, to_delete=to_delete)
         case Release():
             return partial(cluster.require_admin_host, otherwise=release.NO_ANSWER), _release
         case Restarts():
@@ -209,6 +208,14 @@ def _must_resources_wait(objects: Objects, facts: Facts) -> bool:
         objects.cluster.spec, facts
     )
     return facts.cluster is None or any(census.blank_quorum_reasons(facts)) or awaits_stretch_mode
+
+
+def _delete(inputs: Inputs, to_delete: Sequence[Child[Any]]) -> Proposal:
+    """Propose the deletion, and then the probes' update: what may still serve stays watched."""
+    deletion = leaving.propose_deletion(inputs, to_delete)
+    if deletion.steps or deletion.blocked:
+        return deletion
+    return addons.propose_after_deletion(inputs, to_delete)
 
 
 def _release(inputs: Inputs) -> Proposal:
