@@ -1,14 +1,16 @@
 """Provides our alert rules, and the metrics in which the orchestrator reports on its own work."""
 
 from collections.abc import Iterable, Mapping
+from datetime import datetime
 from typing import Any
 
 import yaml
 
 from orchestrator.addons import wanted
+from orchestrator.model import terms
 from orchestrator.model.facts import Facts
 from orchestrator.model.formats import prometheus
-from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.spec import CephCluster
 from orchestrator.model.stored_requests.retirements import HostGoal
 from orchestrator.planning import operations
 
@@ -29,6 +31,9 @@ HELP = {
     OPERATION_OPEN: "An operation that has begun and is not finished, such as a drain",
 }
 
+_WITHIN_RESTART_HOURS = frozenset({"upgrade", "key rotation", "conversion"})
+"""The kinds of operations that advance only in the restart hours, if the admin has set any."""
+
 Labels = Mapping[str, str]
 
 
@@ -41,23 +46,26 @@ def rules() -> list[dict[str, Any]]:
     return alerts
 
 
-def open_operations(spec: CephClusterSpec, facts: Facts) -> list[Labels] | None:
+def open_operations(cluster: CephCluster, facts: Facts, now: datetime) -> list[Labels] | None:
     """Return the labels of the operations that should advance or end, or None if they are unknown.
 
     An alert fires if such an operation stalls. So those that may rest are left out: a finished
-    drain stays open for ever, and a throttled backfill may rest for most of the day.
+    drain stays open for ever, and a throttled backfill or an upgrade may wait days for its hours.
+    What only a person can resume stays in, because that person may have forgotten it.
     """
-    unfinished = operations.find_open(spec, facts)
+    unfinished = operations.find_open(cluster.spec, facts)
     if unfinished is None:
         return None
     # `move` is the throttled backfill. Outside its allowed hours (`is_time`), nothing is reported.
     if facts.cluster and facts.cluster.move and not facts.cluster.move.is_time:
         return []
+    hours = terms.Terms(now=now, restart_hours=terms.read_hours(cluster.annotations))
     return [
         {"kind": str(operation.kind), "subject": operation.subject, "progress": operation.progress}
         for operation in unfinished
         # `resume` is the command that continues the operation. It is empty if there is none.
         if operation.resume or operation.kind == HostGoal.MAINTENANCE
+        if not (operation.kind in _WITHIN_RESTART_HOURS and hours.next_hours)
     ]
 
 

@@ -129,7 +129,7 @@ class Worker:
         if pass_result.ending is not Ending.GONE and self.managed_cluster_of(key):
             is_converged = pass_result.ending is Ending.CONVERGED
             self.metrics.ready.labels(key.namespace, key.name).set(is_converged)
-            if is_converged:
+            if is_converged or (pass_result.result and pass_result.result.only_waits_on_terms):
                 self.metrics.last_good_pass.labels(key.namespace, key.name).set_to_current_time()
         log.info(
             "pass ended",

@@ -149,7 +149,9 @@ class Reason:
         return self.transient or self.code in WANTED_WAITS
 
 
-WANTED_WAITS = frozenset({"ApprovalNeeded", "OutsideRestartHours", "RolloutLimited", "ShutDown"})
+WAITS_ON_TERMS = frozenset({"ApprovalNeeded", "OutsideRestartHours", "RolloutLimited"})
+"""The codes of delays that hold back only edits. The cluster serves, and repairs go on."""
+WANTED_WAITS = WAITS_ON_TERMS | {"ShutDown"}
 """The codes of delays that the admin has asked for. A run reports them and ends without waiting."""
 
 

@@ -35,6 +35,7 @@ from orchestrator.model.outcome import Outcome
 from orchestrator.model.owner import Owner
 from orchestrator.model.phases import Phase
 from orchestrator.model.plan import (
+    WAITS_ON_TERMS,
     CleanupStep,
     CreationStep,
     MonStep,
@@ -148,6 +149,12 @@ class Result:
     @property
     def failed(self) -> bool:
         return self.outcome is not None and not self.outcome.ok
+
+    @property
+    def only_waits_on_terms(self) -> bool:
+        """Whether all is done, except what waits for the admin's approval, hours or limit."""
+        codes = {reason.code for reason in self.plan.blocked}
+        return bool(codes) and codes <= WAITS_ON_TERMS and not (self.failed or self.plan.steps)
 
 
 GONE = Result(plan=Plan())

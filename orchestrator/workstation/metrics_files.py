@@ -36,7 +36,7 @@ def store_operations(
     cluster: CephCluster, facts: Facts, dependencies: Dependencies
 ) -> tuple[Reason, ...]:
     """Report the open operations. If they are unknown, the earlier report stays."""
-    operations = alerts.open_operations(cluster.spec, facts)
+    operations = alerts.open_operations(cluster, facts, dependencies.now())
     if operations is None:
         return ()
     samples = (({**labels_of(cluster), **operation}, 1) for operation in operations)

@@ -10,6 +10,7 @@ import pytest
 from orchestrator.addons import alerts
 from orchestrator.console import upgrades
 from orchestrator.planning import operations
+from tests.fakes import stores
 from tests.simulation.lives import Crush, Simulation, maps, parse_events
 
 PAUSED = "pause_before_osds upgrade run"
@@ -95,7 +96,7 @@ def test_the_update_of_one_host_is_no_upgrade(after, events):
 
     assert plan.converged
     assert (operation.owner, operation.resume, operation.cancel) == ("nobody", "", "")
-    assert alerts.open_operations(life.workstation().cluster.spec, facts) == []
+    assert alerts.open_operations(life.workstation().cluster, facts, stores.NOW) == []
 
 
 @pytest.mark.parametrize(

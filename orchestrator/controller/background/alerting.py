@@ -77,7 +77,8 @@ class AlertingLoop:
         cluster = parse_object(raw, source=f"CephCluster {managed.key}").cluster
         facts = managed.dependencies.cache.facts.get(managed.key)
         # Operations are unfinished work, such as a host's maintenance. None means unknown.
-        if facts and (operations := alerts.open_operations(cluster.spec, facts)) is not None:
+        now = managed.dependencies.now()
+        if facts and (operations := alerts.open_operations(cluster, facts, now)) is not None:
             self.metrics.set_operations(managed.key, operations)
         # `raw` is from before the last status was written, so it may lack a new cluster's fsid.
         exists = bool(facts and facts.cluster) or bool(text_at(raw, "status", "ceph", "fsid"))

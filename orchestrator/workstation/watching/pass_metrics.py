@@ -26,7 +26,7 @@ class PassMetrics:
         """Write the metrics after a run. Return a notice for each host that did not get them."""
         if result.facts is None or workstation.interruption.event.is_set():
             return ()
-        if converged:
+        if converged or result.only_waits_on_terms:
             self._last_good_pass = workstation.dependencies.now().timestamp()
         values = {alerts.LAST_GOOD_PASS: self._last_good_pass, alerts.PASS_INTERVAL: self.interval}
         backups_are_configured = backup_failed or bool(destination.read(os.environ))

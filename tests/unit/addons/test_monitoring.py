@@ -19,7 +19,7 @@ from orchestrator.model.stored_requests.retirements import (
     OsdGoal,
     OsdRequest,
 )
-from tests.fakes import facts
+from tests.fakes import facts, stores
 from tests.unit.addons.test_planning import (
     VIRTUAL_IP,
     converged_facts,
@@ -216,16 +216,14 @@ def test_a_host_that_waits_for_a_disk_stays_watched(request_of_osd, stays):
 )
 def test_only_operations_that_should_end_can_stall(host_request, kinds):
     operations = alerts.open_operations(
-        facts.make_spec(), with_request(facts.healthy_cluster(), host_request)
+        ON_TWO_HOSTS.cluster, with_request(facts.healthy_cluster(), host_request), stores.NOW
     )
     assert [operation["kind"] for operation in operations] == kinds
 
 
 def test_operations_are_unknown_without_a_quorum():
-    assert (
-        alerts.open_operations(facts.make_spec(), replace(facts.healthy_cluster(), cluster=None))
-        is None
-    )
+    state = replace(facts.healthy_cluster(), cluster=None)
+    assert alerts.open_operations(ON_TWO_HOSTS.cluster, state, stores.NOW) is None
 
 
 @pytest.mark.parametrize(("unit", "is_updated"), [("active", True), ("inactive", False)])

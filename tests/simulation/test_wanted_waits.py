@@ -1,0 +1,79 @@
+"""A wait that the admin has asked for is no failure of the orchestrator, and raises no alert."""
+
+from unittest import mock
+
+import pytest
+
+from orchestrator.addons import alerts
+from orchestrator.controller import next_pass
+from orchestrator.workstation import metrics_files
+from orchestrator.workstation.watching.pass_metrics import PassMetrics
+from tests.simulation.lives import Crush, maps, parse_events
+from tests.simulation.with_clients import SimulationWithClients
+from tests.simulation.with_terms import WithTerms, WithTermsOnNodes
+from tests.unit.controller.test_worker import A, make_worker
+
+
+class WithServers(WithTerms, SimulationWithClients):
+    pass
+
+
+@pytest.fixture(autouse=True)
+def simulated_crush():
+    with mock.patch.object(maps, "CrushMap", Crush):
+        yield
+
+
+def run_after(platform, events):
+    life = platform(3, 1, 3, gently=False)
+    life.play(parse_events(events))
+    return life.workstation(), life.run()
+
+
+@pytest.mark.parametrize(
+    ("platform", "events", "is_good"),
+    [
+        (WithTerms, "close_hours edit_osds", True),
+        (WithTerms, "require_approval edit_mons", True),
+        (WithTerms, "limit upgrade", True),
+        (WithServers, "close_hours edit_servers:0 edit_servers:1 edit_servers:2", True),
+        (WithServers, "require_approval edit_gateway_port", True),
+        (WithTermsOnNodes, "close_hours upgrade", True),
+        (WithTerms, "close_hours edit_osds host_fails:2", False),
+        (WithTerms, "shut_down", False),
+    ],
+)
+def test_a_pass_that_only_waits_on_the_terms_is_good(monkeypatch, platform, events, is_good):
+    workstation, result = run_after(platform, events)
+    assert not result.plan.converged
+
+    store = mock.Mock(return_value=())
+    monkeypatch.setattr(metrics_files, "store", store)
+    PassMetrics(interval=300).store(workstation, result, converged=False, backup_failed=False)
+    lines = store.call_args.args[1].splitlines()
+    (sample,) = (line for line in lines if line.startswith(alerts.LAST_GOOD_PASS))
+    assert bool(float(sample.split()[-1])) == is_good
+
+    worker = make_worker(lambda *_: next_pass.from_result(result))
+    worker._run_pass_with_metrics(A)
+    labels = {"namespace": A.namespace, "name": A.name}
+    assert bool(worker.metrics.registry.get_sample_value(alerts.LAST_GOOD_PASS, labels)) == is_good
+
+
+@pytest.mark.parametrize(
+    ("events", "kinds"),
+    [
+        ("upgrade killed_run:8 close_hours", []),
+        ("close_hours rotate_keys", []),
+        ("close_hours convert", []),
+        ("close_hours maintenance:2", ["maintenance"]),
+        ("limit upgrade", ["upgrade"]),
+    ],
+)
+def test_an_operation_that_waits_for_its_hours_cannot_stall(events, kinds):
+    workstation, result = run_after(WithTerms, events)
+    assert workstation.dependencies.statuses.status["overview"]["operations"]
+
+    now = workstation.dependencies.now()
+    operations = alerts.open_operations(workstation.cluster, result.facts, now)
+    assert [operation["kind"] for operation in operations] == kinds
