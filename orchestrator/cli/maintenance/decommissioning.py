@@ -30,6 +30,7 @@ from orchestrator.model.names import HostName
 from orchestrator.model.outcome import REFUSED, causes_of
 from orchestrator.model.plan import DecommissionStep, Plan, Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.view import View
 from orchestrator.planning.decommissioning import succession
 from orchestrator.planning.decommissioning.request_change import (
     NotFoundError,
@@ -37,6 +38,7 @@ from orchestrator.planning.decommissioning.request_change import (
     RequestChange,
 )
 from orchestrator.planning.hosts import cluster_hosts
+from orchestrator.planning.moves import power_off
 from orchestrator.reconcile import one_round
 from orchestrator.reconcile.converge import WaitLimit
 from orchestrator.reconcile.one_round import Result
@@ -93,9 +95,12 @@ def begin_maintenance(call: Invocation, propose: Propose, host: HostName) -> NoR
     if not call.target.inventories:  # the node may have all pods of an object store
         final_message += " once `kubectl drain` has moved its RGWs and other servers"
     reasons = (*session.plan.blocked, *session.plan.notices)
-    warnings = Plan(notices=tuple(reason for reason in reasons if reason.code == "NoDaemonLeft"))
-    if warnings.notices:
+    last_daemons = tuple(reason for reason in reasons if reason.code == "NoDaemonLeft")
+    if needs := _needs_of(host, session.predicted_facts):
+        final_message = f"{host} is in maintenance, but keep it on unless what is named may stop"
+    elif last_daemons:
         final_message += ", but the clients named above then have no service"
+    warnings = Plan(notices=(*last_daemons, *needs))
     _print_reasons(warnings)
     if call.check:
         sys.exit(ending.PENDING)
@@ -115,6 +120,12 @@ def begin_maintenance(call: Invocation, propose: Propose, host: HostName) -> NoR
     ending.stop(ending.CONVERGED, final_message)
 
 
+def _needs_of(host: HostName, facts: Facts) -> tuple[Reason, ...]:
+    """Return a warning for each thing that would stop without the host, as `status` judges it."""
+    texts = power_off.dependents(View.of(facts), facts.cluster, host) if facts.cluster else ()
+    return tuple(Reason(code="HostStillNeeded", host=host, message=text) for text in texts)
+
+
 def _report_operations(workstation: on_hosts.Workstation) -> None:
     """Tell Prometheus of the maintenance now, because no run may follow if it is forgotten."""
     if facts := workstation.dependencies.cache.facts.get(workstation.cluster.key):
@@ -127,8 +138,9 @@ def _report_operations(workstation: on_hosts.Workstation) -> None:
 class _Session:
     """One call of `orchestrator osd` or `orchestrator host`.
 
-    The constructor gathers facts and prints what the request will do. `plan` is the plan as it will
-    be once the request is stored. `step` stores the request, or is None if nothing must be stored.
+    The constructor gathers facts and prints what the request will do. `predicted_facts` and `plan`
+    are as they will be once the request is stored. `step` stores the request, or is None if nothing
+    must be stored.
     """
 
     def __init__(self, call: Invocation, propose: ProposeForSpec) -> None:
@@ -142,10 +154,9 @@ class _Session:
             ending.refuse("the cluster is being deleted")
         _, facts = self._plan_and_facts()
         self._proposal = _proposal(propose, self.workstation.cluster.spec, facts)
+        self.predicted_facts = self._proposal.predict_facts(facts)
         self.plan = one_round.plan_for_predicted_facts(
-            self.workstation.cluster,
-            self.workstation.dependencies,
-            self._proposal.predict_facts(facts),
+            self.workstation.cluster, self.workstation.dependencies, self.predicted_facts
         )
         if self.plan.admin_host is None:  # there is no host on which `ceph` commands can run
             ending.refuse("; ".join(map(plans.reason_text, self.plan.blocked)))

@@ -11,6 +11,7 @@ from types import SimpleNamespace
 import pytest
 
 from orchestrator.cli.maintenance import decommissioning
+from orchestrator.model.facts import FoundAddon
 from orchestrator.model.outcome import REFUSED, Cause, Failure, Outcome
 from orchestrator.planning.decommissioning import host_requests
 from orchestrator.reconcile import one_round
@@ -205,10 +206,36 @@ def test_only_moving_data_is_awaited_until_the_timeout(
 def test_a_host_may_be_switched_off_only_with_cephs_consent(
     run_command, scripted_cluster, failure, code
 ):
-    scripted_cluster.failure = failure
+    scripted_cluster.failure, scripted_cluster.states = failure, [three_host_facts(copies=3)]
     done = run_command("host maintenance store-c")
     assert (done.exit_code, "can be switched off" in done.stderr) == (code, not failure)
     assert failure in done.stderr
+
+
+def without_mon_b(state):
+    state = facts.with_changes(state, facts.unreachable_host("store-b"))
+    return with_ceph_state(state, quorum_names=("a", "c"))
+
+
+def with_only_haproxy(state):
+    proxy = FoundAddon(name="haproxy.rgw.s3", active="active", ports=(80,))
+    return facts.with_changes(state, replace(state.hosts["store-c"], addons=(proxy,)))
+
+
+@pytest.mark.parametrize("option", ["", "--check"])
+@pytest.mark.parametrize(
+    ("change", "need"),
+    [
+        (without_mon_b, "the quorum needs it"),
+        (with_only_haproxy, "no other host serves the clients of haproxy.rgw.s3.store-c"),
+    ],
+)
+def test_maintenance_names_what_needs_the_host(run_command, scripted_cluster, change, need, option):
+    scripted_cluster.states = [change(three_host_facts(copies=3))]
+    done = run_command(f"host maintenance store-c --force {option}")
+    assert (done.exit_code, "can be switched off" in done.stderr) == (10 if option else 0, False)
+    assert f"note: HostStillNeeded: store-c: {need}" in done.stderr
+    assert ("but keep it on" in done.stderr) == (not option)
 
 
 def test_a_host_without_noout_is_kept_on(run_command, scripted_cluster):
