@@ -217,11 +217,8 @@ def _daemon_entries(host: Host, rows: Iterable[roster.Process]) -> Iterator[dict
 
 def _virtual_ips(facts: Facts) -> Iterator[tuple[str, str]]:
     """Yield each service that has a virtual IP, such as `nfs.files`, with that address."""
-    for host in facts.hosts.values():
-        for addon in host.addons:
-            program, _, service = addon.name.partition(".")
-            if program == "keepalived" and (address := addon.hashed_settings.get("address")):
-                yield service, address
+    for service, installed in roster.installed_virtual_ips(facts).items():
+        yield service, installed[-1]
 
 
 def _counts(objects: Objects) -> Iterator[tuple[str, int]]:

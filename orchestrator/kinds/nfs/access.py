@@ -6,7 +6,8 @@ from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.kinds.object_stores.rgw import addresses
 from orchestrator.model import addon_requests
 from orchestrator.model.applications.access import Access
-from orchestrator.model.facts import Facts
+from orchestrator.model.daemons import roster
+from orchestrator.model.facts import Daemon, Facts, Host
 from orchestrator.model.objects import Child, Objects
 from orchestrator.shared.ips import bracket_ipv6
 
@@ -14,8 +15,8 @@ from orchestrator.shared.ips import bracket_ipv6
 def describe(child: Child[NfsSpec], _wanted: Objects, facts: Facts) -> Access:
     """Return the address and port of a running NFS server, with an example of a mount command.
 
-    An annotation of the CephNFS may ask for a virtual IP address. If the host of a running server
-    holds that address now, it is returned. Otherwise the first running server's host is used.
+    If the host of a running server holds the virtual IP of the CephNFS now, that is returned, even
+    if an edit of it waits. Otherwise the host of the first server that accepts clients is used.
     """
     serving = [
         (host, daemon)
@@ -24,15 +25,33 @@ def describe(child: Child[NfsSpec], _wanted: Objects, facts: Facts) -> Access:
     ]
     if not serving:
         return Access(problem="none of its servers runs; `orchestrator plan` says why")
-    virtual_ip = addon_requests.address(child.annotations)
-    on_virtual_ip_host = [
-        (host, daemon)
+    service, requested = f"nfs.{child.key.name}", addon_requests.address(child.annotations)
+    reachable = [
+        (host, daemon, virtual_ip)
+        for holder, virtual_ip in roster.virtual_ip_holders(service, requested, facts)
         for host, daemon in serving
-        if addon_requests.has_virtual_ip(host, virtual_ip)
+        if host.name == holder.name
+    ] or [
+        (host, daemon, addresses.host_address(host))
+        for host, daemon in serving
+        if not _stands_by(host, daemon, child.spec)
     ]
-    host, daemon = (on_virtual_ip_host or serving)[0]
-    server = virtual_ip if on_virtual_ip_host else addresses.host_address(host)
+    if not reachable:
+        return Access(
+            problem="its servers stand by, because none has a virtual IP on its host; "
+            "`orchestrator plan` says why"
+        )
+    host, daemon, server = reachable[0]
     port = ports.served_port(host, daemon, child.spec.server.port)
     source = bracket_ipv6(server)
     example = f"mount -t nfs -o nfsvers=4.1,port={port} {source}:/EXPORT /mnt"
     return Access(values={"server": server, "port": str(port)}, example=example)
+
+
+def _stands_by(host: Host, daemon: Daemon, spec: NfsSpec) -> bool:
+    """Return whether the server listens on loopback. Its host's probe passes, but no client can."""
+    port = ports.served_port(host, daemon, spec.server.port)
+    return any(
+        held.daemon == daemon.name and held.port == port and addresses.is_loopback(held.address)
+        for held in host.held_ports
+    )

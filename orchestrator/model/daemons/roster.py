@@ -182,6 +182,36 @@ def failover_set(process: Process, facts: Facts) -> str:
 
 
 @derived
+def installed_virtual_ips(facts: Facts) -> Mapping[str, Sequence[str]]:
+    """Map each service that has keepalived, such as `nfs.files`, to the virtual IP of each host.
+
+    They differ from the manifest's while an edit waits or has failed, and from each other while
+    only some hosts have got it.
+    """
+    by_service: dict[str, list[str]] = {}
+    for host in facts.hosts.values():
+        for addon in host.addons:
+            program, _, service = addon.name.partition(".")
+            if program == "keepalived" and (address := addon.hashed_settings.get("address")):
+                by_service.setdefault(service, []).append(address)
+    return by_service
+
+
+def virtual_ip_holders(service: str, requested: str, facts: Facts) -> list[tuple[Host, str]]:
+    """Return each host that has a virtual IP of the service now, with that address.
+
+    The manifest's address, `requested`, comes first, because the others are about to go.
+    """
+    addresses = set(installed_virtual_ips(facts).get(service, [requested]))
+    return [
+        (host, address)
+        for address in sorted(addresses, key=lambda address: (address != requested, address))
+        for host in facts.hosts.values()
+        if addon_requests.has_virtual_ip(host, address)
+    ]
+
+
+@derived
 def _virtual_ips(facts: Facts) -> Mapping[str, Mapping[HostName | None, str]]:
     """Map each service with a virtual IP, such as `rgw.objects`, to what each host can take."""
     by_service: dict[str, dict[HostName | None, str]] = {}

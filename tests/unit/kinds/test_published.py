@@ -293,6 +293,54 @@ def test_a_virtual_address_is_published_with_the_port_of_haproxy(problem, url):
     assert addresses.virtual_url(store, facts.with_changes(facts.healthy_cluster(), holder)) == url
 
 
+OLD_IP, NEW_IP = "192.0.2.100", "192.0.2.101"
+
+
+def with_virtual_ips(service, installed, held):
+    """Return facts of store-a and store-b. For each, give its installed and its held address."""
+    kind, _, name = service.partition(".")
+    state = facts.healthy_cluster()
+    for letter, address, held_address in zip("ab", installed, held, strict=True):
+        server = facts.daemon(DaemonType(kind), f"{name}.{letter}", running_seconds=60.0)
+        listener = "" if held_address else "::ffff:127.0.0.1"
+        settings = {"address": address, "port": "80"}
+        host = replace(
+            state.hosts[f"store-{letter}"],
+            daemons=(server,),
+            held_ports=(HeldPort(port=2049, address=listener, daemon=server.name),),
+            moving_addresses=(f"{held_address}/24",) if held_address else (),
+            addons=tuple(
+                FoundAddon(name=f"{program}.{service}", active="active", described=settings)
+                for program in ("haproxy", "keepalived")
+            ),
+        )
+        state = facts.with_changes(state, host)
+    return state
+
+
+@pytest.mark.parametrize(
+    ("requested", "installed", "held", "published"),
+    [
+        pytest.param(OLD_IP, (OLD_IP, OLD_IP), ("", OLD_IP), OLD_IP, id="as requested"),
+        pytest.param(NEW_IP, (OLD_IP, OLD_IP), ("", OLD_IP), OLD_IP, id="an edit waits"),
+        pytest.param("", (OLD_IP, OLD_IP), ("", OLD_IP), OLD_IP, id="the removal waits"),
+        pytest.param(NEW_IP, (OLD_IP, NEW_IP), (OLD_IP, NEW_IP), NEW_IP, id="half edited"),
+        pytest.param(OLD_IP, (OLD_IP, OLD_IP), ("", ""), "", id="no host has it"),
+    ],
+)
+def test_the_virtual_ip_that_serves_is_published(requested, installed, held, published):
+    annotations = {addon_requests.ADDRESS: requested} if requested else {}
+    wanted = workloads.parse_objects(EDITS[DaemonType.NFS][0])
+    nfs = replace(wanted.children[0], annotations=annotations)
+    store = replace(on_hosts.make_store("s3", on_hosts.MINIMAL_STORE_SPEC), annotations=annotations)
+
+    access = nfs_access.describe(nfs, wanted, with_virtual_ips("nfs.shares", installed, held))
+    url = addresses.virtual_url(store, with_virtual_ips("rgw.s3", installed, held))
+
+    assert (access.values.get("server", ""), bool(access.problem)) == (published, not published)
+    assert url == (published and f"http://{published}:80")
+
+
 OLD = pem.make_tls_secret(9)["tls.crt"]
 NEW = pem.make_tls_secret(89)["tls.crt"]
 

@@ -1,9 +1,12 @@
 """The URLs of gateways on hosts."""
 
+from ipaddress import ip_address
+
 from orchestrator.kinds.daemon_sets import ports
 from orchestrator.kinds.object_stores.rgw import options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model import addon_requests
+from orchestrator.model.daemons import roster
 from orchestrator.model.facts import Facts, Host
 from orchestrator.model.objects import Child
 from orchestrator.shared.ips import bracket_ipv6
@@ -21,16 +24,13 @@ def advertised_url(spec: ObjectStoreSpec) -> str:
 def virtual_url(store: Child[ObjectStoreSpec], facts: Facts) -> str:
     """Return the URL of the store's virtual IP address, if haproxy answers there. Otherwise "".
 
-    The store's annotations give the address and its HTTP and HTTPS ports. Only the haproxy on the
+    The address is the installed one, because an edit of it may wait. Only the haproxy on the
     host that now has the address counts. The URL has the port with which that haproxy last started
     (from `hashed_settings`, its stored settings), or the annotation's HTTP port if that is unknown.
     """
-    address = addon_requests.address(store.annotations)
-    proxy_name = f"haproxy.rgw.{store.key.name}"
-    hosts_with_address = (
-        host for host in facts.hosts.values() if addon_requests.has_virtual_ip(host, address)
-    )
-    for host in hosts_with_address:
+    service, requested = f"rgw.{store.key.name}", addon_requests.address(store.annotations)
+    proxy_name = f"haproxy.{service}"
+    for host, address in roster.virtual_ip_holders(service, requested, facts):
         for addon in host.addons:
             if addon.name == proxy_name and addon.running and not addon.not_serving:
                 wanted_port = addon_requests.ports(store.annotations)[0]
@@ -45,6 +45,14 @@ def gateway_url(host: Host, spec: ObjectStoreSpec) -> str:
 def host_address(host: Host) -> str:
     """Return the inventory's address, else the IP at which Ansible reached it, else its name."""
     return host.address or host.reached_at or str(host.name)
+
+
+def is_loopback(address: str) -> bool:
+    """Return whether only the host itself can reach a daemon that listens at this address."""
+    try:
+        return ip_address(address.removeprefix("::ffff:")).is_loopback
+    except ValueError:
+        return False
 
 
 def url(scheme: str, address: str, port: int) -> str:
