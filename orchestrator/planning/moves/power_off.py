@@ -57,7 +57,12 @@ def _services_without_spare(facts: Facts, cluster: Cluster, host: HostName) -> I
     # A set is a group of redundant daemons, such as the gateways of one object store.
     remaining_sets = {roster.failover_set(daemon, facts) for daemon in on_other_hosts}
     for daemon in on_this_host:
-        if (
+        # A client of NFS waits for the address that it has mounted, and only a virtual IP moves.
+        has_own_clients = (
+            daemon.type is DaemonType.NFS
+            and daemon.service not in roster.installed_virtual_ips(facts)
+        )
+        if has_own_clients or (
             daemon.type in {DaemonType.RGW, DaemonType.NFS, "haproxy"}
             and roster.failover_set(daemon, facts) not in remaining_sets
         ):

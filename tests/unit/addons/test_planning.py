@@ -227,6 +227,24 @@ def test_a_host_that_has_missed_an_edit_of_the_address_replaces_no_other(host_na
     assert f"no other host serves the clients of haproxy.rgw.s3.{host_name}" in needs
 
 
+@pytest.mark.parametrize(
+    ("has_virtual_ip", "needs"),
+    [(True, []), (False, ["no other host serves the clients of nfs.n.a"])],
+)
+def test_nfs_servers_replace_each_other_only_behind_a_virtual_ip(has_virtual_ip, needs):
+    state = facts.healthy_cluster()
+    keepalived = FoundAddon(
+        name="keepalived.nfs.n", active="active", described={"address": VIRTUAL_IP}
+    )
+    for letter in "ab":
+        host = state.hosts[f"store-{letter}"]
+        server = facts.daemon(DaemonType.NFS, f"n.{letter}", running_seconds=60.0)
+        addons = (keepalived,) if has_virtual_ip else ()
+        host = replace(host, daemons=(*host.daemons, server), addons=addons)
+        state = facts.with_changes(state, host)
+    assert [*power_off.dependents(state, state.cluster, "store-a")] == needs
+
+
 def test_a_hanging_haproxy_that_keeps_the_address_is_an_outage():
     cluster_facts = with_hanging(converged_facts(make_objects()), "store-a", "haproxy")
     host = cluster_facts.hosts["store-a"]
