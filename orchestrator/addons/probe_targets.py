@@ -10,7 +10,7 @@ Ceph lists the daemon but no reachable host has it.
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from ipaddress import ip_address
+from typing import Any
 from urllib.parse import urlsplit
 
 from orchestrator.addons.probe import Target
@@ -18,7 +18,7 @@ from orchestrator.kinds.object_stores.rgw import addresses, options
 from orchestrator.model import addon_requests
 from orchestrator.model.daemons import overview, roster
 from orchestrator.model.facts import DaemonType, Facts, Host
-from orchestrator.model.objects import Objects
+from orchestrator.model.objects import Child, Objects
 
 PROBED_TYPES = (DaemonType.MDS, DaemonType.RGW, DaemonType.NFS)
 _USUAL_NFS_PORT = 2049
@@ -39,7 +39,7 @@ def find(
 ) -> list[Target]:
     """Return all targets. `stored_texts` has what `to_text` returned for the running exporters.
 
-    Only a forecast has the virtual IPs that are not set up yet.
+    Only a forecast has the virtual IPs that are not set up yet, and lacks those to be removed.
     """
     entries = (entry.partition("=") for text in stored_texts for entry in text.split())
     earlier_urls = {daemon: url for daemon, _, url in entries}
@@ -49,7 +49,7 @@ def find(
     existing = list(_existing_daemons(objects, facts, earlier_urls))
     virtual_ips = [
         target
-        for target in _virtual_ips(objects, facts, existing)
+        for target in _virtual_ips(objects, facts, existing, earlier_urls, is_forecast=is_forecast)
         if f"keepalived.{target.service}" in installed
         or target.url in earlier_urls
         or is_forecast
@@ -66,7 +66,12 @@ def find(
         active_servers.get(target.service, target)
         for target in (*existing, *_vanished_daemons(objects, facts, existing, earlier_urls))
     }
-    reachable = (target for target in daemons if not _is_loopback(target.url))
+    # Only its own host can reach a daemon on loopback, as behind a local proxy.
+    reachable = (
+        target
+        for target in daemons
+        if not addresses.is_loopback(urlsplit(target.url).hostname or "")
+    )
     return [*sorted(reachable, key=lambda target: (target.daemon, target.url)), *virtual_ips]
 
 
@@ -164,41 +169,61 @@ def _expected_ports(row: roster.Row, objects: Objects) -> dict[int, str]:
     return {port: scheme for port, scheme in schemes.items() if port}
 
 
-def _is_loopback(url: str) -> bool:
-    """Return whether only the daemon's own host can reach it, as behind a local proxy."""
-    try:
-        return ip_address((urlsplit(url).hostname or "").removeprefix("::ffff:")).is_loopback
-    except ValueError:
-        return False
-
-
-def _virtual_ips(objects: Objects, facts: Facts, daemons: Sequence[Target]) -> Iterator[Target]:
+def _virtual_ips(
+    objects: Objects,
+    facts: Facts,
+    daemons: Sequence[Target],
+    earlier_urls: Mapping[str, str],
+    *,
+    is_forecast: bool,
+) -> Iterator[Target]:
     """Yield the virtual IPs as they are installed, or else as the manifest asks for them."""
     # The settings with which each add-on was installed, by a name such as `haproxy.rgw.objects`.
     installed = {
         addon.name: addon.hashed_settings for host in facts.hosts.values() for addon in host.addons
     }
-    for store in objects.of("CephObjectStore"):
-        service = f"rgw.{store.key.name}"
-        port, secure_port = addon_requests.ports(store.annotations)
-        settings = installed.get(f"haproxy.{service}") or {
-            "address": addon_requests.address(store.annotations),
-            "port": port,
-            "secure_port": secure_port if options.has_https_on_hosts(store.spec) else 0,
-        }
-        if addon_requests.address(store.annotations) and not store.deleting:
+    stores = {f"rgw.{store.key.name}": store for store in objects.of("CephObjectStore")}
+    shares = {f"nfs.{nfs.key.name}": nfs for nfs in objects.of("CephNFS")}
+    resources: Mapping[str, Child[Any]] = {**stores, **shares}
+    for service, address in _watched_addresses(resources, facts, daemons, is_forecast=is_forecast):
+        if service.startswith(f"{DaemonType.RGW}."):
+            settings: Mapping[str, Any] = installed.get(f"haproxy.{service}", {})
+            if not settings and (store := stores.get(service)):
+                port, secure_port = addon_requests.ports(store.annotations)
+                has_https = options.has_https_on_hosts(store.spec)
+                settings = {"port": port, "secure_port": secure_port if has_https else 0}
             for scheme, key in (("http", "port"), ("https", "secure_port")):
                 if number := int(settings.get(key, 0)):
-                    url = addresses.url(scheme, str(settings["address"]), number)
+                    url = addresses.url(scheme, settings.get("address", address), number)
                     yield Target(service=service, url=url)
-    for nfs in objects.of("CephNFS"):
-        service = f"nfs.{nfs.key.name}"
-        if (requested := addon_requests.address(nfs.annotations)) and not nfs.deleting:
-            address = installed.get(f"keepalived.{service}", {}).get("address", requested)
+        else:
             ports = {urlsplit(server.url).port for server in daemons if server.service == service}
-            # An edit of the port may wait, or have failed.
             served = sorted(filter(None, ports))
-            port = (
-                nfs.spec.server.port if nfs.spec.server.port in served or not served else served[0]
-            )
+            if nfs := shares.get(service):  # an edit of the port may wait, or have failed
+                wanted = nfs.spec.server.port
+                port = wanted if wanted in served or not served else served[0]
+            else:  # without a manifest, `served` may be another of Ganesha's ports
+                earlier_port = urlsplit(earlier_urls.get(f"{service}.active", "")).port
+                port = earlier_port or min(served, default=_USUAL_NFS_PORT)
             yield Target(service=service, url=addresses.url("nfs", address, port))
+
+
+def _watched_addresses(
+    resources: Mapping[str, Child[Any]],
+    facts: Facts,
+    daemons: Sequence[Target],
+    *,
+    is_forecast: bool,
+) -> Iterator[tuple[str, str]]:
+    """Yield each service that has or asks for a virtual IP, with that address.
+
+    An address serves on while its removal waits, and after its resource has left the manifest.
+    """
+    installed = roster.installed_virtual_ips(facts)
+    with_daemons = {daemon.service for daemon in daemons}
+    for service in dict.fromkeys((*resources, *sorted(installed))):
+        resource = resources.get(service)
+        requested = addon_requests.address(resource.annotations) if resource else ""
+        is_gone = resource and (resource.deleting or (is_forecast and not requested))
+        if not is_gone and (requested or (service in installed and service in with_daemons)):
+            yield service, installed.get(service, [requested])[-1]

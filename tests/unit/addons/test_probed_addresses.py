@@ -1,0 +1,73 @@
+"""A virtual IP is probed for as long as it serves, whatever the manifest says of it."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.addons import probe_targets
+from orchestrator.model.facts import DaemonType, FoundAddon, HeldPort
+from tests.fakes import facts
+from tests.unit.addons.test_monitoring import HOSTS, ON_TWO_HOSTS, ceph_nfs, with_host
+from tests.unit.addons.test_planning import VIRTUAL_IP, converged_facts, make_objects, plan_addons
+
+WITH_ADDRESS = make_objects(**{HOSTS: "store-a, store-c"})
+(STORE,) = ON_TWO_HOSTS.children
+"""The same store, without the annotation."""
+
+
+def probed(children, state, earlier=""):
+    targets = probe_targets.find(replace(ON_TWO_HOSTS, children=children), state, [earlier])
+    return probe_targets.to_text(targets).split()
+
+
+@pytest.mark.parametrize(
+    ("children", "has_daemons", "is_probed"),
+    [
+        pytest.param((), True, True, id="left the manifest"),
+        pytest.param((STORE,), True, True, id="the removal waits"),
+        pytest.param((replace(STORE, deleting=True),), True, False, id="is being deleted"),
+        pytest.param((), False, False, id="was deleted"),
+    ],
+)
+def test_the_address_of_a_store_is_probed_while_it_serves(children, has_daemons, is_probed):
+    state = converged_facts(WITH_ADDRESS)
+    if not has_daemons:
+        state = with_host(with_host(state, "store-a", daemons=()), "store-b", daemons=())
+    assert (f"http://{VIRTUAL_IP}:80" in probed(children, state)) is is_probed
+
+
+@pytest.mark.parametrize(
+    ("children", "port"),
+    [
+        pytest.param((), 2049, id="left the manifest"),
+        pytest.param((), 12049, id="left with a port of its own"),
+        pytest.param((ceph_nfs({}),), 2049, id="the removal waits"),
+    ],
+)
+@pytest.mark.parametrize("active", "ab")
+def test_nfs_is_probed_at_its_address_whichever_server_is_active(children, active, port):
+    state, url = facts.healthy_cluster(), f"nfs://{VIRTUAL_IP}:{port}"
+    addons = (FoundAddon(name="keepalived.nfs.n", described={"address": VIRTUAL_IP}),)
+    for letter in "ab":
+        server = facts.daemon(DaemonType.NFS, f"n.{letter}")
+        address = "" if letter == active else "127.0.0.1"
+        held = tuple(
+            HeldPort(port=each, address=address, daemon=server.name) for each in (port, 9587)
+        )
+        state = with_host(
+            state, f"store-{letter}", daemons=(server,), held_ports=held, addons=addons
+        )
+    expected = [f"nfs.n.active={url}", url]
+    assert probed(children, state, " ".join(expected)) == expected
+
+
+def test_the_probe_lets_go_of_an_address_after_its_removal():
+    state = converged_facts(WITH_ADDRESS)
+    planned = plan_addons(ON_TWO_HOSTS, state)
+    assert "probe" not in {change.subject.name for step in planned.steps for change in step.changes}
+    assert "probe" in {change.subject.name for change in planned.postponed}
+
+    for name, host in state.hosts.items():
+        left = tuple(addon for addon in host.addons if not addon.name.endswith(".rgw.s3"))
+        state = with_host(state, name, addons=left)
+    assert {change.subject.name for change in plan_addons(ON_TWO_HOSTS, state).changes} == {"probe"}
