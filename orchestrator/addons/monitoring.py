@@ -32,6 +32,7 @@ from orchestrator.model.names import HostName
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Reason, SecretKey
 from orchestrator.model.spec import CephCluster
+from orchestrator.planning.config import config
 from orchestrator.planning.options import config_hashes, module_options
 from orchestrator.planning.upgrades import releases
 
@@ -125,17 +126,16 @@ def targets(cluster: CephCluster, facts: Facts, job: str = "ceph") -> list[dict[
     """Return a file for Prometheus' `file_sd_configs`. Ceph's rules expect these labels."""
     hosts = _scraped_addresses(cluster, facts)
     labels = {"cluster": str(facts.cluster.fsid if facts.cluster else "")}
-    # The port is 0 if the mgr's module `prometheus` is off.
-    _, port = module_options.ports(cluster.spec).get(PROMETHEUS, ("", 0))
     # A mgr with an unknown host may be on any unreachable host, and may become active later.
+    # Without a quorum its id is unknown too.
     mgr_rows = [row for row in roster.rows(facts) if row.type is DaemonType.MGR]
-    has_unlocated_mgr = facts.cluster is None or any(row.host is None for row in mgr_rows)
-    mgrs = []
+    unlocated = [row.id for row in mgr_rows if row.host is None] if facts.cluster else [""]
+    mgrs: list[str] = []
     for name, address in hosts.items():
         host = facts.hosts[HostName(name)]
-        may_have_mgr = has_unlocated_mgr and not host.reachable
-        if port and (host.daemons_of(DaemonType.MGR) or may_have_mgr):
-            mgrs.append(wanted.endpoint(address, port))
+        ids = [mgr.id for mgr in host.daemons_of(DaemonType.MGR)]
+        ports = _metrics_ports(ids if host.reachable else [*ids, *unlocated], cluster, facts)
+        mgrs += (wanted.endpoint(address, port) for port in ports)
     nodes = (
         {
             "targets": [wanted.endpoint(address, PORTS[EXPORTER])],
@@ -145,6 +145,23 @@ def targets(cluster: CephCluster, facts: Facts, job: str = "ceph") -> list[dict[
         if addon_requests.has_host_metrics(cluster.annotations)
     )
     return [{"targets": mgrs, "labels": {**labels, "job": job}}, *nodes]
+
+
+def _metrics_ports(mgrs: Sequence[str], cluster: CephCluster, facts: Facts) -> list[int]:
+    """Return the ports on which these mgrs serve metrics. There are none if the module is off.
+
+    Ceph's database has the port of each further mgr on a host. The manifest may override any port.
+    """
+    if not mgrs or PROMETHEUS not in module_options.enabled_web_modules(cluster.spec):
+        return []
+    options = (
+        {(row.who, row.name): row.value for row in facts.cluster.config} if facts.cluster else {}
+    )
+    options |= {
+        (row.section, row.name): row.value for row in config.settings_from_spec(cluster.spec)
+    }
+    endpoints = (module_options.web_endpoint(PROMETHEUS, options, mgr) for mgr in mgrs)
+    return sorted({found.port if found else cluster.spec.monitoring.port for found in endpoints})
 
 
 def _scraped_addresses(cluster: CephCluster, facts: Facts) -> dict[str, str]:
