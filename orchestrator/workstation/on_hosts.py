@@ -102,7 +102,8 @@ class Workstation:
             self.dependencies.owner = replace(owner, seconds=lock_seconds)
             self._tolerate_write_errors()
             self.recorder.begin(self.cluster)
-            result = self.recorder.end(converge(self.cluster.key, self.dependencies, timeout))
+            with metrics_files.reporting_before_steps(self.cluster, self.dependencies):
+                result = self.recorder.end(converge(self.cluster.key, self.dependencies, timeout))
             return self._report_operations(self._update_orch_backend(result))
 
     def _report_operations(self, result: one_round.Result) -> one_round.Result:

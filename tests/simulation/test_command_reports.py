@@ -1,6 +1,7 @@
 """What a command reports at its end, to the admin and to Prometheus, is true at that time."""
 
 from contextlib import suppress
+from dataclasses import replace
 from functools import partial
 from unittest import mock
 
@@ -16,9 +17,11 @@ from orchestrator.planning.decommissioning import host_requests
 from orchestrator.reconcile import planner
 from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.one_round import Result
+from orchestrator.stores import files
 from orchestrator.workstation import metrics_files
-from orchestrator.workstation.procedures import mon_playbooks, restart
+from orchestrator.workstation.procedures import BlockedError, mon_playbooks, restart
 from orchestrator.workstation.watching.pass_metrics import PassMetrics
+from tests.fakes.machines.living import Killed
 from tests.simulation.lives import Crush, Simulation, maps, parse_events
 
 
@@ -32,6 +35,7 @@ def life():
 def metrics(monkeypatch):
     """Return the texts that the hosts' Prometheus gets, by the name of their file."""
     texts = {}
+    monkeypatch.setattr(metrics_files, "probe_hosts", lambda _facts: ("store-1",))
     monkeypatch.setattr(
         metrics_files, "store", lambda name, text, *_: texts.update({name: text}) or ()
     )
@@ -96,3 +100,31 @@ def test_a_maintenance_is_published_without_a_run(life, metrics, monkeypatch, ho
     with click.Context(click.Command("host")), suppress(SystemExit):
         decommissioning.begin_maintenance(call, partial(host_requests.maintenance, name=host), host)
     assert f'kind="maintenance",subject="{host}"' in metrics["operations"]
+
+
+@pytest.mark.parametrize(
+    ("ending_of_reboot", "is_open"), [("done", False), ("failed", True), ("canceled", False)]
+)
+def test_a_reboot_is_published_until_it_ends(life, metrics, ending_of_reboot, is_open):
+    reboot = life._rebooting("store-3")
+    if ending_of_reboot != "done":
+        reboot._run_playbook = mock.Mock(side_effect=BlockedError("the playbook failed"))
+
+    with suppress(BlockedError):
+        reboot.carry_out(reboot.propose())
+    if ending_of_reboot == "canceled":
+        life.cancel_reboot(0)
+    assert ('kind="reboot"' in metrics["operations"]) == is_open
+    assert ("kind=" in metrics["operations"]) == is_open
+
+
+@pytest.mark.parametrize(("acts", "is_open"), [(8, True), (1000, False)], ids=["killed", "done"])
+def test_an_upgrade_is_published_while_it_runs(life, metrics, tmp_path, acts, is_open):
+    life.play(parse_events("upgrade"))
+    recorder = mock.Mock(end=lambda result: result)
+    workstation = replace(life.workstation(), home=files.Home(tmp_path), recorder=recorder)
+    workstation.interruption.event.wait = life.ceph.wait
+
+    with suppress(Killed), life._killed_after(acts):
+        workstation.run(timeout_seconds=60, lock_seconds=60)
+    assert ('kind="upgrade"' in metrics["operations"]) == is_open

@@ -31,6 +31,7 @@ from orchestrator.planning.decommissioning.work import DecommissionChange
 from orchestrator.planning.gate import Gate
 from orchestrator.reconcile import fresh_facts, one_round, planner
 from orchestrator.reconcile.converge import WaitLimit
+from orchestrator.workstation import metrics_files
 from orchestrator.workstation.on_hosts import Workstation
 from orchestrator.workstation.procedures import BlockedError, mon_playbooks
 
@@ -96,6 +97,7 @@ class Reboot:
         ]
         self._require_ok(self._apply_changes(reboots.return_to_service(self._facts, unfinished)))
         self._update_requests(new={}, done=unfinished)
+        self._report_operations()
         self._print(f"given up: {', '.join(unfinished) or 'no reboot was under way'}")
         for name in ended_maintenances:
             self._print(f"{name}: its maintenance has ended, and noout is unset")
@@ -131,6 +133,7 @@ class Reboot:
         if not reboots.reboot_requests(self._facts):
             names = chain(*rounds, self.left_out)
             self._update_requests(dict.fromkeys(names, self._arguments.request))
+        self._report_operations()
         self._reboot_groups(rounds)
         self._expire_facts(self.left_out)
         groups_back_online = reboots.reboot_groups(self._facts, self.left_out)
@@ -195,6 +198,20 @@ class Reboot:
         finished_requests = [StoredRequests.reboots.key(name) for name in group]
         self._write_to_mon_store(stored, _LAST_REBOOT_EXPIRY_DAYS, finished_requests)
         self._print(f"{names}: {'back and serving' if rebooted else 'needs no reboot'}")
+        self._report_operations()
+
+    def _report_operations(self) -> None:
+        """Tell Prometheus which reboots are left, so that it alerts if this command stops."""
+        workstation = self._workstation
+        key, dependencies = workstation.cluster.key, workstation.dependencies
+        if not metrics_files.probe_hosts(self._facts):  # the last write has cached the facts
+            return
+        one_round.expire_facts(key, dependencies, ())  # they lack the requests just written
+        facts = self._facts
+        with workstation.interruption.catch_signals():
+            notices = metrics_files.store_operations(workstation.cluster, facts, dependencies)
+        for notice in notices:
+            self._print(escaping.line(f"Warning: {notice.code}: {notice.message}"))
 
     def _start_reboot(self, group: Group) -> dict[HostName, RebootRequest]:
         """Put the hosts into maintenance and reboot them.
