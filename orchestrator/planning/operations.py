@@ -36,6 +36,7 @@ from orchestrator.planning.upgrades import (
     target,
     upgrade_blockers,
     upgrade_reasons,
+    version_checks,
 )
 from orchestrator.shared.wording import join_limited, pluralize
 
@@ -221,15 +222,11 @@ def _upgrade(state: _State) -> Iterator[Operation]:
     is_autoscaler_paused = autoscaler.is_paused_by_us(state.cluster)
     running = releases.count_daemons_by_version(state.cluster, "overall")
     if planned_upgrade or is_autoscaler_paused or len(running) > 1:
-        counts = (
-            f"{running[version]} of {releases.format_version(version)}"
-            for version in sorted(running)
-        )
         autoscaler_note = "; it holds the autoscaler" if is_autoscaler_paused else ""
         operation = Operation(
             kind="upgrade",
             subject=f"Ceph {planned_upgrade.target}" if planned_upgrade else "Ceph",
-            progress=f"daemons: {', '.join(counts)}{autoscaler_note}",
+            progress=f"daemons: {releases.describe_counts(running)}{autoscaler_note}",
             owner=_MANIFEST,
             cancel="orchestrator upgrade pause",
             blocks_release=is_autoscaler_paused or planned_upgrade is not None,
@@ -241,7 +238,12 @@ def _upgrade(state: _State) -> Iterator[Operation]:
         is_image_unknown = state.view.platform.has_one_image and not target.image_version(
             state.view
         )
-        if upgrade or is_autoscaler_paused or is_image_unknown:
+        refusals = version_checks.blocking_reasons(state.spec, state.view)
+        if downgrade := next((why for why in refusals if why.code == "DowngradeRefused"), None):
+            progress = f"{operation.progress}; it cannot go on: {downgrade.message}"
+            owner = "an earlier manifest"
+            yield replace(operation, progress=progress, owner=owner, resume="", cancel="")
+        elif upgrade or is_autoscaler_paused or is_image_unknown:
             yield _with_pause(operation, upgrade, state)
         else:
             progress = (

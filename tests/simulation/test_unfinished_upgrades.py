@@ -10,6 +10,7 @@ import pytest
 from orchestrator.addons import alerts
 from orchestrator.console import upgrades
 from orchestrator.planning import operations
+from orchestrator.planning.upgrades import target
 from tests.fakes import stores
 from tests.simulation.lives import Crush, Simulation, maps, parse_events
 
@@ -130,3 +131,14 @@ def test_nobody_is_told_to_begin_the_upgrade_that_is_asked_for(after, events, ad
     (notice,) = (notice for notice in plan.notices if notice.code == "VersionsDiffer")
 
     assert ("name that version" in notice.message) == advises
+
+
+def test_an_upgrade_whose_old_image_is_named_again_is_reported_as_unfinished(after, monkeypatch):
+    life, _, facts = after(PAUSED)
+    # With managed packages and in Kubernetes, the older release becomes the wanted one.
+    monkeypatch.setattr(target, "desired_version", lambda *_: (18, 2, 7))
+
+    operation = shown_operation(life, facts)
+
+    assert "it cannot go on: daemons run Ceph 20.2.5" in operation.progress
+    assert (operation.owner, operation.resume) == ("an earlier manifest", "")

@@ -34,6 +34,7 @@ def status(target: options.Target, output: str) -> NoReturn:
     from orchestrator.cli.common import reading, workstations
     from orchestrator.console import documents, plans, upgrades
     from orchestrator.planning.upgrades import former_pods
+    from orchestrator.planning.upgrades.releases import count_daemons_by_version, describe_counts
     from orchestrator.planning.upgrades.upgrade_blockers import pauses
 
     workstation = workstations.build_workstation(target, reading.quiet_progress_view(), warn=False)
@@ -55,6 +56,8 @@ def status(target: options.Target, output: str) -> NoReturn:
             lines = [*upgrades.progress_lines(plan.upgrade)]
         elif cluster is None and plan.blocked:  # without a blocker, it is yet to be created
             lines = ["Ceph does not answer, so it is not known whether an upgrade is in progress"]
+        elif plan.blocked and len(running := count_daemons_by_version(cluster, "overall")) > 1:
+            lines = [f"the daemons have different versions: {describe_counts(running)}"]
         else:
             lines = ["no upgrade is in progress", *upgrades.new_image_lines(plan)]
         if all(reason.code != "UpgradePaused" for reason in plan.blocked):

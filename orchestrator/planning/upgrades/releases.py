@@ -63,3 +63,10 @@ def count_daemons_by_version(cluster: Cluster | None, section: str) -> Counter[V
         if (version := parse_version(str(text))) and isinstance(count, int):
             counts[version] += count
     return counts
+
+
+def describe_counts(counts: Counter[Version]) -> str:
+    """Return a text such as "7 of 18.2.7, 5 of 20.2.4"."""
+    return ", ".join(
+        f"{counts[version]} of {format_version(version)}" for version in sorted(counts)
+    )

@@ -93,7 +93,7 @@ def _refuse_downgrade(newest: Version, wanted: Version) -> Reason | None:
     if wanted[0] >= newest[0]:
         return None
     text = (
-        f"the cluster runs Ceph {format_version(newest)} and the image of spec.cephVersion holds "
+        f"daemons run Ceph {format_version(newest)} and the image of spec.cephVersion holds "
         f"{format_version(wanted)}: Ceph cannot go back to an older release; name an image of "
         f"{newest[0]} or newer"
     )

@@ -6,10 +6,12 @@ cluster. Exit code 2 means wrong input, 3 blocked, and 10 changes pending.
 """
 
 import json
+from collections import Counter
 
 import pytest
 
 from orchestrator.model.outcome import Outcome
+from orchestrator.planning.upgrades import releases, target
 from orchestrator.stores import files
 from tests.fakes.commands import CLUSTER_KEY, CLUSTER_MANIFEST, state_home
 
@@ -115,7 +117,25 @@ def test_the_status_shows_a_pause_that_lies_ahead(
 
 def test_without_an_upgrade_a_blocked_resource_is_no_blocker(orchestrator_with_cluster, tmp_path):
     (path := tmp_path / "user.yaml").write_text(f"{CLUSTER_MANIFEST}\n---\n{USER_WITHOUT_STORE}")
-    target = ("-f", str(path), "-i", "I")
-    assert "blocked" in orchestrator_with_cluster("plan", *target).stdout
-    result = orchestrator_with_cluster("upgrade", "status", *target)
+    arguments = ("-f", str(path), "-i", "I")
+    assert "blocked" in orchestrator_with_cluster("plan", *arguments).stdout
+    result = orchestrator_with_cluster("upgrade", "status", *arguments)
     assert (result.exit_code, result.stdout) == (0, "no upgrade is in progress\n")
+
+
+def test_a_refused_version_does_not_hide_an_unfinished_upgrade(
+    orchestrator_with_cluster, monkeypatch
+):
+    monkeypatch.setattr(target, "desired_version", lambda *_: (18, 2, 7))
+    mixed = Counter({(18, 2, 7): 7, (20, 2, 4): 5})
+    count = releases.count_daemons_by_version
+    monkeypatch.setattr(
+        releases,
+        "count_daemons_by_version",
+        lambda cluster, section: mixed if section == "overall" else count(cluster, section),
+    )
+
+    shown = orchestrator_with_cluster("upgrade", "status", *HOSTS).stdout
+
+    assert shown.startswith("the daemons have different versions: 7 of 18.2.7, 5 of 20.2.4\n")
+    assert "DowngradeRefused" in shown
