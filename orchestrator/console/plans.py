@@ -63,7 +63,10 @@ def _step_lines(plan: Plan, *, verbose: bool) -> Iterator[str]:
         changes = _summarize_takeovers(phrases.shown_changes(step, verbose=verbose), plan)
         sections[f"step {number}: {phrases.title(step)}"] = lines_of(changes)
     if plan.postponed:  # changes that are postponed until the previous daemon serves again
-        is_waiting = any(reason.code in {*WANTED_WAITS, terms.CONFLICT} for reason in plan.blocked)
+        is_waiting = any(
+            reason.code in {*WANTED_WAITS, terms.CONFLICT} or not reason.transient
+            for reason in plan.blocked
+        )
         heading = "later:" if is_waiting else "then, each when the daemon before it serves:"
         sections[heading] = lines_of(plan.postponed)
     listed = [change for lines in sections.values() for _, change in lines]
