@@ -125,13 +125,17 @@ def _moves(view: View, change: Change) -> bool:
 
 def _moves_address(view: View, change: Change) -> bool:
     """Return whether it takes a virtual IP or its port from clients. A renewal must not wait."""
-    is_proxy = change.subject.name.startswith(("haproxy.", "keepalived."))
+    program, _, service = change.subject.name.partition(".")
     return (
         change.subject.noun is Noun.SERVICE
-        and is_proxy
+        and program in {"haproxy", "keepalived"}
         and any(delta.name in _ADDRESS_SETTINGS and delta.was != "0" for delta in change.differs)
-        and (change.action is Action.REMOVE or not _expiring_secrets(view))
+        and (change.action is Action.REMOVE or not _is_renewed(view, service))
     )
+
+
+def _is_renewed(view: View, service: str) -> bool:
+    return any(name.rpartition(".")[0] == service for name in _expiring_gateways(view))
 
 
 def _destroys(view: View, change: Change) -> bool:
@@ -150,8 +154,12 @@ def _cannot_wait(view: View) -> frozenset[str]:
         for daemon_id, serves in serving.items()
         if not serves
     }
+    return frozenset(idle | _expiring_gateways(view))
+
+
+def _expiring_gateways(view: View) -> set[str]:
     expiring = _expiring_secrets(view)
-    return frozenset(idle) | {
+    return {
         gateway.name
         for _, gateway in view.daemons(DaemonType.RGW)
         if {gateway.served_secret, gateway.hashed_settings.get(certificates.OF_GATEWAY)} & expiring

@@ -45,17 +45,27 @@ def test_a_short_certificate_alone_lets_no_edit_pass(monkeypatch, served, given,
     ],
 )
 def test_an_address_of_clients_changes_only_with_approval(monkeypatch, addon, delta, waits):
-    monkeypatch.setattr(waiting_edits, "_expiring_secrets", lambda _view: set())
+    monkeypatch.setattr(waiting_edits, "_expiring_gateways", lambda _view: set())
     view = mock.Mock(cluster=None, terms=Terms(approved=frozenset()))
     subject = Subject(Noun.SERVICE, addon)
     change = Change(action=Action.UPDATE, subject=subject, reason="", differs=(delta,))
     assert bool(waiting_edits.blocker(view, change)) is waits
 
 
-@pytest.mark.parametrize(("action", "waits"), [(Action.UPDATE, False), (Action.REMOVE, True)])
-def test_an_expiring_certificate_lets_no_address_be_removed(monkeypatch, action, waits):
-    monkeypatch.setattr(waiting_edits, "_expiring_secrets", lambda _view: {"tls"})
-    subject = Subject(Noun.SERVICE, "keepalived.rgw.s3")
+@pytest.mark.parametrize(
+    ("action", "service", "waits"),
+    [
+        (Action.UPDATE, "rgw.s3", False),
+        (Action.REMOVE, "rgw.s3", True),
+        (Action.UPDATE, "rgw.other", True),
+        (Action.UPDATE, "nfs.s3", True),
+    ],
+)
+def test_a_renewal_brings_along_only_a_new_address_of_its_store(
+    monkeypatch, action, service, waits
+):
+    monkeypatch.setattr(waiting_edits, "_expiring_gateways", lambda _view: {"rgw.s3.a"})
+    subject = Subject(Noun.SERVICE, f"keepalived.{service}")
     lost = Delta("address", "", "192.0.2.8")
     change = Change(action=action, subject=subject, reason="", differs=(lost,))
     assert waiting_edits._moves_address(mock.Mock(), change) is waits
