@@ -227,13 +227,35 @@ class _Address:
         """The two ports of haproxy, and the two of the RGWs (`gateway_...`). 0 means unused."""
         spec = self.child.spec
         plain, secure = addon_requests.ports(self.child.annotations)
-        has_https = options.has_https_on_hosts(spec)
+        has_https = options.has_https_on_hosts(spec) or self._keeps_https
         return {
             "port": plain,
             "secure_port": secure if has_https else 0,
             "gateway_port": options.http_port(spec),
             "gateway_secure_port": spec.gateway.secure_port if has_https else 0,
         }
+
+    @cached_property
+    def _keeps_https(self) -> bool:
+        """Whether haproxy has HTTPS, and an RGW still serves it on the manifest's securePort.
+
+        A new `rgw_frontends` replaces that field, but its edit may wait, or have failed.
+        """
+        gateway = self.child.spec.gateway
+        proxies = (
+            addon
+            for host in self.facts.hosts.values()
+            for addon in host.addons
+            if addon.name == f"haproxy.{self.service}"
+        )
+        return (
+            bool(gateway.secure_port and gateway.ssl_certificate_ref)
+            and any(stored_port(proxy.hashed_settings, "secure_port") for proxy in proxies)
+            and any(
+                served.ports_on_host(host, daemon, self.child)["https"] == gateway.secure_port
+                for host, daemon in self._daemons_with_hosts
+            )
+        )
 
     @property
     def _wanted_gateway_ports(self) -> _GatewayPorts:

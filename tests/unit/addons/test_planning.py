@@ -575,3 +575,35 @@ def test_haproxy_opens_https_only_once_a_gateway_has_it(has_https):
 
     assert opens_https(plan.changes) is has_https
     assert has_https or opens_https(plan.postponed)
+
+
+@pytest.mark.parametrize("still_has_https", [True, False])
+def test_haproxy_keeps_https_while_an_edit_of_the_frontends_has_not_reached_a_gateway(
+    still_has_https,
+):
+    cluster_facts = with_listening(converged_facts(make_objects()), "a", 8080)
+    host = cluster_facts.hosts["store-a"]
+    started = {"securePort": "8444"} if still_has_https else {}
+    proxies = tuple(
+        replace(addon, record="old", described={**addon.hashed_settings, "secure_port": "443"})
+        for addon in host.addons
+    )
+    host = replace(
+        host,
+        daemons=(*host.daemons[:-1], facts.daemon(DaemonType.RGW, "s3.a", described=started)),
+        addons=proxies,
+        certificates={"tls": Certificate()},
+    )
+    gateway = {"port": 8080, "securePort": 8444, "sslCertificateRef": "tls"}
+    gateway["rgwCommandFlags"] = {"rgw_frontends": "beast port=8080"}
+    objects = make_objects()
+    store = replace(objects.children[0], spec=ObjectStoreSpec.model_validate({"gateway": gateway}))
+
+    plan = plan_addons(replace(objects, children=(store,)), facts.with_changes(cluster_facts, host))
+
+    of_proxy = [
+        change.reason
+        for change in plan.changes
+        if (change.host, change.subject.name) == ("store-a", "haproxy.rgw.s3")
+    ]
+    assert ["secure_port 0, was 443" in reason for reason in of_proxy] == [not still_has_https]
