@@ -138,7 +138,7 @@ def _former_certificate_reasons(context: Context) -> Iterator[Reason]:
     if certificates.describe_if_new(secret, cluster.dashboard.served, context.view):
         text = (
             f"the dashboard serves another certificate than that of the Secret {secret}; "
-            f"`orchestrator restart {mgr}` loads it"
+            "`orchestrator restart --type mgr` loads it"
         )
         yield Reason(code="RestartCanceled", message=text)
 
