@@ -157,12 +157,13 @@ class KubernetesWorkstation(Workstation):
 
     def _paused_by_label(self) -> Iterator[Reason]:
         """Name the objects whose changes a plan shows, although nothing will make them."""
+        text = f"{PAUSED_BY_LABEL}; this plan shows what would happen then"
         if cluster_view(self.managed.source.read() or {}).do_not_reconcile:
-            yield Reason(code="NotReconciled", message=f"the CephCluster {PAUSED_BY_LABEL}")
+            yield Reason(code="NotReconciled", message=f"the CephCluster {text}")
         for resource in self.object_passes.objects.read_admin_resources(self.cluster):
             if cluster_view(resource.raw).do_not_reconcile:
                 key = resource.child.key
-                yield Reason(code="NotReconciled", message=f"{key} {PAUSED_BY_LABEL}", object=key)
+                yield Reason(code="NotReconciled", message=f"{key} {text}", object=key)
 
     def _health_wait(self, plan: Plan) -> Iterator[Reason]:
         """Say so if the operator holds the plan's changes of resources back."""

@@ -66,7 +66,9 @@ def restart(  # noqa: PLR0913 - one for each option
         ending.refuse("the cluster cannot be changed now; `orchestrator plan` says why")
     for notice in plan.notices:
         if notice.code == "NotReconciled" and notice.object is None and not cancel:
-            ending.refuse(notice.message)
+            from orchestrator.controller.object_changes import PAUSED_BY_LABEL
+
+            ending.refuse(f"the CephCluster {PAUSED_BY_LABEL}")
     chosen = (
         sorted(facts.requests.restarts) if cancel else _choose(workstation, facts, names, types)
     )
