@@ -628,9 +628,8 @@ def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     daemons = parameters["daemons"]
     present = [daemon for daemon in daemons if daemon.get("state", "present") == "present"]
     reconciler.absent([daemon for daemon in daemons if daemon not in present])
-    pinned = [
-        daemon for daemon in present if f"{daemon['type']}.{daemon['id']}" in parameters["pinned"]
-    ]
+    pinned_names = parameters.get("pinned", ())
+    pinned = [daemon for daemon in present if f"{daemon['type']}.{daemon['id']}" in pinned_names]
     reconciler.restore(pinned)
     if free := [daemon for daemon in present if daemon not in pinned]:
         reconciler.present(free)
