@@ -161,7 +161,7 @@ def _metrics_ports(mgrs: Sequence[str], cluster: CephCluster, facts: Facts) -> l
         (row.section, row.name): row.value for row in config.settings_from_spec(cluster.spec)
     }
     endpoints = (module_options.web_endpoint(PROMETHEUS, options, mgr) for mgr in mgrs)
-    return sorted({found.port if found else cluster.spec.monitoring.port for found in endpoints})
+    return sorted({web.port if web else cluster.spec.monitoring.port for web in endpoints})
 
 
 def _scraped_addresses(cluster: CephCluster, facts: Facts) -> dict[str, str]:
@@ -319,8 +319,8 @@ def _probe_exporters(
     stored_texts = [
         addon.hashed_settings.get("targets", "") for addon in installed if addon.name == PROBE
     ]
-    found = probe_targets.find(objects, facts, stored_texts, is_forecast=is_forecast)
-    probed = [target for target in found if target.service not in without]
+    all_targets = probe_targets.find(objects, facts, stored_texts, is_forecast=is_forecast)
+    probed = [target for target in all_targets if target.service not in without]
     # The first entry of `targets` lists the mgrs.
     mgr_urls = [f"http://{mgr}" for mgr in targets(objects.cluster, facts)[0]["targets"]]
     folder = wanted.folder(PROBE)

@@ -40,7 +40,7 @@ def pool_access(child: Child[Any], wanted: Objects, facts: Facts) -> Access:
         )
         return Access(problem=text)
     pools = facts.cluster.pools if facts.cluster else None
-    if pools is not None and all(found.name != pool for found in pools):
+    if pools is not None and all(existing.name != pool for existing in pools):
         return Access(problem=f"the cluster has no pool {pool} yet; `orchestrator run` makes it")
     caps = {entry.entity: entry.caps for entry in facts.cluster.auth} if facts.cluster else {}
     user = next((name for name in users if _name_pool(caps.get(name, {}), pool)), users[0])

@@ -12,5 +12,5 @@ def newest_monmap(facts: Facts) -> tuple[MonmapEntry, ...]:
 
 def has_running_majority(facts: Facts) -> bool:
     """Return whether enough mons are known to run for a quorum."""
-    found = [mon for _, mon in facts.daemons(DaemonType.MON)]
-    return 2 * sum(mon.running for mon in found) > len(newest_monmap(facts) or found)
+    mons = [mon for _, mon in facts.daemons(DaemonType.MON)]
+    return 2 * sum(mon.running for mon in mons) > len(newest_monmap(facts) or mons)
