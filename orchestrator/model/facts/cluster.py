@@ -256,7 +256,7 @@ class Dashboard:
     """The present setup of Ceph's dashboard.
 
     - `certificate`: whether it has a certificate
-    - `served`: the certificate that it presents, as PEM; the stored one if it does not answer
+    - `served`: the certificate that it presents, as PEM; the stored one unless a mgr has another
     - `password`: a digest of the password that we have set
     """
 

@@ -131,13 +131,14 @@ def _former_certificate_reasons(context: Context) -> Iterator[Reason]:
     cluster, digest = context.view.cluster, _secret_certificate_digest(context)
     if not (cluster and cluster.dashboard and digest and context.spec.dashboard.enabled):
         return
-    mgr, secret = f"mgr.{cluster.mgr.active}", certificates.dashboard_secret_name(context.spec)
-    is_due = not cluster.requests.are_known or mgr in cluster.requests.restarts
+    secret = certificates.dashboard_secret_name(context.spec)
+    mgrs = {f"mgr.{name}" for name in (cluster.mgr.active, *cluster.mgr.standbys)}
+    is_due = not cluster.requests.are_known or not mgrs.isdisjoint(cluster.requests.restarts)
     if digest != cluster.dashboard.certificate_digest or is_due or not cluster.dashboard.served:
         return
     if certificates.describe_if_new(secret, cluster.dashboard.served, context.view):
         text = (
-            f"the dashboard serves another certificate than that of the Secret {secret}; "
+            f"a mgr serves another certificate than that of the Secret {secret}; "
             "`orchestrator restart --type mgr` loads it"
         )
         yield Reason(code="RestartCanceled", message=text)

@@ -93,7 +93,7 @@ def describe_dashboard(dashboard_state: Mapping[str, Any] | None) -> dict[str, A
 
     - `certificate`: whether the dashboard has a certificate
     - `certificate_digest` and `served`: the digest of its stored certificate chain, and the
-      certificate that it presents, or else the chain's first. Both are missing without a chain.
+      certificate that a mgr presents instead, or else the chain's first. Both need a chain.
     - `users`: the names of its accounts
     - `password`: the digest of the login password that we stored, or ""
     """
@@ -131,20 +131,38 @@ def read_dashboard(client: ceph_client.CephClient, mgr_dump: object) -> dict[str
     return {
         "certificate": has_certificate,
         "chain": chain,
-        "presented": _presented_certificate(mgr_dump) if chain else "",
+        "presented": _presented_certificate(client, mgr_dump, chain) if chain else "",
         "accounts": config_keys.get(client, f"{DASHBOARD}accessdb_v2"),
         "login": config_keys.get(client, owned.DASHBOARD),
     }
 
 
-def _presented_certificate(mgr_dump: Mapping[str, Any]) -> str:
+def _presented_certificate(
+    client: ceph_client.CephClient, mgr_dump: Mapping[str, Any], chain: str
+) -> str:
+    """Return the first certificate that a mgr presents instead of the stored one, or "".
+
+    A standby answers too, with a redirect, so browsers also see its certificate.
+    """
     try:
         url = urlsplit(str((mgr_dump.get("services") or {}).get("dashboard", "")))
         port = url.port or 443
     except ValueError:
         return ""
-    is_https = url.scheme == "https"
-    return probes.certificate_at(url.hostname, port) if is_https and url.hostname else ""
+    if url.scheme != "https" or not url.hostname:
+        return ""
+    stored = "".join(certificates.first_in(chain).split())  # PEM lines may have any length
+    for address in (url.hostname, *_standby_addresses(client, mgr_dump)):
+        presented = probes.certificate_at(address, port)
+        if presented and "".join(presented.split()) != stored:
+            return presented
+    return ""
+
+
+def _standby_addresses(client: ceph_client.CephClient, mgr_dump: Mapping[str, Any]) -> list[str]:
+    names = {standby.get("name") for standby in mgr_dump.get("standbys") or ()}
+    known = client.command("mgr metadata") if names else ()
+    return [mgr["addr"] for mgr in known if mgr.get("name") in names and mgr.get("addr")]
 
 
 def dashboard_certificate(client: ceph_client.CephClient) -> str:

@@ -104,3 +104,33 @@ def test_the_dashboard_serves_a_stored_certificate_only_after_a_restart(monkeypa
     )
 
     assert config_view.describe_dashboard(state)["served"] == served
+
+
+@pytest.mark.parametrize(
+    ("active", "standby", "served"),
+    [
+        ("stored", "stored", "stored"),
+        ("stored", "old", "old"),
+        ("old", "stored", "old"),
+        ("", "old", "old"),
+        ("sto\nred", "", "stored"),
+    ],
+)
+def test_a_former_certificate_of_any_mgr_is_the_served_one(monkeypatch, active, standby, served):
+    presented = {"192.0.2.1": active, "192.0.2.2": standby, "192.0.2.3": "of a former mgr"}
+    monkeypatch.setattr(config_view.probes, "certificate_at", lambda address, _: presented[address])
+    monkeypatch.setattr(config_view.certificates, "first_in", str)
+    answers = {
+        "config-key dump": {"mgr/dashboard/crt": "stored"},
+        "mgr metadata": [{"name": "c", "addr": "192.0.2.3"}, {"name": "b", "addr": "192.0.2.2"}],
+    }
+    client = mock.Mock(command=lambda prefix, **_: answers.get(prefix, {}))
+    mgr_dump = {
+        "modules": ["dashboard"],
+        "services": {"dashboard": "https://192.0.2.1:8443/"},
+        "standbys": [{"name": "b"}],
+    }
+
+    state = config_view.read_dashboard(client, mgr_dump)
+
+    assert config_view.describe_dashboard(state)["served"] == served
