@@ -220,8 +220,15 @@ def notices(context: Context) -> Iterator[Reason]:
                 text = f"spec.mgr.modules has {name} off, but Ceph always runs it"
                 yield Reason(code="MgrModuleAlwaysOn", message=text)
         elif is_enabled and _is_not_installed(context.view, name):
-            text = f"the mgr has no module named {name}; its package may not be installed"
-            yield Reason(code="UnknownMgrModule", message=text)
+            yield Reason(code="UnknownMgrModule", message=_unknown_text(context.view, name))
+
+
+def _unknown_text(facts: Facts, name: str) -> str:
+    """A mgr lists its modules when it starts. The facts include the packages of this plan."""
+    hosts = [host for host, _ in facts.daemons(DaemonType.MGR)]
+    if hosts and all(name in host.mgr_modules for host in hosts):
+        return f"the module {name} is newer than the running mgrs; they find it when they restart"
+    return f"the mgr has no module named {name}; its package may not be installed"
 
 
 def web_server_failures(context: Context) -> Iterator[Reason]:

@@ -208,6 +208,19 @@ def test_before_the_first_mgr_runs_the_hosts_say_which_modules_exist():
     ]
 
 
+def test_a_module_that_was_installed_after_the_mgrs_began_is_not_called_missing():
+    cluster = facts.healthy_cluster()
+    hosts = (replace(host, mgr_modules=("dashboard",)) for host in cluster.hosts.values())
+    view = facts.ceph_state(mgr_modules=MgrModules(available=("prometheus",)))
+    context = facts.planner_context(
+        facts.with_changes(cluster, *hosts, cluster=view), dashboard=DASHBOARD
+    )
+
+    assert [reason.message for reason in modules.notices(context)] == [
+        "the module dashboard is newer than the running mgrs; they find it when they restart"
+    ]
+
+
 def test_a_module_that_ceph_always_runs_cannot_be_turned_off():
     spec = {"mgr": {"count": 2, "modules": [{"name": "status"}, {"name": "balancer"}]}}
     view = facts.ceph_state(mgr_modules=MgrModules(always_on=("balancer", "status")))
