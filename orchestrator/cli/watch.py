@@ -28,7 +28,7 @@ from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephCluster
 from orchestrator.reconcile import one_round
 from orchestrator.reconcile.one_round import Result
-from orchestrator.workstation import metrics_files, on_hosts
+from orchestrator.workstation import on_hosts
 from orchestrator.workstation.watching import backups
 from orchestrator.workstation.watching.loop import Callbacks, Conclusion, UnusableError, Watch
 from orchestrator.workstation.watching.pace import Pace
@@ -154,9 +154,7 @@ def _back_up_and_report(
     notices: tuple[Reason, ...] = ()
     if facts := _facts_after_failed_step(workstation, result):
         result = replace(result, facts=facts)
-        notices = metrics_files.store_operations(
-            workstation.cluster, facts, workstation.dependencies
-        )
+        notices = workstation.report_operations(facts)
     warning = backups.after_run(workstation, result)
     notices += metrics.store(workstation, result, converged=converged, backup_failed=bool(warning))
     warnings = (warning, *(f"Warning: {notice.code}: {notice.message}" for notice in notices))

@@ -104,14 +104,19 @@ class Workstation:
             self.recorder.begin(self.cluster)
             with metrics_files.reporting_before_steps(self.cluster, self.dependencies):
                 result = self.recorder.end(converge(self.cluster.key, self.dependencies, timeout))
-            return self._report_operations(self._update_orch_backend(result))
+            result = self._update_orch_backend(result)
+            notices = (*result.plan.notices, *self.report_operations(result.facts))
+            return replace(result, plan=replace(result.plan, notices=notices))
 
-    def _report_operations(self, result: one_round.Result) -> one_round.Result:
-        """Tell the hosts' Prometheus, if there is one, which operations are still under way."""
-        if result.facts is None or self.interruption.event.is_set():
-            return result
-        notices = metrics_files.store_operations(self.cluster, result.facts, self.dependencies)
-        return replace(result, plan=replace(result.plan, notices=(*result.plan.notices, *notices)))
+    def report_operations(self, facts: Facts | None) -> tuple[Reason, ...]:
+        """Tell the hosts' Prometheus, if there is one, which operations are still under way.
+
+        Return a notice for each host that was not told.
+        """
+        if facts is None or self.interruption.event.is_set():
+            return ()
+        with self.interruption.catch_signals():
+            return metrics_files.store_operations(self.cluster, facts, self.dependencies)
 
     def _update_orch_backend(self, result: one_round.Result) -> one_round.Result:
         """Store a snapshot of the cluster for our `ceph orch` backend, if that is enabled."""

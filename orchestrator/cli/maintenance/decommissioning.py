@@ -43,7 +43,7 @@ from orchestrator.reconcile import one_round
 from orchestrator.reconcile.converge import WaitLimit
 from orchestrator.reconcile.one_round import Result
 from orchestrator.stores import BusyError, StoreError
-from orchestrator.workstation import metrics_files, on_hosts
+from orchestrator.workstation import on_hosts
 from orchestrator.workstation.procedures import maintenance, requests
 
 Propose = Callable[[Facts], RequestChange]
@@ -107,7 +107,9 @@ def begin_maintenance(call: Invocation, propose: Propose, host: HostName) -> NoR
     if call.target.inventories:  # bare hosts: write the status. In Kubernetes the operator does.
         with suppress(StoreError):  # the request is stored, even if the local disk is full
             session.workstation.refresh(wait_seconds=0)
-        _report_operations(session.workstation)
+        # Prometheus is told now, because no run may follow if the maintenance is forgotten.
+        facts = session.workstation.dependencies.cache.facts.get(session.workstation.cluster.key)
+        _print_reasons(Plan(notices=session.workstation.report_operations(facts)))
     if missing_protection := maintenance.await_guards(session.workstation, host, time.sleep):
         blocker = Reason(
             code="HostInMaintenance", message=f"keep {host} on for now: {missing_protection}"
@@ -124,15 +126,6 @@ def _needs_of(host: HostName, facts: Facts) -> tuple[Reason, ...]:
     """Return a warning for each thing that would stop without the host, as `status` judges it."""
     texts = power_off.dependents(View.of(facts), facts.cluster, host) if facts.cluster else ()
     return tuple(Reason(code="HostStillNeeded", host=host, message=text) for text in texts)
-
-
-def _report_operations(workstation: on_hosts.Workstation) -> None:
-    """Tell Prometheus of the maintenance now, because no run may follow if it is forgotten."""
-    if facts := workstation.dependencies.cache.facts.get(workstation.cluster.key):
-        notices = metrics_files.store_operations(
-            workstation.cluster, facts, workstation.dependencies
-        )
-        _print_reasons(Plan(notices=notices))
 
 
 class _Session:

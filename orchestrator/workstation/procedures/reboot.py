@@ -203,14 +203,11 @@ class Reboot:
     def _report_operations(self) -> None:
         """Tell Prometheus which reboots are left, so that it alerts if this command stops."""
         workstation = self._workstation
-        key, dependencies = workstation.cluster.key, workstation.dependencies
         if not metrics_files.probe_hosts(self._facts):  # the last write has cached the facts
             return
-        one_round.expire_facts(key, dependencies, ())  # they lack the requests just written
-        facts = self._facts
-        with workstation.interruption.catch_signals():
-            notices = metrics_files.store_operations(workstation.cluster, facts, dependencies)
-        for notice in notices:
+        # The cached facts lack the requests that were just written.
+        one_round.expire_facts(workstation.cluster.key, workstation.dependencies, ())
+        for notice in workstation.report_operations(self._facts):
             self._print(escaping.line(f"Warning: {notice.code}: {notice.message}"))
 
     def _start_reboot(self, group: Group) -> dict[HostName, RebootRequest]:
