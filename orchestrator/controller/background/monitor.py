@@ -18,7 +18,7 @@ from orchestrator.controller.background.health_intervals import Intervals
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.process.logs import log
 from orchestrator.controller.process.metrics import Metrics
-from orchestrator.model.applications import pool_outages
+from orchestrator.model.applications import mds_outages, pool_outages
 from orchestrator.model.facts import Cluster
 from orchestrator.model.formats.raw import value_at
 from orchestrator.model.names import ClusterKey
@@ -192,7 +192,7 @@ class Monitor:
             *(
                 f"filesystem {filesystem.name}"
                 for filesystem in cluster.filesystems or ()
-                if len(filesystem.active) < max(filesystem.ranks, 1)
+                if mds_outages.lacks_mds(filesystem)
             ),
         }
         before, self._last_outages = self._last_outages, frozenset(filter(None, outages))

@@ -1,10 +1,10 @@
 """Says why clients cannot use a filesystem."""
 
-from collections.abc import Mapping
+from collections.abc import Container
 
 from orchestrator.model.daemons import overview
 from orchestrator.model.derived import derived
-from orchestrator.model.facts import DaemonType, Facts
+from orchestrator.model.facts import DaemonType, Facts, Filesystem
 
 
 @derived
@@ -12,16 +12,19 @@ def describe(name: str, facts: Facts) -> str:
     """Return a text if the filesystem exists, and one of its ranks has no MDS that serves."""
     filesystems = (facts.cluster.filesystems if facts.cluster else None) or ()
     filesystem = next((each for each in filesystems if each.name == name), None)
-    if filesystem is None:
-        return ""
-    # Ceph lists a dead MDS as active until it has missed its beacons. Others may run an MDS too.
-    serving = _serving_mds(facts)
-    active = [mds for mds in filesystem.active if serving.get(mds, True)]
-    if len(active) + filesystem.stopping >= filesystem.ranks:
+    if filesystem is None or not lacks_mds(filesystem, _dead_mds(facts)):
         return ""
     return f"filesystem {name} has a rank that no MDS is known to serve"
 
 
+def lacks_mds(filesystem: Filesystem, dead_mds: Container[str] = ()) -> bool:
+    """Return whether a rank has no MDS. Ceph lists `dead_mds` until they miss their beacons."""
+    active = [mds for mds in filesystem.active if mds not in dead_mds]
+    # Clients need rank 0, which Ceph no longer counts after `ceph fs set NAME down true`.
+    return len(active) + filesystem.stopping < max(filesystem.ranks, 1)
+
+
 @derived
-def _serving_mds(facts: Facts) -> Mapping[str, bool]:
-    return overview.serving(facts)[DaemonType.MDS]
+def _dead_mds(facts: Facts) -> frozenset[str]:
+    serving = overview.serving(facts)[DaemonType.MDS]
+    return frozenset(name for name, serves in serving.items() if not serves)

@@ -156,6 +156,7 @@ def test_a_pool_at_its_quota_is_ready_and_says_so(full, message):
         ((1, ("files-a",), "inactive"), Phase.PROGRESSING),
         ((1, (), "active"), Phase.PROGRESSING),
         ((2, ("files-a",), "active"), Phase.PROGRESSING),
+        ((0, (), "active"), Phase.PROGRESSING),  # after `ceph fs set files down true`
     ],
 )
 def test_a_resource_is_ready_only_while_its_filesystem_serves(kind_name, spec, state, phase):
