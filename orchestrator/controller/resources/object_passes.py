@@ -42,7 +42,6 @@ from orchestrator.controller.resources.outages import (
     is_reconciled,
     report_outage,
     report_wait,
-    withdraw_old_failures,
 )
 from orchestrator.controller.resources.tenant_reads import BackgroundCall
 from orchestrator.kinds.buckets import CLAIM
@@ -116,8 +115,7 @@ class ObjectPasses:
         if SHUT_DOWN in dict(cluster_view(raw).annotations):
             write_replication(managed, None)
             unchecked = self._read_without_spec(managed)
-            withdraw_old_failures(writer, managed, unchecked, CLUSTER_SHUT_DOWN)
-            return report_outage(writer, unchecked, CLUSTER_SHUT_DOWN)
+            return report_outage(writer, managed, unchecked, CLUSTER_SHUT_DOWN)
         if cluster_view(raw).do_not_reconcile:
             return WAITING_SECONDS  # nothing wakes this thread when the label is removed
         try:
@@ -126,9 +124,8 @@ class ObjectPasses:
         except SpecError:  # the pass over the CephCluster reports this error
             write_replication(managed, None)
             unchecked = self._read_without_spec(managed)
-            withdraw_old_failures(writer, managed, unchecked, CLUSTER_INVALID)
             unedited = [resource for resource in unchecked if not resource.has_outdated_status]
-            report_outage(writer, unedited, CLUSTER_INVALID)
+            report_outage(writer, managed, unedited, CLUSTER_INVALID)
             return report_wait(writer, unchecked, CLUSTER_INVALID)
         usable = is_ceph_usable(raw.get("status") or {})
         is_external = cluster.spec.external.enable
@@ -148,12 +145,11 @@ class ObjectPasses:
                 return RESYNC_SECONDS
         errors = blocking_errors(raw.get("status") or {})
         if not is_external and is_unanswered(raw.get("status") or {}):
-            withdraw_old_failures(writer, managed, resources, UNANSWERED)
-            report_outage(writer, resources, UNANSWERED)
+            report_outage(writer, managed, resources, UNANSWERED)
             errors = []  # without an answer, nothing can be checked
         elif cluster.deleting:
             kept = [resource for resource in resources if not resource.deleting]
-            report_outage(writer, kept, CLUSTER_DELETED)
+            report_outage(writer, managed, kept, CLUSTER_DELETED)
         work = ObjectWork(
             writer=writer,
             removals=Removals(writer=writer, tenant_list_error=list_error),

@@ -56,20 +56,17 @@ def edited_while_unready(
     return edited
 
 
-def withdraw_old_failures(
+def report_outage(
     writer: ObjectWriter, managed: ManagedCluster, resources: Sequence[ChildResource], why: State
-) -> None:
-    """Replace the failure of each resource that was edited since, as no pass can check the edit."""
+) -> float:
+    """Take `Ready` from the resources, as none is known to serve. Returns the seconds to wait.
+
+    A failure is replaced if its resource was edited since, as no pass can check the edit. Otherwise
+    tenants' resources keep their status: there may be thousands, and an OBC stays bound.
+    """
     for resource in edited_while_unready(managed, resources):
         if resource.has_failed and is_reconciled(resource):
             writer.write_status(resource, why)
-
-
-def report_outage(writer: ObjectWriter, resources: Sequence[ChildResource], why: State) -> float:
-    """Take `Ready` from the resources, as none is known to serve. Returns the seconds to wait.
-
-    Tenants' resources keep their status: there may be thousands, and an OBC stays bound.
-    """
     for resource in resources:
         if resource.kind.cluster_namespace or cluster_view(resource.raw).do_not_reconcile:
             continue

@@ -87,7 +87,7 @@ def check(work: ObjectWork, running: Planned) -> None:
     listed = work.writer.objects.read_admin_resources(work.cluster)
     resources = list(filter(is_reconciled, listed))
     if is_unanswered(work.managed.statuses.get(work.managed.key)):
-        report_outage(work.writer, resources, UNANSWERED)
+        report_outage(work.writer, work.managed, resources, UNANSWERED)
         return
     for resource in resources:
         # A new resource must first adopt what a deleted one has left, which only a pass does.

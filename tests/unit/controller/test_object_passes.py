@@ -173,7 +173,8 @@ def test_a_deletion_says_that_it_waits_for_the_mons(phase, message, is_replaced)
     pool, writer = pool_with_status(phase, message), mock.Mock()
     pool.raw["metadata"] |= {"deletionTimestamp": "now", "finalizers": [BLOCK_POOL.finalizer]}
 
-    outages.report_outage(writer, [pool], outages.UNANSWERED)
+    managed = SimpleNamespace(unready_generations={})
+    outages.report_outage(writer, managed, [pool], outages.UNANSWERED)
 
     waits = State(phase=Phase.DELETING, message=outages.UNANSWERED.message)
     assert [call.args[1] for call in writer.write_status.call_args_list] == [waits] * is_replaced
@@ -247,6 +248,7 @@ def test_replication_is_unknown_while_the_cluster_holds_its_resources_up(cluster
         (SHUT_DOWN, outages.CLUSTER_SHUT_DOWN),
         (NO_ANSWER, outages.UNANSWERED),
         (INVALID, outages.CLUSTER_INVALID),
+        (DELETED, outages.CLUSTER_DELETED),
     ],
 )
 def test_an_edit_ends_an_old_failure_also_during_an_outage(cluster, why):
