@@ -184,8 +184,20 @@ class Daemons:
             section = DaemonType.MDS.traits.entity(daemon_id)
             if daemon_id not in self.adopted:
                 yield section, "mds_join_fs", self.name
-            if cache:
+            if cache and self._gets_wanted_memory(daemon_id):
                 yield section, "mds_cache_memory_limit", str(cache)
+
+    def _gets_wanted_memory(self, daemon_id: str) -> bool:
+        """Return whether the MDS has the manifest's memory settings after the next step.
+
+        A running MDS follows a new cache size at once, and could outgrow its former memory limit.
+        """
+        if any(mds.id == daemon_id and not mds.change.keeps_version for mds in self.plan.to_set_up):
+            return True
+        if daemon_id not in self.existing:
+            return False
+        _, daemon = self.existing[daemon_id]
+        return daemon.config_hash in {"", self._entry(daemon_id)["record"]}
 
     def differing_settings(self) -> Iterator[tuple[str, str, str]]:
         """Yield the `settings` that have another value in Ceph's config database."""

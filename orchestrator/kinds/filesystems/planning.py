@@ -24,7 +24,7 @@ from orchestrator.model import adoption
 from orchestrator.model.facts import Cluster, DaemonType, Filesystem
 from orchestrator.model.formats.raw import mapping_at
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import WANTED_WAITS, Action, Change, ObjectPlan, Reason, assign_to
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, assign_to
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.view import View
 from orchestrator.planning.upgrades import health_checks
@@ -205,17 +205,8 @@ class _ComparedFilesystem:
         self.mds_to_set_up = self.mds.plan.to_set_up
         self.is_blocked = bool(self.blocked or self.pool_plan.blocked)
         self.mds_to_remove = () if self.is_blocked else self.mds.plan.to_remove
-        self.settings = tuple(self._settings_for_now())
+        self.settings = tuple(self.mds.differing_settings())
         self.differences = () if self.is_blocked else tuple(self._differences())
-
-    def _settings_for_now(self) -> Iterator[tuple[str, str, str]]:
-        """Yield the MDS options to set. They wait with an MDS that waits for the admin's terms."""
-        plan = self.mds.plan
-        waits_for_terms = any(why.code in WANTED_WAITS for why in plan.blocked)
-        waiting_mds = {change.subject for change in plan.later_changes if waits_for_terms}
-        for section, name, value in self.mds.differing_settings():
-            if section not in waiting_mds:
-                yield section, name, value
 
     def _what_new_ranks_wait_for(self, view: View) -> str:
         directives = [view.directive(host, mds) for host, mds in self.mds.existing.values()]

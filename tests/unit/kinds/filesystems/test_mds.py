@@ -8,11 +8,14 @@ and `plan.roles` the Ansible roles in their order.
 
 from dataclasses import replace
 
+import pytest
+
 from tests.fakes import facts
 from tests.unit.kinds.filesystems.test_filesystem_planning import (
     change_lines,
     facts_with_filesystem,
     mds_on_host,
+    metadata_server_fields,
     plan_filesystem,
 )
 
@@ -60,3 +63,16 @@ def test_skipping_the_host_of_the_failed_mds_does_not_allow_the_next_restart():
         change_lines(plan_filesystem(replace(cluster_facts, hosts=facts.hosts_by_name(*hosts))))
         == []
     )
+
+
+@pytest.mark.parametrize(
+    "standbys",
+    [[mds_on_host("b", "files-b")], [mds_on_host("b", "files-b", active="failed")], []],
+    ids=["restarts first", "has failed", "is new"],
+)
+def test_the_cache_of_an_mds_grows_only_together_with_its_memory_limit(standbys):
+    plan = plan_filesystem(
+        facts_with_filesystem(mds_on_host("a", "files-a"), *standbys),
+        **metadata_server_fields(resources={"limits": {"memory": "64Gi"}}),
+    )
+    assert [setting["section"] for setting in plan.roles["mds"]["mds_settings"]] == ["mds.files-b"]
