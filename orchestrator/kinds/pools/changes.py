@@ -251,10 +251,20 @@ def immutable_difference(spec: PoolSpec, existing: Pool) -> str:
             f"it is {pool_type}, and Ceph cannot convert a pool. Create a new one and copy the data"
         )
     chunks = spec.erasure_coded.data_chunks + spec.erasure_coded.coding_chunks
-    has_other_count = existing.erasure_coded and chunks != existing.size
-    return (
-        f"it has {existing.size} chunks, and their number never changes" if has_other_count else ""
+    if existing.erasure_coded and chunks != existing.size:
+        return f"it has {existing.size} chunks, and their number never changes"
+    # The facts have 0 data chunks for a replicated pool, or if its profile is unknown.
+    if existing.data_chunks not in {0, spec.erasure_coded.data_chunks}:
+        return f"it has {existing.data_chunks} data chunks, and their number never changes"
+    return ""
+
+
+def raises_min_size(spec: PoolSpec, existing: Pool, cluster: Cluster) -> bool:
+    """Return whether the pool will need more of the manifest's failure domains to take writes."""
+    follows_spec = "crush_rule" not in spec.parameters and _rule_matches_spec(
+        spec, _rule_of(existing, cluster)
     )
+    return follows_spec and safety.next_min_size(spec, existing, cluster) > existing.min_size
 
 
 def autoscaler_notice(pool: Pool) -> Reason:

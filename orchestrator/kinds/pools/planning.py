@@ -243,6 +243,7 @@ class _ComparedPool:
         If the cluster has too few OSDs for the pool, the result depends on the change:
 
         - A change that needs a new CRUSH rule is refused, because it would move data.
+        - So is one that raises `min_size`, because it would stop the pool.
         - Any other change is allowed, and the user gets a notice.
         """
         wanted = self.wanted
@@ -262,7 +263,7 @@ class _ComparedPool:
             # Settings that left the manifest, keep their value, and are no longer managed by us.
             *wanted.dropped_settings.releases(Subject(Noun.POOL, wanted.name).part),
         )
-        if not self.rule:  # no new CRUSH rule is needed, so too few OSDs are only a notice
+        if not (self.rule or changes.raises_min_size(wanted.spec, existing, cluster)):
             self.notices = (*self.blocked, *self.notices)
             self.blocked = ()
         # Refuse the change if the forecast does not show enough room for the moved data.

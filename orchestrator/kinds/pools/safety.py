@@ -49,9 +49,6 @@ def risks(spec: PoolSpec, pool: Pool, cluster: Cluster, *, moves: bool) -> dict[
 
 def _predict(spec: PoolSpec, pool: Pool, cluster: Cluster, *, moves: bool) -> Redundancy:
     """Return the redundancy that the pool will have once the manifest is applied."""
-    size = pool.size if pool.erasure_coded or spec.is_erasure_coded else spec.replicated.size
-    min_size = pool.min_size if size == pool.size else default_min_size(size, cluster)
-    min_size_parameter = spec.parameters.get("min_size", "")
     rule = (
         CrushRule(name="", failure_domain=spec.failure_domain, steps=crush_steps.rule_steps(spec))
         if moves
@@ -59,10 +56,22 @@ def _predict(spec: PoolSpec, pool: Pool, cluster: Cluster, *, moves: bool) -> Re
     )
     return replace(
         redundancy.pool_redundancy(pool, cluster),
-        size=size,
-        min_size=int(min_size_parameter) if is_whole(min_size_parameter) else min_size,
+        size=_next_size(spec, pool),
+        min_size=next_min_size(spec, pool, cluster),
         spread=redundancy.spread_of(rule),
     )
+
+
+def _next_size(spec: PoolSpec, pool: Pool) -> int:
+    return pool.size if pool.erasure_coded or spec.is_erasure_coded else spec.replicated.size
+
+
+def next_min_size(spec: PoolSpec, pool: Pool, cluster: Cluster) -> int:
+    """Return the `min_size` that the pool will have once the manifest is applied."""
+    if is_whole(parameter := spec.parameters.get("min_size", "")):
+        return int(parameter)
+    size = _next_size(spec, pool)
+    return pool.min_size if size == pool.size else default_min_size(size, cluster)
 
 
 def default_min_size(size: int, cluster: Cluster) -> int:

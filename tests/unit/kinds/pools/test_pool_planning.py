@@ -376,3 +376,30 @@ def test_the_number_that_the_autoscaler_chose_is_not_undone(mode, parameters, is
         "pg_num" in plan.roles[planning.ROLE][planning.VARIABLE][0].get("parameters", {})
     ) == is_set
     assert any("the autoscaler is on" in notice.message for notice in plan.notices) != is_set
+
+
+@pytest.mark.parametrize(
+    ("data", "coding", "differs"), [(2, 2, False), (3, 1, True), (2, 1, True), (3, 2, True)]
+)
+def test_other_chunks_get_a_note_even_if_their_sum_stays(data, coding, differs):
+    pool = replace(IMAGES_POOL, erasure_coded=True, size=4, min_size=3, data_chunks=2)
+    spec = {"replicated": {"size": 0}, "erasureCoded": {"dataChunks": data, "codingChunks": coding}}
+    plan = plan_pool(spec, pool_facts(pool, hosts="abcde"))
+    assert [notice.code for notice in plan.notices] == ["PoolDiffers"] * differs
+
+
+@pytest.mark.parametrize(
+    ("spec", "hosts", "is_refused"),
+    [
+        ({"replicated": {"size": 5}}, "ab", True),
+        ({"parameters": {"size": "5"}}, "ab", True),
+        ({"parameters": {"min_size": "3"}}, "ab", True),
+        ({"replicated": {"size": 5}}, "abc", False),
+        ({"quotas": {"maxObjects": 5}}, "a", False),
+        ({"replicated": {"size": 5}, "failureDomain": "rack"}, "abc", False),  # it keeps its rule
+    ],
+)
+def test_an_edit_that_would_stop_the_pool_is_refused(spec, hosts, is_refused):
+    plan = plan_pool(spec, pool_facts(IMAGES_POOL, hosts=hosts))
+    assert [reason.code for reason in plan.blocked] == ["PoolImpossible"] * is_refused
+    assert bool(plan.changes) != is_refused
