@@ -211,8 +211,7 @@ def _blocking_reasons(
         )
     elif (
         parent.spec.name  # only built-in pools, such as `.mgr`, have this field
-        or parent.spec.is_erasure_coded
-        or (existing_pool and existing_pool.erasure_coded)
+        or (existing_pool.erasure_coded if existing_pool else parent.spec.is_erasure_coded)
     ):
         text = f"{_subject(pool, name)}: its pool cannot hold images. Name a replicated pool"
         yield Reason(code="RadosNamespaceImpossible", message=text)

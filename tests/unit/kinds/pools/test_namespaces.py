@@ -140,3 +140,13 @@ def test_one_that_somebody_else_made_is_taken_over_and_not_created():
 def test_a_full_pool_blocks_only_a_new_namespace(made, codes):
     plan = plan_resources(facts_with_markers(replace(IMAGES, full=True), made=made))
     assert (blocker_codes(plan), plan.changes) == (codes, ())
+
+
+@pytest.mark.parametrize(
+    ("pools", "is_refused"),
+    [((IMAGES,), False), ((), True), ((replace(IMAGES, erasure_coded=True),), True)],
+)
+def test_the_pool_in_ceph_decides_whether_it_can_hold_images(pools, is_refused):
+    edited = make_pool(erasureCoded={"dataChunks": 2, "codingChunks": 1})
+    plan = plan_resources(facts_with_markers(*pools), edited, make_namespace())
+    assert blocker_codes(plan) == ["RadosNamespaceImpossible"] * is_refused
