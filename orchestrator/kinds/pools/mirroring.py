@@ -256,9 +256,10 @@ def pool_status(child: Pool, facts: Facts) -> dict[str, Any]:
 
 
 def namespace_status(child: Namespace, facts: Facts) -> dict[str, Any]:
-    return (
-        reported.image_status_fields(namespace_target(child), facts) if child.spec.mirroring else {}
-    )
+    """Return the fields while the namespace is mirrored, even if an edit that ends it waits."""
+    target = namespace_target(child)
+    is_only_the_pool = not (target.namespace or child.spec.mirroring)
+    return {} if is_only_the_pool else reported.image_status_fields(target, facts)
 
 
 def pool_replication(child: Pool, facts: Facts) -> Iterable[Replication]:

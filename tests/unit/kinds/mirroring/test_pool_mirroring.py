@@ -327,3 +327,19 @@ def test_only_mirroring_with_schedules_needs_the_mgr_module_rbd_support():
     assert blocker_codes(plan_mirroring(cluster_facts, make_pool(IMAGE_MIRRORING))) == []
     hourly = make_pool({**IMAGE_MIRRORING, "snapshotSchedules": [{"interval": "1h"}]})
     assert blocker_codes(plan_mirroring(cluster_facts, hourly)) == ["MgrModuleFailed"]
+
+
+@pytest.mark.parametrize(
+    ("name", "key", "is_shown"),
+    [
+        ("team", "pool/images/team", True),
+        ("team", "pool/images", False),
+        ("<implicit>", "pool/images", False),
+    ],
+)
+def test_a_namespace_shows_its_mirroring_until_that_has_ended(name, key, is_shown):
+    cluster_facts = pool_facts(
+        IMAGES, intents={f"mirroring/{key}": RECORD}, mirroring={key: MIRRORING_WITH_IMAGES}
+    )
+    fields = mirroring.namespace_status(make_namespace(None, name=name), cluster_facts)
+    assert ("mirroringStatus" in fields) == is_shown
