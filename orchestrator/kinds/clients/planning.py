@@ -182,12 +182,16 @@ def _plan_client(
     entity = access.ceph_user_name(client)
     spec = client.spec
     existing_user = users.get(entity)
-    user_changes = tuple(_changes(spec, entity, existing_user))
+    is_ours = bool(existing_user and facts.cluster and is_managed(existing_user, facts.cluster))
+    key_rotation = rotation.plan(client, facts, managed=is_ours)
+    user_changes = tuple(
+        _changes(spec, entity, existing_user, gets_new_key=bool(key_rotation.changes))
+    )
     # A user that we managed has vanished from Ceph. Warn that it comes back with a new key.
     if existing_user is None and _was_managed_before(entity, facts.cluster):
         user_changes = tuple(losses.mark(change, NEW_KEY_WARNING) for change in user_changes)
     entry: dict[str, Any] = {"entity": entity, "caps": dict(spec.caps)}
-    if existing_user and facts.cluster and not is_managed(existing_user, facts.cluster):
+    if existing_user and not is_ours:
         if user_changes and not takeover.is_allowed(client):
             subject = Subject(Noun.USER, entity)
             return _UserPlan(
@@ -197,8 +201,6 @@ def _plan_client(
         entry["taken_over"] = True
     if key_type := spec.security.cephx.key_type:
         entry["key_type"] = key_type
-    is_already_managed = existing_user is not None and "taken_over" not in entry
-    key_rotation = rotation.plan(client, facts, managed=is_already_managed)
     if key_rotation.changes and takeover.was_taken_over(f"{access.KIND}/{entity}", facts.cluster):
         entry["taken_over"] = True  # store the new key's digest in the takeover marker
     user_plan = _UserPlan(
@@ -233,7 +235,9 @@ def _with_key_copies(
     return replace(user_plan, changes=(*user_plan.changes, *files.changes), files=files)
 
 
-def _changes(spec: ClientSpec, entity: str, existing_user: AuthEntity | None) -> Iterator[Change]:
+def _changes(
+    spec: ClientSpec, entity: str, existing_user: AuthEntity | None, *, gets_new_key: bool
+) -> Iterator[Change]:
     if existing_user is None:
         caps = ", ".join(f"{service} {cap}" for service, cap in sorted(spec.caps.items()))
         subject = Subject(Noun.USER, entity)
@@ -246,7 +250,7 @@ def _changes(spec: ClientSpec, entity: str, existing_user: AuthEntity | None) ->
         if spec.caps.get(service, "") != existing_user.caps.get(service, "")
     ]
     if differing:
-        reason = f"{', '.join(differing)}; its key stays"
+        reason = ", ".join(differing) + ("" if gets_new_key else "; its key stays")
         subject = Subject(Noun.USER, entity).part("caps")
         yield Change(action=Action.SET, subject=subject, reason=reason)
 

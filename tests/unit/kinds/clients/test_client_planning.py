@@ -260,3 +260,11 @@ def test_the_mons_accept_a_listed_type_once_a_key_needs_it(cluster_facts, key_ty
     children = (make_client(security={"cephx": {"keyType": key_type}}),)
     plan = planning.plan(Objects(cluster=allowing, children=children), cluster_facts)
     assert (plan.roles["clients"].get("clients_ciphers"), plan.blocked) == (ciphers, ())
+
+
+@pytest.mark.parametrize(("generation", "stays"), [(1, False), (2, True)])
+def test_new_caps_do_not_promise_a_key_that_the_same_run_replaces(generation, stays):
+    intents = {"keys/client/client.glance": {"keyGeneration": generation}}
+    edited = make_client(caps={"mon": "allow r"}, security=SECOND_KEY_GENERATION)
+    plan = plan_clients(facts_with_users(GLANCE_USER, intents=intents), edited)
+    assert plan.changes[0].reason.endswith("; its key stays") == stays
