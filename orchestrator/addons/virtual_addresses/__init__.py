@@ -1,0 +1,131 @@
+"""Plans a virtual IP address for an object store or a CephNFS. keepalived moves it among hosts.
+
+RGWs get haproxy in front of them. NFS servers do not, because exports admit clients by their source
+address. The NFS server on the host with the virtual address is active, and the others stand by.
+
+An add-on is one program beside Ceph on one host, named like `haproxy.rgw.mystore`. Here these are
+keepalived, haproxy, and `drain`, which takes an RGW out of haproxy before the RGW stops. An
+add-on's `shown_settings` are stored on its host, and come back in the facts as
+`hashed_settings`. `wanted.render` fills the template of the given name.
+"""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from orchestrator.addons.virtual_addresses import haproxy, keepalived, refusals
+from orchestrator.addons.virtual_addresses.address import DAEMON_TYPE_BY_KIND, Address
+from orchestrator.addons.virtual_addresses.ports import Ports
+from orchestrator.addons.wanted import Addon, Group
+from orchestrator.model import addon_requests
+from orchestrator.model.daemons import supervisor
+from orchestrator.model.facts import Daemon, Facts, Host
+from orchestrator.model.objects import Objects
+from orchestrator.model.plan import Reason
+
+_PROGRAMS = ("keepalived", "drain", "haproxy")
+
+
+def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
+    """Yield the add-ons of each resource whose annotations ask for a virtual address."""
+    children = [
+        child for kind in DAEMON_TYPE_BY_KIND for child in objects.of(kind) if not child.deleting
+    ]
+    requested_addresses = [
+        Address(child, facts) for child in children if addon_requests.address(child.annotations)
+    ]
+    for address in requested_addresses:
+        errors = tuple(
+            refusals.find(address, [other for other in requested_addresses if other is not address])
+        )
+        addons = () if errors else tuple(_addons(address, Ports(address)))
+        yield Group(
+            names=_addon_names(address.service),
+            addons=addons,
+            later_addons=() if errors else tuple(_addons_after_port_edit(address)),
+            validation_errors=errors,
+            outages=tuple(_outages(address)),
+        )
+
+
+def addons_of_unlisted_resources(objects: Objects, facts: Facts) -> set[str]:
+    """Return the add-on names of resources that were dropped from the manifest but not deleted.
+
+    Such a resource keeps its daemons, so it must keep its address too. A daemon's id, up to its
+    last dot, is the name of its resource.
+    """
+    names: set[str] = set()
+    for kind, daemon_type in DAEMON_TYPE_BY_KIND.items():
+        for _, daemon in facts.daemons(daemon_type):
+            resource_name = daemon.id.rpartition(".")[0]
+            if not objects.named(kind, resource_name):
+                service = daemon.name.rpartition(".")[0]
+                names.update(_addon_names(service))
+    return names
+
+
+def _addon_names(service: str) -> list[str]:
+    return [f"{program}.{service}" for program in _PROGRAMS]
+
+
+def _addons_after_port_edit(address: Address) -> Iterator[Addon]:
+    """Yield the add-ons for the manifest's ports, if an RGW on a reachable host has others."""
+    if address.is_store and Ports(address).have_pending_edit:
+        yield from _addons(address, Ports(address, assumes_wanted_ports=True))
+
+
+def _outages(address: Address) -> Iterator[Reason]:
+    """Yield a reason if no host or several have the address, or its haproxy does not serve."""
+    holders = [host.name for host in address.hosts_with_address]
+    if len(holders) != 1 and any(map(address.is_set_up, address.facts.hosts.values())):
+        text = f"no reachable host has the address {address.ip} of {address.service}"
+        if holders:
+            text = f"{', '.join(holders)} all have {address.ip}; let VRRP pass between them"
+            text += ", or restart a keepalived that hangs"
+        yield Reason(code="NotServing", message=text, transient=True)
+    proxy = f"haproxy.{address.service}"
+    for host in address.hosts_with_address:
+        if any(addon.name == proxy and addon.not_serving for addon in host.addons):
+            text = (
+                f"clients of {address.ip} are not served: it stays on this host while "
+                f"{supervisor.addon_unit(proxy)} runs; if that hangs, restart or kill it"
+            )
+            yield Reason(code="NotServing", host=host.name, message=text, transient=True)
+
+
+def _addons(address: Address, ports: Ports) -> Iterator[Addon]:
+    """Yield the add-ons of all hosts, and mark those that must wait as `changes_last`.
+
+    A new address is first tried on one host, while the others keep the old address. A host that
+    joins later waits until the others send VRRP to it. Otherwise it would take over the
+    address.
+    """
+    is_new = not any(map(address.is_set_up, address.facts.hosts.values()))
+    must_be_unused = address.ip if is_new else ""
+    daemons = {host.name: daemon for host, daemon in address.daemons_with_hosts}
+    for index, host in enumerate(address.hosts):
+        if is_new:
+            changes_last = index > 0
+        else:
+            changes_last = host.name in address.keepalived_addresses and not address.is_set_up(host)
+        for addon in _addons_on_host(address, ports, host, daemons.get(host.name)):
+            yield replace(addon, changes_last=changes_last, free_address=must_be_unused)
+
+
+def _addons_on_host(
+    address: Address, ports: Ports, host: Host, daemon: Daemon | None
+) -> Iterator[Addon]:
+    """Yield the add-ons of one host. `daemon` is its RGW or NFS server, if it has one.
+
+    keepalived watches the NFS server, or for an object store haproxy. It does so by testing for
+    the unit's `runtime_dir`, which exists only while the unit runs.
+    """
+    watched_unit = f"{supervisor.unit_name(daemon)}.service" if daemon else ""
+    runtime_dir = f"/run/ceph-nfs-{daemon.id}" if daemon else ""
+    if address.is_store:
+        yield haproxy.proxy(address, ports, host)
+        if daemon:
+            yield haproxy.drain(address, ports, host, watched_unit)
+        watched_unit = supervisor.addon_unit(f"haproxy.{address.service}")
+        runtime_dir = haproxy.runtime_dir(address)
+    if host.name in address.keepalived_addresses:
+        yield keepalived.addon(address, host, watched_unit, runtime_dir)
