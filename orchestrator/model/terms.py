@@ -127,6 +127,8 @@ def signature(change: Change) -> str:
     """Identify a change as a plan shows it. Its text, and the node of a pod, may vary."""
     host = None if isinstance(change.subject.noun, DaemonType) else change.host
     values = [(delta.name, delta.wanted, delta.was) for delta in change.differs]
+    if change.subject.noun is Noun.SERVICE:  # haproxy follows its RGWs' ports one by one
+        values = [value for value in values if not value[0].startswith("gateway_")]
     action = Action.UPDATE if change.action is Action.REPAIR else change.action
     return descriptions.digest([action, change.subject, host, values])
 

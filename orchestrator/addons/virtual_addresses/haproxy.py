@@ -22,15 +22,11 @@ def _socket(address: Address) -> str:
 
 def proxy(address: Address, all_ports: Ports, host: Host) -> Addon:
     name = f"haproxy.{address.service}"
-    ports = all_ports.wanted
-    if not any(gateway.gateway_secure_port for gateway in all_ports.by_host.values()):
-        ports["secure_port"] = 0  # haproxy could only answer 503 there
+    ports = all_ports.of_haproxy
     spec = address.child.spec
     conf = f"{wanted.folder(name)}/haproxy.cfg"
     pem = f"{wanted.folder(name)}/certificate.pem"
-    secret_keys = dict.fromkeys(
-        certificates.secret_keys(spec.gateway.ssl_certificate_ref, address.facts)
-    )
+    secret_keys = dict.fromkeys(certificates.secret_keys(all_ports.secret, address.facts))
     tls_pairs = (setting.partition("=") for setting in options.tls_settings(spec).split())
     tls = {key: value for key, _, value in tls_pairs}
     text = wanted.render(
@@ -76,7 +72,7 @@ def proxy(address: Address, all_ports: Ports, host: Host) -> Addon:
         files={conf: text},
         # The plan describes the certificate if it differs from the one that haproxy serves.
         secret_changes_text=certificates.describe_if_new(
-            spec.gateway.ssl_certificate_ref if ports["secure_port"] else "",
+            all_ports.secret if ports["secure_port"] else "",
             host.served_certificates.get(name, ""),
             address.facts,
         ),

@@ -1,14 +1,15 @@
 """Chooses the ports on which haproxy listens, and those to which it sends requests."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from itertools import starmap
 from typing import NamedTuple
 
 from orchestrator.addons.virtual_addresses.address import Address
 from orchestrator.kinds.daemon_sets.ports import stored_port
-from orchestrator.kinds.object_stores.rgw import options, served
-from orchestrator.model import addon_requests
+from orchestrator.kinds.object_stores.rgw import frontends, options, served
+from orchestrator.model import addon_requests, certificates
 from orchestrator.model.facts import Daemon, Host
 
 
@@ -29,45 +30,83 @@ class Ports:
     address: Address
     assumes_wanted_ports: bool = False
 
-    @property
-    def wanted(self) -> dict[str, int]:
-        """The two ports of haproxy, and the two of the RGWs (`gateway_...`). 0 means unused."""
-        spec = self.address.child.spec
+    @cached_property
+    def wanted(self) -> Mapping[str, int]:
+        """The manifest's two ports of haproxy, and the two of the RGWs. 0 means unused."""
         plain, secure = addon_requests.ports(self.address.child.annotations)
-        has_https = options.has_https_on_hosts(spec) or self._keeps_https
+        gateway = self._wanted_of_gateway
         return {
             "port": plain,
-            "secure_port": secure if has_https else 0,
-            "gateway_port": options.http_port(spec),
-            "gateway_secure_port": spec.gateway.secure_port if has_https else 0,
+            "secure_port": secure if gateway.gateway_secure_port else 0,
+            **gateway._asdict(),
         }
 
     @cached_property
-    def _keeps_https(self) -> bool:
-        """Whether haproxy has HTTPS, and an RGW still serves it on the manifest's securePort.
-
-        A new `rgw_frontends` replaces that field, but its edit may wait, or have failed.
-        """
-        gateway = self.address.child.spec.gateway
-        proxies = (
-            addon
-            for host in self.address.facts.hosts.values()
-            for addon in host.addons
-            if addon.name == f"haproxy.{self.address.service}"
-        )
-        return (
-            bool(gateway.secure_port and gateway.ssl_certificate_ref)
-            and any(stored_port(proxy.hashed_settings, "secure_port") for proxy in proxies)
-            and any(
-                served.ports_on_host(host, daemon, self.address.child)["https"]
-                == gateway.secure_port
-                for host, daemon in self.address.daemons_with_hosts
-            )
-        )
+    def _wanted_of_gateway(self) -> GatewayPorts:
+        """With `rgw_frontends`, haproxy never begins HTTPS, but keeps it while it has a Secret."""
+        spec = self.address.child.spec
+        if options.has_https_on_hosts(spec):
+            https = spec.gateway.secure_port
+        else:
+            keeps_https = self._had_https and spec.gateway.ssl_certificate_ref
+            https = self._tls_port_of_frontends if keeps_https else 0
+        return GatewayPorts(options.http_port(spec), https)
 
     @property
-    def _wanted_gateway_ports(self) -> GatewayPorts:
-        return GatewayPorts(*(self.wanted[name] for name in GatewayPorts._fields))
+    def _tls_port_of_frontends(self) -> int:
+        endpoints = frontends.endpoints(options.custom_frontends(self.address.child.spec))
+        return min((each.port for each in endpoints if each.tls and each.port), default=0)
+
+    @cached_property
+    def _installed(self) -> Sequence[Mapping[str, str]]:
+        """The settings with which haproxy was set up, for each reachable host."""
+        name = f"haproxy.{self.address.service}"
+        addons = (addon for host in self.address.facts.hosts.values() for addon in host.addons)
+        return [addon.hashed_settings for addon in addons if addon.name == name]
+
+    @property
+    def _had_https(self) -> bool:
+        return any(stored_port(settings, "secure_port") for settings in self._installed)
+
+    @cached_property
+    def _gateway_with_former_https(self) -> Daemon | None:
+        """An RGW that still serves haproxy's HTTPS, although the manifest ends it."""
+        plain, secure = addon_requests.ports(self.address.child.annotations)
+        is_ending = self._had_https and not self.wanted["secure_port"]
+        if self.assumes_wanted_ports or not is_ending or plain == secure:
+            return None
+        for host, gateway in self.address.daemons_with_hosts:
+            port = served.ports_on_host(host, gateway, self.address.child)["https"]
+            has_our_secret = certificates.OF_GATEWAY in gateway.hashed_settings
+            if port and (has_our_secret or port != self._tls_port_of_frontends):
+                return gateway
+        return None
+
+    @property
+    def has_former_https(self) -> bool:
+        """Whether haproxy keeps HTTPS only because the edit that ends it waits, or has failed."""
+        return self._gateway_with_former_https is not None
+
+    @property
+    def secret(self) -> str:
+        """The name of the Secret with haproxy's certificate."""
+        gateway = self._gateway_with_former_https
+        former = gateway.hashed_settings.get(certificates.OF_GATEWAY) if gateway else ""
+        return former or str(self.address.child.spec.gateway.ssl_certificate_ref)
+
+    @cached_property
+    def of_haproxy(self) -> Mapping[str, int]:
+        """The ports on which haproxy listens. Without HTTPS behind it, it could only answer 503."""
+        plain, secure = addon_requests.ports(self.address.child.annotations)
+        with_https = {name for name, ports in self.by_host.items() if ports.gateway_secure_port}
+        if not (self._had_https or self.assumes_wanted_ports):
+            # An RGW that has failed to start has the port only in its ceph.conf.
+            with_https -= {
+                host.name
+                for host, gateway in self.address.daemons_with_hosts
+                if gateway.stuck or gateway.failed
+            }
+        return {"port": plain, "secure_port": secure if with_https else 0}
 
     @cached_property
     def by_host(self) -> Mapping[str, GatewayPorts]:
@@ -80,15 +119,17 @@ class Ports:
             host.name: self._present_ports(host, daemon)
             for host, daemon in self.address.daemons_with_hosts
         }
-        return {
-            name: present.get(name) or self._earlier_ports(name)
-            for name in self.address.rgw_addresses
-        }
+        has_https = self.wanted["secure_port"] or self.has_former_https
+        by_host = {}
+        for name in self.address.rgw_addresses:
+            http, https = present.get(name) or self._earlier_ports(name)
+            by_host[name] = GatewayPorts(http, https if has_https else 0)
+        return by_host
 
     def _present_ports(self, host: Host, gateway: Daemon) -> GatewayPorts:
         if self.assumes_wanted_ports:
-            return self._wanted_gateway_ports
-        wanted_http, wanted_https = self._wanted_gateway_ports
+            return self._wanted_of_gateway
+        wanted_http, wanted_https = self._wanted_of_gateway
         ports = served.ports_on_host(host, gateway, self.address.child)
         is_https_port_taken = any(
             port.port == wanted_https and port.daemon != gateway.name for port in host.held_ports
@@ -96,37 +137,30 @@ class Ports:
         # Only a gateway that does not run is sure to get the manifest's port at its next start.
         lacks_https = is_https_port_taken or served.listens(host, gateway)
         https = ports["https"] or (0 if lacks_https else wanted_https)
-        return GatewayPorts(ports.get("http", wanted_http), https if wanted_https else 0)
+        return GatewayPorts(ports.get("http", wanted_http), https)
 
     def _earlier_ports(self, host_name: str) -> GatewayPorts:
         """Return the ports that haproxy has for an RGW on an unreachable host."""
-        installed = (addon for host in self.address.facts.hosts.values() for addon in host.addons)
-        settings = next(
-            (
-                addon.hashed_settings
-                for addon in installed
-                if addon.name == f"haproxy.{self.address.service}"
-            ),
-            {},
-        )
-        http, https = (
-            stored_port(settings, f"{name} of {host_name}") or stored_port(settings, name) or port
-            for name, port in self._wanted_gateway_ports._asdict().items()
-        )
-        return GatewayPorts(http, https if self.wanted["secure_port"] else 0)
+        settings = next(iter(self._installed), {})
+
+        def stored(name: str, default: int) -> int:
+            keys = [key for key in (f"{name} of {host_name}", name) if key in settings]
+            return stored_port(settings, keys[0]) if keys else default
+
+        return GatewayPorts(*starmap(stored, self._wanted_of_gateway._asdict().items()))
 
     @property
     def have_pending_edit(self) -> bool:
-        """Whether an RGW on a reachable host has other ports than the manifest."""
-        return any(
-            self.by_host[host.name] != self._wanted_gateway_ports
+        """Whether an RGW on a reachable host does not have the manifest's ports yet."""
+        return self.of_haproxy["secure_port"] != self.wanted["secure_port"] or any(
+            self.by_host[host.name] != self._wanted_of_gateway
             for host, _ in self.address.daemons_with_hosts
         )
 
     @property
     def shown(self) -> dict[str, int]:
         """The ports of the first RGW, and those of each other RGW that differ from them."""
-        first = next(iter(self.by_host.values()), self._wanted_gateway_ports)._asdict()
+        first = next(iter(self.by_host.values()), self._wanted_of_gateway)._asdict()
         others = {
             f"{name} of {host_name}": port
             for host_name, ports in self.by_host.items()
