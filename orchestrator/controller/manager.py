@@ -19,6 +19,7 @@ from orchestrator.controller.background.discovery_role import DiscoveryRole
 from orchestrator.controller.background.health_intervals import Intervals, intervals
 from orchestrator.controller.background.monitor import Monitor
 from orchestrator.controller.background.pod_checks import PodChecks
+from orchestrator.controller.background.secret_checks import SecretChecks
 from orchestrator.controller.background.snapshots import Snapshots
 from orchestrator.controller.informers import RESYNC_SECONDS, Informer, WatchSpec
 from orchestrator.controller.managed_cluster import ManagedCluster
@@ -33,7 +34,7 @@ from orchestrator.controller.resources.resource_thread import ObjectPass, Resour
 from orchestrator.controller.tokens import Token
 from orchestrator.controller.worker import Pass, PassLocks, Worker
 from orchestrator.kinds.table import CHILDREN
-from orchestrator.model.formats.raw import Raw
+from orchestrator.model.formats.raw import Raw, mapping_at
 from orchestrator.model.manifest import SpecError, parse_object
 from orchestrator.model.manifest import kind as kinds
 from orchestrator.model.names import ClusterKey
@@ -424,6 +425,10 @@ class Manager:
             write_event=write_event,
             wake_resources=on_readiness_change,
         ).start()
+        # A new Secret may be what a failed pass lacked, so the pause after it is cut short.
+        SecretChecks(
+            managed=managed, connection=self.inputs.connection, queue_pass=self.queue.add
+        ).start(mapping_at(raw, "spec"))
         self.resource_threads[managed.uid] = resource_thread
         resource_thread.start()
 
