@@ -12,6 +12,7 @@ from orchestrator.ansible.kubernetes import job_pods, jobs
 from orchestrator.ansible.kubernetes.api import PAUSE_SECONDS, Api, Object
 from orchestrator.ansible.kubernetes.disks import START_SECONDS, is_running
 from orchestrator.model.formats.raw import Raw
+from orchestrator.shared import pending_pods
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.clusters import is_being_deleted
 
@@ -19,6 +20,7 @@ NAME = "client"
 _SELECTOR = f"app={NAME}"
 _HOME = "/tmp"  # noqa: S108 - a volume of this pod alone
 _CEPH_UID = 2016
+_CORDON = {"key": "node.kubernetes.io/unschedulable", "operator": "Exists"}
 # The Job uses the entries `cmd-reporter` of manifest sections such as `resources`. It also gets the
 # tolerations of the placements in `tolerations_from`.
 _JOB_TYPE = jobs.JobType(
@@ -34,6 +36,7 @@ class ClientPod:
 
     def __init__(self, api: Api, canceled: Callable[[], bool]) -> None:
         self._api, self._canceled = api, canceled
+        self._tolerates_cordon = False
         weakref.finalize(self, _delete_job, api)
 
     def name(self, cluster: Raw, image: str) -> str:
@@ -49,8 +52,13 @@ class ClientPod:
             if running := _running_pod_name(pods):
                 return running
             if why := watch.why_stuck(pods):
-                _delete_job(self._api)
-                raise StoreError(f"Ceph cannot be asked, because {why}")
+                if self._tolerates_cordon or not any(map(pending_pods.why_unscheduled, pods)):
+                    _delete_job(self._api)
+                    raise StoreError(f"Ceph cannot be asked, because {why}")
+                # A cordoned node is the last resort, because a drain would end the command.
+                self._tolerates_cordon = True
+                watch, had_pod = self._start(cluster, image), False
+                continue
             has_pod = any(not is_being_deleted(pod) for pod in pods)
             if had_pod and not has_pod:  # the pod's node was lost, and the Job does not retry
                 watch = self._start(cluster, image)
@@ -64,7 +72,10 @@ class ClientPod:
     def _start(self, cluster: Raw, image: str) -> job_pods.JobWatch:
         """Replace the Job. Do not wait for the deletion of the old one."""
         _delete_job(self._api)
-        return job_pods.JobWatch(self._api, self._api.create_job(job(cluster, image), seconds=0))
+        body = job(cluster, image)
+        if self._tolerates_cordon:
+            body["spec"]["template"]["spec"]["tolerations"].append(_CORDON)
+        return job_pods.JobWatch(self._api, self._api.create_job(body, seconds=0))
 
 
 def _running_pod_name(pods: Iterable[Raw]) -> str:

@@ -5,6 +5,7 @@ from unittest.mock import Mock
 import pytest
 
 from orchestrator.ansible.kubernetes import client_pod
+from orchestrator.shared import pending_pods
 from orchestrator.stores import StoreError
 
 CLUSTER = {
@@ -62,3 +63,30 @@ def test_one_that_is_evicted_before_it_starts_is_made_again(monkeypatch):
 
     assert client_pod.ClientPod(api, lambda: False).name(CLUSTER, "present") == "b"
     assert api.create_job.call_count == 2
+
+
+def unscheduled_pods():
+    condition = {"type": "PodScheduled", "status": "False", "reason": "Unschedulable"}
+    return [{"metadata": {}, "status": {"phase": "Pending", "conditions": [condition]}}]
+
+
+def test_a_cordoned_node_is_used_only_if_no_other_takes_it(monkeypatch):
+    monkeypatch.setattr(client_pod, "PAUSE_SECONDS", 0)
+    monkeypatch.setattr(pending_pods, "GRACE_SECONDS", 0)
+    api = api_with_pods([], unscheduled_pods(), running_pods("b"))
+
+    assert client_pod.ClientPod(api, lambda: False).name(CLUSTER, "present") == "b"
+    pods = [call.args[0]["spec"]["template"]["spec"] for call in api.create_job.call_args_list]
+    assert [[toleration["key"] for toleration in pod["tolerations"]] for pod in pods] == [
+        [],
+        ["node.kubernetes.io/unschedulable"],
+    ]
+
+
+def test_one_that_no_node_takes_ends_with_the_reason_of_the_scheduler(monkeypatch):
+    monkeypatch.setattr(client_pod, "PAUSE_SECONDS", 0)
+    monkeypatch.setattr(pending_pods, "GRACE_SECONDS", 0)
+    api = api_with_pods([], unscheduled_pods(), unscheduled_pods())
+
+    with pytest.raises(StoreError, match="does not start: Unschedulable"):
+        client_pod.ClientPod(api, lambda: False).name(CLUSTER, "present")
