@@ -18,7 +18,7 @@ from orchestrator.console.progress import ProgressView
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.manager import SETTINGS
 from orchestrator.controller.next_pass import Ending, PassResult
-from orchestrator.controller.object_changes import PAUSED_BY_LABEL, cluster_view
+from orchestrator.controller.object_changes import cluster_view
 from orchestrator.controller.operator import (
     AnsibleFor,
     Listeners,
@@ -41,10 +41,11 @@ from orchestrator.model.manifest import parse_object
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.objects import Children
 from orchestrator.model.outcome import Outcome
-from orchestrator.model.plan import ObjectStep, Plan, Reason
+from orchestrator.model.plan import ObjectStep, Plan, Reason, Step
 from orchestrator.model.spec import CephCluster
 from orchestrator.reconcile.converge import PAUSE_SECONDS
 from orchestrator.reconcile.one_round import Result
+from orchestrator.shared.well_known import SHUT_DOWN
 from orchestrator.stores import BusyError, StoreError, files
 from orchestrator.stores.kubernetes import children
 from orchestrator.stores.kubernetes.clusters import annotate, image_refusal, key_of, new_image
@@ -56,6 +57,8 @@ from orchestrator.stores.kubernetes.connection import (
     Object,
     connect,
 )
+from orchestrator.stores.kubernetes.objects import ChildResource
+from orchestrator.workstation import left_out
 from orchestrator.workstation.on_hosts import Interruption, Workstation, create_recorder
 
 
@@ -143,27 +146,39 @@ class KubernetesWorkstation(Workstation):
     object_passes: ObjectPasses
 
     def plan(self) -> tuple[Plan, Outcome | None]:
-        """Plan, and name the resources that are left out because they are deleted or invalid."""
-        plan, gathering = Workstation.plan(self)
-        unready = children.why_not_ready(self.passes.connection, self.cluster.key.namespace)
-        for child in self.dependencies.children(self.cluster) if unready else ():
-            unready.pop(child.key, None)
-        notices = (
-            Reason(code="ObjectNotReady", message=f"{key} is not in this plan: {why}")
-            for key, why in unready.items()
-        )
-        holds = (*self._health_wait(plan), *self._paused_by_label())
-        return replace(plan, notices=(*plan.notices, *notices, *holds)), gathering
+        """Plan what the operator would do, and name the objects that it leaves out."""
+        with self._without_paused_resources() as absent:
+            plan, gathering = Workstation.plan(self)
+        plan = left_out.with_resources_named(plan, absent)
+        if self._is_paused():
+            return left_out.as_paused(plan), gathering
+        return replace(plan, notices=(*plan.notices, *self._health_wait(plan))), gathering
 
-    def _paused_by_label(self) -> Iterator[Reason]:
-        """Name the objects whose changes a plan shows, although nothing will make them."""
-        text = f"{PAUSED_BY_LABEL}; this plan shows what would happen then"
-        if cluster_view(self.managed.source.read() or {}).do_not_reconcile:
-            yield Reason(code="NotReconciled", message=f"the CephCluster {text}")
-        for resource in self.object_passes.objects.read_admin_resources(self.cluster):
-            if cluster_view(resource.raw).do_not_reconcile:
-                key = resource.child.key
-                yield Reason(code="NotReconciled", message=f"{key} {text}", object=key)
+    def dry_run(self) -> tuple[tuple[Step, Outcome], ...]:
+        if self._is_paused():
+            return ()
+        with self._without_paused_resources():
+            return Workstation.dry_run(self)
+
+    def _is_paused(self) -> bool:
+        """Return whether the CephCluster has the label. The planner reports a shutdown itself."""
+        view = cluster_view(self.managed.source.read() or {})
+        return view.do_not_reconcile and SHUT_DOWN not in dict(view.annotations)
+
+    @contextmanager
+    def _without_paused_resources(self) -> Iterator[list[ChildResource]]:
+        """Give the planners the resources that the operator gives them, and yield the others."""
+        list_children = self.dependencies.children
+        stored = self.object_passes.objects.found(self.cluster)
+        paused = {resource.child.key for resource in stored if left_out.is_paused(resource)}
+        planned = {
+            child.key: child for child in list_children(self.cluster) if child.key not in paused
+        }
+        self.dependencies.children = lambda _cluster: tuple(planned.values())
+        try:
+            yield [resource for resource in stored if resource.child.key not in planned]
+        finally:
+            self.dependencies.children = list_children
 
     def _health_wait(self, plan: Plan) -> Iterator[Reason]:
         """Say so if the operator holds the plan's changes of resources back."""

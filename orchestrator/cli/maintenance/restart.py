@@ -64,8 +64,8 @@ def restart(  # noqa: PLR0913 - one for each option
     # `admin_host` is the host on which `ceph` commands run.
     if facts.cluster is None or plan.admin_host is None or workstation.cluster.deleting:
         ending.refuse("the cluster cannot be changed now; `orchestrator plan` says why")
-    for notice in plan.notices:
-        if notice.code == "NotReconciled" and notice.object is None and not cancel:
+    for reason in plan.blocked:
+        if reason.code == "NotReconciled" and not cancel:
             from orchestrator.controller.object_changes import PAUSED_BY_LABEL
 
             ending.refuse(f"the CephCluster {PAUSED_BY_LABEL}")

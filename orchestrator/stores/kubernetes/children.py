@@ -1,6 +1,6 @@
 """Reads the objects that belong to a CephCluster, such as CephBlockPools, from the API server."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from orchestrator.kinds import states
@@ -81,25 +81,13 @@ def list_valid_resources(
 
 def not_ready(connection: Connection, namespace: str) -> Iterator[str]:
     """Name the cluster's objects whose condition `Ready` is False. Raises StoreError."""
-    for key, phase, _ in _unready(Finder(connection, namespace), CHILDREN):
-        name = key.name if key.namespace == namespace else f"{key.namespace}/{key.name}"
-        yield f"{key.kind} {name} ({phase})"
-
-
-def why_not_ready(connection: Connection, namespace: str) -> dict[ObjectKey, str]:
-    """Return the message of each of the admin's resources that is not ready. Raises StoreError."""
-    return {key: why for key, _, why in _unready(Finder(connection, namespace), _admin_kinds())}
-
-
-def _unready(finder: Finder, kinds: Iterable[Kind]) -> Iterator[tuple[ObjectKey, str, str]]:
-    """Yield the key, phase and message of each resource whose condition `Ready` is False."""
-    for kind in kinds:
+    finder = Finder(connection, namespace)
+    for kind in CHILDREN:
         for raw in finder.objects(kind):
-            status, place = raw.get("status") or {}, key_of(raw)
-            ready = condition_times.find_condition(status, states.READY)
-            if ready.get("status") == "False":
-                key = ObjectKey(kind.name, place.namespace, place.name)
-                yield key, str(status.get("phase")), str(ready.get("message", ""))
+            status, key = raw.get("status") or {}, key_of(raw)
+            if condition_times.find_condition(status, states.READY).get("status") == "False":
+                name = key.name if key.namespace == namespace else str(key)
+                yield f"{kind.name} {name} ({status.get('phase')})"
 
 
 def status_messages(connection: Connection, namespace: str) -> Iterator[str]:

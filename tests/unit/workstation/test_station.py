@@ -1,12 +1,18 @@
 """A preview combines the resources in a manifest with the resources in Kubernetes."""
 
-from dataclasses import replace
+from dataclasses import fields, replace
 from unittest.mock import Mock
 
+import pytest
+
+from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
+from orchestrator.model.plan import Plan, Reason
 from orchestrator.model.spec.base import Section
+from orchestrator.shared.well_known import DO_NOT_RECONCILE
 from orchestrator.workstation import on_nodes
+from orchestrator.workstation.on_hosts import Workstation
 from orchestrator.workstation.on_nodes import KubernetesWorkstation
 from tests.fakes.clusters import make_ceph_cluster
 
@@ -34,3 +40,56 @@ def test_a_run_repeats_its_pass_until_the_daemons_of_a_resource_serve():
 
     assert KubernetesWorkstation._reconcile_children(run, 600) == ()
     assert run.object_passes.run.call_count == 3
+
+
+LABELED = {"metadata": {"labels": {DO_NOT_RECONCILE: "true"}}}
+
+
+def stored_resource(kind, name, raw):
+    child = Child(key=ObjectKey(kind.name, "rook-ceph", name), spec=Section())
+    return Mock(kind=kind, child=child, raw=raw, problems="", deleting=False)
+
+
+def station_with(monkeypatch, cluster_object, resources, blocked=()):
+    """Return a workstation whose planner has a change and a notice for each resource it gets."""
+
+    def plan(workstation):
+        names = [child.key.name for child in workstation.dependencies.children(None)]
+        step = Mock(changes=[Mock(subject=name) for name in names])
+        notices = tuple(Reason(code="MdsNoStandby", message=name) for name in names)
+        return Plan(steps=(step,), notices=notices, blocked=blocked), None
+
+    monkeypatch.setattr(Workstation, "plan", plan)
+    monkeypatch.setattr(Workstation, "dry_run", lambda workstation: plan(workstation)[0].changes)
+    parts = {part.name: Mock() for part in fields(KubernetesWorkstation) if part.init}
+    station = KubernetesWorkstation(**parts)
+    station.managed.source.read.return_value = cluster_object
+    station.managed.statuses.get.return_value = {}
+    station.object_passes.objects.found.return_value = resources
+    station.dependencies.children = lambda _cluster: tuple(each.child for each in resources)
+    return station
+
+
+@pytest.mark.parametrize("kind", CHILDREN, ids=lambda kind: kind.name)
+def test_a_plan_has_nothing_of_a_paused_resource_but_its_name(monkeypatch, kind):
+    resources = [stored_resource(kind, "paused", LABELED), stored_resource(kind, "other", {})]
+    reference = Reason(code="ObjectNotReady", message="missing", missing=((kind.name, "paused"),))
+    station = station_with(monkeypatch, {}, resources, (reference,))
+
+    plan, _ = station.plan()
+
+    assert [change.subject for change in (*plan.changes, *station.dry_run())] == ["other"] * 2
+    assert [notice.code for notice in plan.notices] == ["MdsNoStandby", "NotReconciled"]
+    assert "paused is not in this plan: it has the label" in plan.notices[1].message
+    assert "paused, which has the label" in plan.blocked[0].message
+    assert len(station.dependencies.children(None)) == len(resources)
+
+
+def test_the_plan_of_a_paused_cluster_has_no_steps(monkeypatch):
+    station = station_with(monkeypatch, LABELED, [stored_resource(CHILDREN[0], "images", {})])
+
+    plan, _ = station.plan()
+
+    assert (plan.steps, plan.notices, station.dry_run()) == ((), (), ())
+    assert [reason.code for reason in plan.blocked] == ["NotReconciled"]
+    assert [change.subject for change in plan.postponed] == ["images"]
