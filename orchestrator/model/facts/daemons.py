@@ -53,6 +53,8 @@ class Daemon(Supervised, Configured):
     - `restorable`: the entries of `drifted` that are beside its Deployment, such as its Service;
       empty if its pods lack settings of the CephCluster other than the image
     - `scaled_down`: its Deployment has lost replicas, and its pod template is as we wrote it
+    - `without_replicas`: its Deployment asks for no pod
+    - `without_node`: it has no pod on any node, and is only listed under this one
     - `running_seconds`: how long the process has run; -1 if unknown
     - `uptime`, `memory_bytes`: of its process on a host; only for messages
     - `made_seconds`: the age of the daemon's Deployment; -1 if unknown
@@ -72,6 +74,7 @@ class Daemon(Supervised, Configured):
     For MDS, gateways, NFS servers and mirror daemons:
 
     - `not_serving`: why clients cannot use the daemon although it runs; empty if they can
+    - `former_pods`: its Deployment still has pods of an earlier template
     - `stuck`: startup has failed but the process has not exited, so it needs a restart
 
     For gateways in Kubernetes:
@@ -111,6 +114,8 @@ class Daemon(Supervised, Configured):
     drifted: tuple[str, ...] = ()
     restorable: tuple[str, ...] = ()
     scaled_down: bool = False
+    without_replicas: bool = False
+    without_node: bool = False
     osd_uuid: str = ""
     mon_state: str = ""
     monmap_epoch: int = -1
@@ -137,6 +142,7 @@ class Daemon(Supervised, Configured):
     problem: str = ""
     store: Store = Store.USUAL
     not_serving: str = ""
+    former_pods: bool = False
     stuck: bool = False
     ready_pods: int = 0
     served_ports: Mapping[str, int] = field(default_factory=dict, hash=False)

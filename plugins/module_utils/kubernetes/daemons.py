@@ -196,12 +196,15 @@ def list_on_node(snapshot: Snapshot, node: str, *, first: bool) -> list[Object]:
     With `first=True`, also include the daemons that have no node. Pass this for exactly
     one node, so that every daemon is reported once.
     """
-    deployments = list(snapshot.daemons_by_node.get(node, ()))
-    if first:
-        deployments += snapshot.daemons_by_node.get("", ())
     reports = [
-        _daemon_report(snapshot, kind_of(deployment), deployment) for deployment in deployments
+        _daemon_report(snapshot, kind_of(deployment), deployment)
+        for deployment in snapshot.daemons_by_node.get(node, ())
     ]
+    if first:
+        reports += [
+            {**_daemon_report(snapshot, kind_of(deployment), deployment), "without_node": True}
+            for deployment in snapshot.daemons_by_node.get("", ())
+        ]
     deployed = {(report["type"], report["id"]) for report in reports}
     reports += [
         mon
@@ -397,6 +400,7 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
         "running_seconds": _running_seconds(snapshot, kind, deployment),
         "made_seconds": _deployment_age(snapshot, deployment),
         **({"not_serving": refusal} if refusal else {}),
+        **({"without_replicas": True} if deployment["spec"].get("replicas") == 0 else {}),
         **({"claim": claim_of(deployment)} if claim_of(deployment) else {}),
         **({} if kind in ("mon", "osd") else _required_node_affinity(deployment)),
     }
@@ -417,6 +421,7 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
     if kind in kubernetes_cluster.TYPES_OF_RESOURCES:  # an MDS, RGW, NFS server or mirror daemon
         pods = snapshot.pods_of(deployment)
         report["not_serving"] = kubernetes_rollout.why_not_serving(deployment, pods)
+        report["former_pods"] = kubernetes_rollout.has_former_pods(deployment)
         if kind == "rgw":
             report.update(served_gateways.report(deployment, pods, snapshot.services))
     return _mark_if_outdated(report, outdated=outdated)

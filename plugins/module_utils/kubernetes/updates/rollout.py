@@ -33,6 +33,12 @@ def why_not_serving(deployment: Mapping[str, Any], pods: Iterable[Mapping[str, A
     return f"{reason} ({', '.join(causes)})" if causes else reason
 
 
+def has_former_pods(deployment: Mapping[str, Any]) -> bool:
+    """Return whether pods of an earlier template are left, apart from those that terminate."""
+    status = deployment.get("status") or {}
+    return bool(status.get("replicas", 0) > status.get("updatedReplicas", 0))
+
+
 def _causes(pod: Mapping[str, Any]) -> Iterator[str]:
     yield pending_pods.why_unscheduled(pod)
     metadata = pod.get("metadata") or {}

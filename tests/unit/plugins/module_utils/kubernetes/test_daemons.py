@@ -732,3 +732,20 @@ def test_a_marked_daemon_runs_unless_its_pod_is_a_stand_in(marked, has_pod, seco
     snapshot = make_snapshot(deployments=deployments, pods=pods, now=LATER)
     report = only_item(kubernetes_daemons.list_on_node(snapshot, "node-1", first=False))
     assert (report["left_alone"], report["running_seconds"]) == (True, seconds)
+
+
+@pytest.mark.parametrize("replicas", [0, 1])
+def test_a_deployment_without_replicas_is_reported(replicas):
+    osd = osd_deployment(0, "node-1")
+    osd["spec"]["replicas"] = replicas
+    snapshot = make_snapshot(deployments=[applied_mon("a", "node-1"), osd])
+    _, report = kubernetes_daemons.list_on_node(snapshot, "node-1", first=False)
+    assert report.get("without_replicas", False) == (replicas == 0)
+
+
+def test_a_daemon_without_a_node_is_told_from_those_of_the_first_node():
+    mgr = kubernetes_mgr.deployment(CLUSTER, {"type": "mgr", "id": "a"}, FSID, "node-1")
+    del mgr["metadata"]["annotations"][kubernetes_cluster.HOST]
+    snapshot = make_snapshot(deployments=[applied_mon("a", "node-1"), mgr])
+    reports = kubernetes_daemons.list_on_node(snapshot, "node-1", first=True)
+    assert [report["type"] for report in reports if report.get("without_node")] == ["mgr"]

@@ -53,3 +53,16 @@ def test_a_pod_that_is_not_ready_is_named_with_its_cause(pod, causes):
     status = FINISHED_ROLLOUT | {"availableReplicas": 1}
     deployment = {"metadata": {"generation": 2}, "spec": {"replicas": 2}, "status": status}
     assert rollout.why_not_serving(deployment, [pod]) == f"1 of 2 pods are ready{causes}"
+
+
+@pytest.mark.parametrize(
+    ("status", "expected"),
+    [
+        ({}, False),
+        ({"availableReplicas": 1}, False),
+        ({"updatedReplicas": 1}, True),
+        ({"replicas": 3}, True),
+    ],
+)
+def test_former_pods_are_told_from_new_ones_that_are_not_ready(status, expected):
+    assert rollout.has_former_pods({"status": FINISHED_ROLLOUT | status}) is expected
