@@ -58,11 +58,7 @@ def _messages(view: View, state: str, daemons: Iterable[tuple[Host, Daemon]]) ->
         if suspension := view.directive(host, daemon).suspension:
             return f"left alone, because {suspension}"
         if supervisor.awaits_process(host, daemon):
-            if daemon.not_serving:
-                return f"the API server refuses their pods ({daemon.not_serving})"
-            if daemon.drifted:
-                return f"these have no running pod ({'; '.join(daemon.drifted)})"
-            return "these have no running pod yet, and `kubectl describe pod` says why"
+            return _why_no_pod(daemon)
         if daemon.uptime > _LONGEST_START_SECONDS:
             return (
                 f"started long ago, but Ceph does not list them as {state}; if that lasts, they "
@@ -75,6 +71,16 @@ def _messages(view: View, state: str, daemons: Iterable[tuple[Host, Daemon]]) ->
             sorted(f"{daemon.name} on {host.name}" for host, daemon in daemons_with_cause)
         )
         yield f"{text}: {names}"
+
+
+def _why_no_pod(daemon: Daemon) -> str:
+    if daemon.without_replicas:
+        return "these have no pod, because their Deployments are scaled to 0"
+    if daemon.not_serving:
+        return f"the API server refuses their pods ({daemon.not_serving})"
+    if daemon.drifted:
+        return f"these have no running pod ({'; '.join(daemon.drifted)})"
+    return "these have no running pod yet, and `kubectl describe pod` says why"
 
 
 def _starting_mgrs(facts: Facts, cluster: Cluster) -> Iterator[tuple[Host, Daemon]]:

@@ -6,8 +6,13 @@ The run waits for these daemons, but other work continues.
 """
 
 from dataclasses import replace
+from unittest.mock import Mock
+
+import pytest
 
 from orchestrator.model.names import ClusterKey
+from orchestrator.model.view import View
+from orchestrator.planning.daemons import readiness
 from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.one_round import Dependencies, reconcile
 from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
@@ -92,3 +97,17 @@ def test_an_osd_in_maintenance_is_not_said_to_start() -> None:
     plan = plan_for(make_ceph_cluster(mon={"count": 1}).spec, replace(facts, hosts=hosts))
     (reason,) = [reason for reason in plan.blocked if reason.code == "OsdStarting"]
     assert reason.message.startswith("left alone, because it has the label")
+
+
+@pytest.mark.parametrize("name", ["mgr.a", "osd.1"])
+def test_a_deployment_that_is_scaled_to_0_has_no_pod_to_describe(name: str) -> None:
+    _, dependencies, key = with_an_osd_that_boots()
+    facts = reconcile(key, dependencies).facts
+    facts = set_daemon_fields(name, running_seconds=-1.0, without_replicas=True)(facts)
+    hosts = {host.name: replace(host, pods=True) for host in facts.hosts.values()}
+    cluster = replace(facts.cluster, mgr=replace(facts.cluster.mgr, active="", standbys=()))
+    view = View.of(replace(facts, hosts=hosts, cluster=cluster))
+
+    reasons = readiness.starting_daemon_reasons(Mock(view=view))
+
+    assert any(f"Deployments are scaled to 0: {name} on" in reason.message for reason in reasons)
