@@ -37,7 +37,8 @@ def _suspended_daemons(facts: Facts) -> Iterator[tuple[Host, Daemon, Suspension]
     for request in decommissioning.maintenances(facts):
         if request.host in facts.hosts and not host_steps.is_back(request, facts):
             host = facts.hosts[request.host]
-            yield from ((host, daemon, Suspension.MAINTENANCE) for daemon in host.daemons)
+            placed = (daemon for daemon in host.daemons if not daemon.without_node)
+            yield from ((host, daemon, Suspension.MAINTENANCE) for daemon in placed)
 
 
 def without_decommissioned(facts: Facts) -> View:
