@@ -20,7 +20,14 @@ from orchestrator.model.daemons.upgrade import ORDER, Part, Upgrade, UpgradeBloc
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
-from orchestrator.planning.upgrades import multisite, parts, releases, target, upgrade_blockers
+from orchestrator.planning.upgrades import (
+    former_pods,
+    multisite,
+    parts,
+    releases,
+    target,
+    upgrade_blockers,
+)
 from orchestrator.planning.upgrades.releases import Version
 
 CORE = (DaemonType.MON, DaemonType.MGR, DaemonType.OSD)
@@ -74,6 +81,11 @@ def mark_daemons_for_upgrade(
             *upgrade_blockers.tag_blockers(spec, facts, wanted),
             *upgrade_blockers.safety_blockers(
                 spec, facts, cluster, current, begun=bool(progress[0].upgraded)
+            ),
+            *(
+                ()
+                if spec.skip_upgrade_checks
+                else former_pods.blockers(facts, wanted, current.type)
             ),
             *(gateway_blockers if current.type is DaemonType.RGW else ()),
         ),

@@ -4,12 +4,13 @@ from dataclasses import replace
 
 import pytest
 
+from orchestrator.model.daemons.upgrade import ORDER
 from orchestrator.model.facts import DaemonType
 from orchestrator.planning.upgrades import directives, former_pods
 from tests.fakes import facts
 
 OLD, NEW = "20.2.3", "20.2.4"
-STUCK = {"not_serving": "1 of 2 pods are ready"}
+STUCK = {"not_serving": "1 of 2 pods are ready", "former_pods": True}
 
 
 def facts_with_gateways(listed, state):
@@ -27,6 +28,7 @@ def facts_with_gateways(listed, state):
         pytest.param(OLD, STUCK, True, id="a former pod serves"),
         pytest.param(OLD, {}, False, id="Ceph lists a stopped or foreign RGW"),
         pytest.param(NEW, STUCK, False, id="a new pod is missing"),
+        pytest.param(OLD, {**STUCK, "former_pods": False}, False, id="the old RGW is another's"),
         pytest.param(OLD, {**STUCK, "running_seconds": -1.0}, False, id="no pod runs"),
         pytest.param(OLD, {**STUCK, "version": OLD}, False, id="the planners count it already"),
     ],
@@ -43,6 +45,30 @@ def test_a_deployment_is_left_while_its_former_pod_runs(listed, state, is_left):
     assert [reason.code for reason in waits] == ["UpgradeWaits"]
 
 
-def test_the_planners_do_not_wait_for_a_former_pod():
+def test_a_former_pod_alone_is_no_work_for_the_planners():
     seen = facts_with_gateways(OLD, STUCK)
     assert directives.mark_daemons_for_upgrade(facts.make_spec(), seen).upgrade is None
+
+
+@pytest.mark.parametrize("kind", ORDER[ORDER.index(DaemonType.RGW) :])
+@pytest.mark.parametrize(
+    ("state", "skips_checks", "waits"),
+    [(STUCK, False, True), (STUCK, True, False), ({}, False, False)],
+)
+def test_the_next_daemon_waits_for_a_former_pod(kind, state, skips_checks, waits):
+    following = replace(facts.gateway_pods("next"), type=kind, version=OLD)
+    seen = facts.with_extra_daemons(facts_with_gateways(OLD, state), following)
+    upgraded = {
+        str(core): {f"ceph version {NEW}": len(list(seen.daemons(core)))}
+        for core in directives.CORE
+    }
+    versions = {**seen.cluster.versions, **upgraded}
+    seen = facts.with_changes(seen, cluster=replace(seen.cluster, versions=versions))
+    spec = facts.make_spec(skipUpgradeChecks=skips_checks)
+
+    upgrade = directives.mark_daemons_for_upgrade(spec, seen).upgrade
+
+    assert upgrade.current is kind
+    assert any("new pods of rgw.s3.a" in why.message for why in upgrade.blockers) == waits
+    if waits:
+        assert former_pods.add_to(upgrade, seen)[1] == ()  # it is said only once
