@@ -49,10 +49,7 @@ def answering(store: Child[ObjectStoreSpec], present: Endpoint, facts: Facts) ->
     """Return `present`, or another gateway on a host if that one answers and `present` does not."""
     store = served.store_for_clients(store, facts)
     endpoints = set(_endpoints(store, facts))
-    answers = {}
-    for host, gateway in gateways.existing_gateways(store.key.name, facts):
-        listener = served.listener(host, gateway, store.spec)
-        answers[listener.address, str(listener.port)] = served.answers(gateway)
+    answers = _our_gateways(store, facts)
     if answers.get(present, present in endpoints):
         return present
     return next((other for other in answers if answers[other] and other in endpoints), present)
@@ -84,7 +81,14 @@ def _on_hosts(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint]
                 adopted.bound_address or addresses.host_address(adopted.host),
                 str(adopted.ports[0]),
             )
-    our_gateways = gateways.existing_gateways(store.key.name, facts)
-    for host, gateway in sorted(our_gateways, key=lambda pair: not served.answers(pair[1])):
+    answers = _our_gateways(store, facts)
+    yield from sorted(answers, key=lambda endpoint: not answers[endpoint])
+
+
+def _our_gateways(store: Child[ObjectStoreSpec], facts: Facts) -> dict[Endpoint, bool]:
+    """Return whether each of our gateways on hosts answers, by its endpoint."""
+    answers = {}
+    for host, gateway in gateways.existing_gateways(store.key.name, facts):
         listener = served.listener(host, gateway, store.spec)
-        yield listener.address, str(listener.port)
+        answers[listener.address, str(listener.port)] = served.answers(gateway)
+    return answers
