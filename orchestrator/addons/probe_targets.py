@@ -14,6 +14,9 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from orchestrator.addons.probe import Target
+from orchestrator.addons.virtual_addresses.address import Address
+from orchestrator.addons.virtual_addresses.ports import Ports
+from orchestrator.kinds.nfs import servers
 from orchestrator.kinds.object_stores.rgw import addresses, options
 from orchestrator.model import addon_requests
 from orchestrator.model.daemons import overview, roster
@@ -199,12 +202,13 @@ def _virtual_ips(
         else:
             ports = {urlsplit(server.url).port for server in daemons if server.service == service}
             served = sorted(filter(None, ports))
-            if nfs := shares.get(service):  # an edit of the port may wait, or have failed
-                wanted = nfs.spec.server.port
-                port = wanted if wanted in served or not served else served[0]
+            nfs = shares.get(service)
+            if nfs and servers.existing(nfs.key.name, facts):
+                port = Ports(Address(nfs, facts)).of_nfs
             else:  # without a manifest, `served` may be another of Ganesha's ports
                 earlier_port = urlsplit(earlier_urls.get(f"{service}.active", "")).port
-                port = earlier_port or min(served, default=_USUAL_NFS_PORT)
+                usual_port = nfs.spec.server.port if nfs else _USUAL_NFS_PORT
+                port = earlier_port or min(served, default=usual_port)
             yield Target(service=service, url=addresses.url("nfs", address, port))
 
 

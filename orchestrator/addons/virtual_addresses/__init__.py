@@ -69,8 +69,8 @@ def _addon_names(service: str) -> list[str]:
 
 
 def _addons_after_port_edit(address: Address) -> Iterator[Addon]:
-    """Yield the add-ons for the manifest's ports, if an RGW on a reachable host has others."""
-    if address.is_store and Ports(address).have_pending_edit:
+    """Yield the add-ons for the manifest's ports, if a daemon on a reachable host has others."""
+    if Ports(address).have_pending_edit:
         yield from _addons(address, Ports(address, assumes_wanted_ports=True))
 
 
@@ -129,4 +129,4 @@ def _addons_on_host(
         watched_unit = supervisor.addon_unit(f"haproxy.{address.service}")
         runtime_dir = haproxy.runtime_dir(address)
     if host.name in address.keepalived_addresses:
-        yield keepalived.addon(address, host, watched_unit, runtime_dir)
+        yield keepalived.addon(address, ports, host, watched_unit, runtime_dir)

@@ -2,6 +2,7 @@
 
 from orchestrator.addons import wanted
 from orchestrator.addons.virtual_addresses.address import CONFINED_SETTING, Address, is_confined
+from orchestrator.addons.virtual_addresses.ports import Ports
 from orchestrator.addons.wanted import Addon
 from orchestrator.model.facts import Host
 
@@ -27,7 +28,7 @@ def _uses_multicast(host: Host, name: str) -> bool:
     )
 
 
-def addon(address: Address, host: Host, watched_unit: str, runtime_dir: str) -> Addon:
+def addon(address: Address, ports: Ports, host: Host, watched_unit: str, runtime_dir: str) -> Addon:
     name = f"keepalived.{address.service}"
     cidr = address.host_cidr(host)
     conf = f"{wanted.folder(name)}/keepalived.conf"
@@ -46,7 +47,7 @@ def addon(address: Address, host: Host, watched_unit: str, runtime_dir: str) -> 
         script = f"{_SCRIPTS}/{name}" if confined else f"{wanted.folder(name)}/follow.sh"
         files[script] = f"#!/usr/bin/bash\n{text}" if confined else text
         follow = script if confined else f"/usr/bin/bash {script}"
-        probe = f"nfs://{wanted.endpoint(address.ip, address.child.spec.server.port)}"
+        probe = f"nfs://{wanted.endpoint(address.ip, ports.of_nfs)}"
     files[conf] = wanted.render(
         "keepalived.conf",
         follow=follow,

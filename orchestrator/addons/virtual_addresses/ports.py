@@ -1,4 +1,4 @@
-"""Chooses the ports on which haproxy listens, and those to which it sends requests."""
+"""Finds the ports of a virtual IP and those behind it, which may lag behind the manifest."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -7,9 +7,10 @@ from itertools import starmap
 from typing import NamedTuple
 
 from orchestrator.addons.virtual_addresses.address import Address
-from orchestrator.kinds.daemon_sets.ports import stored_port
+from orchestrator.kinds.daemon_sets.ports import served_port, stored_port
 from orchestrator.kinds.object_stores.rgw import frontends, options, served
 from orchestrator.model import addon_requests, certificates
+from orchestrator.model.daemons import roster
 from orchestrator.model.facts import Daemon, Host
 
 
@@ -22,13 +23,27 @@ class GatewayPorts(NamedTuple):
 
 @dataclass(frozen=True)
 class Ports:
-    """The ports of an object store's virtual IP.
+    """The ports of a virtual IP. A CephNFS has only `of_nfs` and `have_pending_edit`.
 
-    With `assumes_wanted_ports`, it describes the time when all RGWs have the manifest's ports.
+    With `assumes_wanted_ports`, it describes the time when all daemons have the manifest's ports.
     """
 
     address: Address
     assumes_wanted_ports: bool = False
+
+    @cached_property
+    def of_nfs(self) -> int:
+        """The port of the active NFS server. Without one, that of a server that may follow it."""
+        address = self.address
+        wanted = int(address.child.spec.server.port)
+        if self.assumes_wanted_ports or not address.daemons_with_hosts:
+            return wanted
+        held = roster.virtual_ip_holders(address.service, address.ip, address.facts)
+        holders = {host.name for host, _ in held}
+        host, server = max(
+            address.daemons_with_hosts, key=lambda pair: (pair[1].serves, pair[0].name in holders)
+        )
+        return served_port(host, server, stored_port(server.hashed_settings) or wanted)
 
     @cached_property
     def wanted(self) -> Mapping[str, int]:
@@ -151,7 +166,9 @@ class Ports:
 
     @property
     def have_pending_edit(self) -> bool:
-        """Whether an RGW on a reachable host does not have the manifest's ports yet."""
+        """Whether a daemon on a reachable host does not have the manifest's ports yet."""
+        if not self.address.is_store:
+            return bool(self.of_nfs != self.address.child.spec.server.port)
         return self.of_haproxy["secure_port"] != self.wanted["secure_port"] or any(
             self.by_host[host.name] != self._wanted_of_gateway
             for host, _ in self.address.daemons_with_hosts

@@ -11,7 +11,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.addons import planning, virtual_addresses
+from orchestrator.addons import planning, probe_targets, virtual_addresses
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model import addon_requests, terms
@@ -607,3 +607,43 @@ def test_haproxy_keeps_https_while_an_edit_of_the_frontends_has_not_reached_a_ga
         if (change.host, change.subject.name) == ("store-a", "haproxy.rgw.s3")
     ]
     assert ["secure_port 0, was 443" in reason for reason in of_proxy] == [not still_has_https]
+
+
+def nfs_in_port_edit(ports, holder):
+    """Return a manifest with the port 2050, and facts with a server at each of these ports."""
+    nfs = Child(
+        key=ObjectKey("CephNFS", "rook-ceph", "n"),
+        spec=NfsSpec.model_validate({"server": {"active": 2, "port": 2050}}),
+        annotations={addon_requests.ADDRESS: VIRTUAL_IP},
+    )
+    state = with_gateways(facts.healthy_cluster(), "ab")
+    keepalived = FoundAddon(name="keepalived.nfs.n", described={"address": VIRTUAL_IP})
+    for letter, port in zip("ab", ports, strict=True):
+        settings = {"mode": "failover", "port": str(port)}
+        server = facts.daemon(DaemonType.NFS, f"n.{letter}", described=settings)
+        host = replace(
+            state.hosts[f"store-{letter}"],
+            daemons=(server,),
+            addons=(keepalived,),
+            held_ports=(HeldPort(port=port, daemon=server.name),),
+        )
+        state = facts.with_changes(state, with_address(host) if letter == holder else host)
+    return replace(make_objects(), children=(nfs,)), state
+
+
+def with_address(host):
+    cidr = f"{VIRTUAL_IP}/24"
+    return replace(host, addresses=(*host.addresses, cidr), moving_addresses=(cidr,))
+
+
+@pytest.mark.parametrize(
+    ("ports", "holder", "probed"),
+    [((2049, 2049), "a", 2049), ((2050, 2049), "b", 2049), ((2049, 2050), "b", 2050)],
+)
+def test_nfs_is_probed_at_the_port_of_the_active_server(ports, holder, probed):
+    objects, state = nfs_in_port_edit(ports, holder)
+    (group,) = virtual_addresses.groups(objects, state)
+    targets = probe_targets.find(objects, state, ())
+    urls = {*(addon.probe for addon in group.addons), *(target.url for target in targets)}
+    assert urls == {f"nfs://{VIRTUAL_IP}:{probed}"}
+    assert bool(group.later_addons) is (probed != 2050)
