@@ -118,7 +118,6 @@ def _choose(
     meanwhile.
     """
     from orchestrator.model.daemons import roster, supervisor
-    from orchestrator.planning import requested_restarts
     from orchestrator.planning.decommissioning import in_service
     from orchestrator.planning.decommissioning.request_change import RefusedError
     from orchestrator.workstation.procedures import restart as restarting
@@ -147,7 +146,7 @@ def _choose(
         if (
             row.serves
             and row.name not in with_replicas
-            and len(requested_restarts.peers(row, rows)) < needed_peers
+            and len(roster.spares(row, rows, facts)) < needed_peers
         ):
             ending.print_to_stderr(f"Warning: the clients of {row.name} have no service meanwhile")
     return queue

@@ -173,12 +173,28 @@ def failover_set(process: Process, facts: Facts) -> str:
     """Return the name of the processes that can take its clients over.
 
     A host that was off during an edit of the virtual IP still has the old one, and cannot.
+    A client of NFS waits for the address that it has mounted, and only a virtual IP moves.
     """
+    is_nfs_server = isinstance(process, Row) and process.type is DaemonType.NFS
+    if is_nfs_server and process.service not in _virtual_ips(facts):
+        return process.name
     addresses = _virtual_ips(facts).get(process.service.removeprefix("haproxy."), {})
     is_split = process.type in {"haproxy", DaemonType.NFS} and len({*addresses.values()}) > 1
     if is_split and process.host in addresses:
         return f"{process.set_name} at {addresses[process.host]}"
     return process.set_name
+
+
+def spares(process: Process, others: Iterable[Process], facts: Facts) -> list[Process]:
+    """Return those of `others` that can take the clients of this process over, if they serve."""
+    wanted_set = failover_set(process, facts)
+    return [
+        other
+        for other in others
+        if other != process
+        and failover_set(other, facts) == wanted_set
+        and is_reachable_by_clients(other, facts)
+    ]
 
 
 @derived
@@ -307,7 +323,9 @@ def _row(
         host=host.name,
         state=state,
         serves=serves,
-        detail=daemon.not_serving or daemon.problem or (_role(daemon, facts) if is_running else ""),
+        detail=daemon.not_serving
+        or daemon.problem
+        or (_role(host, daemon, facts) if is_running else ""),
         version=daemon.version,
         cephadm_service=host.containers.services.get(daemon.name, ""),
         # `runs_image` means that the host runs its daemons in pods, which have no unit.
@@ -318,7 +336,11 @@ def _row(
     )
 
 
-def _role(daemon: Daemon, facts: Facts) -> str:
+def _role(host: Host, daemon: Daemon, facts: Facts) -> str:
+    if daemon.type is DaemonType.NFS and daemon.hashed_settings.get("mode") == "failover":
+        addresses = installed_virtual_ips(facts).get(daemon.name.rpartition(".")[0], ())
+        held = (address for address in addresses if addon_requests.has_virtual_ip(host, address))
+        return next((f"active at {address}" for address in held), "standby")
     if facts.cluster and daemon.type in {DaemonType.MGR, DaemonType.MDS}:
         if is_leader_or_active(daemon, facts):
             return "active"

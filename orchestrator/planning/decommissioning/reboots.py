@@ -206,15 +206,19 @@ def serving_daemons(facts: Facts, group: Group) -> list[str]:
 
 def plan_lines(facts: Facts, order: Sequence[Group]) -> Iterator[str]:
     """Yield the text that shows the user each group, its warnings and the estimated time."""
-    rows = [row for row in roster.rows(facts) if row.serves]
+    serving = [
+        (roster.failover_set(row, facts), row.host)
+        for row in roster.rows(facts)
+        if row.serves and roster.is_reachable_by_clients(row, facts)
+    ]
     for number, group in enumerate(order, start=1):
         names = ", ".join(group)
         if has_begun(facts, group[0]):
             yield f"{number}. {names}: has begun its reboot; wait until it is back"
             continue
         yield f"{number}. {names}: {join_limited(serving_daemons(facts, group)) or 'no daemons'}"
-        served_elsewhere = {row.set_name for row in rows if row.host not in group}
-        for service in sorted({row.set_name for row in rows} - served_elsewhere):
+        served_elsewhere = {service for service, host in serving if host not in group}
+        for service in sorted({service for service, _ in serving} - served_elsewhere):
             yield f"   warning: {service} runs nowhere else, and has no service meanwhile"
         for host in group:
             for name in facts.hosts[host].containers.unmanaged_names:

@@ -54,16 +54,7 @@ def _services_without_spare(facts: Facts, cluster: Cluster, host: HostName) -> I
     ):
         yield "it has the only mgr that runs, without which there are no metrics"
 
-    # A set is a group of redundant daemons, such as the gateways of one object store.
-    remaining_sets = {roster.failover_set(daemon, facts) for daemon in on_other_hosts}
     for daemon in on_this_host:
-        # A client of NFS waits for the address that it has mounted, and only a virtual IP moves.
-        has_own_clients = (
-            daemon.type is DaemonType.NFS
-            and daemon.service not in roster.installed_virtual_ips(facts)
-        )
-        if has_own_clients or (
-            daemon.type in {DaemonType.RGW, DaemonType.NFS, "haproxy"}
-            and roster.failover_set(daemon, facts) not in remaining_sets
-        ):
+        has_clients = daemon.type in {DaemonType.RGW, DaemonType.NFS, "haproxy"}
+        if has_clients and not roster.spares(daemon, on_other_hosts, facts):
             yield f"no other host serves the clients of {daemon.name}"
