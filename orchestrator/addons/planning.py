@@ -176,7 +176,7 @@ def _proposal_for_current_daemons(
         ),
         package_queries=dict(_package_queries(groups, view)),
         blocked=tuple(
-            why for group in groups for why in group.validation_errors or _outages(view, group)
+            why for group in groups for why in (*group.validation_errors, *_outages(view, group))
         ),
         notices=tuple(notice for group in groups for notice in _notices(group)),
     )

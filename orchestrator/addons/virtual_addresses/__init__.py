@@ -9,7 +9,7 @@ add-on's `shown_settings` are stored on its host, and come back in the facts as
 `hashed_settings`. `wanted.render` fills the template of the given name.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from orchestrator.addons.virtual_addresses import haproxy, keepalived, refusals
@@ -17,7 +17,7 @@ from orchestrator.addons.virtual_addresses.address import DAEMON_TYPE_BY_KIND, A
 from orchestrator.addons.virtual_addresses.ports import Ports
 from orchestrator.addons.wanted import Addon, Group
 from orchestrator.model import addon_requests
-from orchestrator.model.daemons import supervisor
+from orchestrator.model.daemons import roster, supervisor
 from orchestrator.model.facts import Daemon, Facts, Host
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Reason
@@ -75,19 +75,33 @@ def _addons_after_port_edit(address: Address) -> Iterator[Addon]:
 
 
 def _outages(address: Address) -> Iterator[Reason]:
+    """Yield the outages of the address that is set up. An edit of it may wait, or be wrong."""
+    if any(map(address.is_set_up, address.facts.hosts.values())):
+        ips: Sequence[str] = [address.ip]
+    else:
+        ips = roster.installed_virtual_ips(address.facts).get(address.service, [])
+    for ip in dict.fromkeys(ips):
+        yield from _outages_at(ip, address.service, address.facts)
+
+
+def _outages_at(ip: str, service: str, facts: Facts) -> Iterator[Reason]:
     """Yield a reason if no host or several have the address, or its haproxy does not serve."""
-    holders = [host.name for host in address.hosts_with_address]
-    if len(holders) != 1 and any(map(address.is_set_up, address.facts.hosts.values())):
-        text = f"no reachable host has the address {address.ip} of {address.service}"
+    holders = [
+        host
+        for host in facts.hosts.values()
+        if any(cidr.startswith(f"{ip}/") for cidr in host.addresses)
+    ]
+    if len(holders) != 1:
+        text = f"no reachable host has the address {ip} of {service}"
         if holders:
-            text = f"{', '.join(holders)} all have {address.ip}; let VRRP pass between them"
-            text += ", or restart a keepalived that hangs"
+            text = f"{', '.join(host.name for host in holders)} all have {ip}; "
+            text += "let VRRP pass between them, or restart a keepalived that hangs"
         yield Reason(code="NotServing", message=text, transient=True)
-    proxy = f"haproxy.{address.service}"
-    for host in address.hosts_with_address:
+    proxy = f"haproxy.{service}"
+    for host in holders:
         if any(addon.name == proxy and addon.not_serving for addon in host.addons):
             text = (
-                f"clients of {address.ip} are not served: it stays on this host while "
+                f"clients of {ip} are not served: it stays on this host while "
                 f"{supervisor.addon_unit(proxy)} runs; if that hangs, restart or kill it"
             )
             yield Reason(code="NotServing", host=host.name, message=text, transient=True)

@@ -10,7 +10,7 @@ from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model import certificates, terms
 from orchestrator.model.facts import Certificate, DaemonType, FoundAddon, HeldPort, Host
 from tests.fakes import facts
-from tests.unit.addons.test_planning import make_objects, plan_addons, with_gateways
+from tests.unit.addons.test_planning import make_objects, plan_addons, with_address, with_gateways
 
 HTTPS = {"securePort": 8444, "sslCertificateRef": "tls"}
 STARTED_WITH_HTTPS = {"securePort": "8444", certificates.OF_GATEWAY: "tls"}
@@ -78,7 +78,8 @@ def with_addons(state, gateway):
 
 def converged(gateway=HTTPS):
     state = with_gateways(facts.healthy_cluster(), "ab")
-    return with_addons(with_started(state, "ab", STARTED_WITH_HTTPS if gateway else {}), gateway)
+    state = with_addons(with_started(state, "ab", STARTED_WITH_HTTPS if gateway else {}), gateway)
+    return facts.with_changes(state, with_address(state.hosts["store-a"]))
 
 
 def https_of(gateway, state):

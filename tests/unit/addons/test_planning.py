@@ -254,6 +254,20 @@ def test_a_hanging_haproxy_that_keeps_the_address_is_an_outage():
     assert planned.blocked[0].message.startswith(f"clients of {VIRTUAL_IP} are not served")
 
 
+@pytest.mark.parametrize(
+    "objects",
+    [make_objects("192.0.2.101"), make_objects("198.51.100.7"), make_objects(port=80)],
+    ids=["new address", "refused address", "refused port"],
+)
+def test_an_edit_does_not_hide_a_hanging_haproxy(objects):
+    cluster_facts = with_hanging(converged_facts(make_objects()), "store-a", "haproxy")
+    holder = with_address(cluster_facts.hosts["store-a"])
+    planned = plan_addons(objects, facts.with_changes(cluster_facts, holder))
+    assert any(
+        why.message.startswith(f"clients of {VIRTUAL_IP} are not") for why in planned.blocked
+    )
+
+
 def test_it_goes_with_its_annotation_and_stays_with_an_unlisted_store():
     """Dropping the annotation removes three add-ons from two hosts. Omitting the store does not."""
     cluster_facts = converged_facts(make_objects())
