@@ -82,8 +82,8 @@ class DriverWatch:
 def _write(managed: ManagedCluster, served: Served) -> None:
     """Put the condition into the status of a CephCluster, unless it is there already.
 
-    Only a cluster in the phase Ready, Connected or Progressing gets it. A cluster with Rook's
-    `do-not-reconcile` label is left alone.
+    Only a cluster in the phase Ready, Connected or Progressing gets it, but then it is kept true in
+    all phases. A cluster with Rook's `do-not-reconcile` label is left alone.
     """
     entry = condition_times.condition_entry(VOLUMES_SERVED, *served)
 
@@ -92,7 +92,10 @@ def _write(managed: ManagedCluster, served: Served) -> None:
         stamped = condition_times.add_or_keep_timestamps(
             entry, old_conditions, managed.dependencies.now()
         )
-        if stamped in old_conditions or status.get("phase") not in _PHASES_WITH_CONDITION:
+        has_it = condition_times.find_condition(status, VOLUMES_SERVED)
+        if stamped in old_conditions or not (
+            has_it or status.get("phase") in _PHASES_WITH_CONDITION
+        ):
             return status
         others = (
             condition for condition in old_conditions if condition.get("type") != VOLUMES_SERVED

@@ -78,3 +78,14 @@ def test_the_condition_says_what_volumes_lack(state, status, words):
     (condition,) = after["conditions"]
     assert (condition["status"], words in condition["message"]) == (status, True)
     assert change(after) is after
+
+
+@pytest.mark.parametrize("phase", ["Connecting", "Deleting"])
+def test_a_condition_that_was_written_stays_true_in_other_phases(phase):
+    managed = Mock(source=Mock(latest={}), dependencies=Mock(now=lambda: datetime.now(UTC)))
+    make_driver_watch(managed, lacking="DaemonSet").check_drivers()
+    change = managed.statuses.change.call_args.args[1]
+    served = {"type": "VolumesServed", "status": "True"}
+
+    assert change({"phase": phase}) == {"phase": phase}
+    assert change({"phase": phase, "conditions": [served]})["conditions"][0]["status"] == "False"
