@@ -83,6 +83,8 @@ class EvictionRules:
             return f"OSDs of {domain} are down or in maintenance: those elsewhere have to stay"
         if not self.most:
             return "PGs lack replicas, or a host is in maintenance: no OSD may be evicted"
+        if self.most > 1 or self.level == OSD:  # OSDs that are down may use up the budget
+            return f"no OSD may be evicted while {self.most} or more are down"
         return f"{self.most} OSD(s) may be evicted at a time"
 
 

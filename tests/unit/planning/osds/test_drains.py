@@ -370,3 +370,12 @@ def test_the_next_look_follows_the_interval_of_osds(interval, seconds):
     spec_fields = {"healthCheck": {"daemonHealth": {"osd": {"interval": interval}}}}
 
     assert drains.recheck_seconds(facts.make_spec(**spec_fields)) == seconds
+
+
+@pytest.mark.parametrize(
+    ("state", "most"), [({"out": (0,)}, 2), ({"failure_domains": ("osd",)}, 1)]
+)
+def test_osds_that_are_down_are_not_offered_for_eviction(state, most):
+    rules = eviction_rules(three_osd_facts(0, **state))
+
+    assert rules.reason == f"no OSD may be evicted while {most} or more are down"
