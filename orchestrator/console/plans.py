@@ -47,6 +47,8 @@ def _headline(key: ClusterKey, plan: Plan) -> str:
         return f"{key}: {changes} in {steps}{later}"
     if plan.blocked:
         return f"{key}: nothing can be done now"
+    if plan.postponed:
+        return f"{key}: {wording.pluralize(len(plan.postponed), 'later change')}"
     return f"{key}: nothing to do"
 
 

@@ -128,3 +128,23 @@ def test_an_upgrade_is_published_while_it_runs(life, metrics, tmp_path, acts, is
     with suppress(Killed), life._killed_after(acts):
         workstation.run(timeout_seconds=60, lock_seconds=60)
     assert ('kind="upgrade"' in metrics["operations"]) == is_open
+
+
+@pytest.mark.parametrize(
+    "edit", ["edit_mons", "edit_osds", "upgrade", "restart_osd:0 restart_osd:1"]
+)
+def test_the_preview_of_a_request_names_all_that_restarts(life, monkeypatch, edit):
+    life.play(parse_events(f"maintenance:2 {edit}"))
+    monkeypatch.setattr(
+        decommissioning.workstations, "build_workstation", lambda *_: life.workstation()
+    )
+    call = mock.Mock(output="plain", check=True)
+    with click.Context(click.Command("host")), suppress(SystemExit):
+        decommissioning.carry_out(call, partial(host_requests.return_to_service, name="store-3"))
+    preview = call.say.call_args.args[0]
+
+    life.ceph.acts.clear()
+    life.play(parse_events("return_host:2 run"))
+    restarted = {act.split()[-1] for act in life.ceph.acts if act.startswith("the restart of")}
+    assert len(restarted) > 1
+    assert {name for name in restarted if name not in preview} == set()

@@ -69,13 +69,15 @@ def carry_out_for_spec(call: Invocation, propose: ProposeForSpec) -> NoReturn:
     other_steps = tuple(
         step for step in session.plan.steps if not isinstance(step, DecommissionStep)
     )
-    if other_steps or session.plan.blocked:
-        other_plan = Plan(steps=other_steps, blocked=session.plan.blocked)
+    # The session has shown the forecast, and the notices follow at the end.
+    other_plan = replace(session.plan, steps=other_steps, forecast=None, notices=())
+    has_other_work = bool(other_steps or other_plan.postponed)
+    if has_other_work or other_plan.blocked:
         other_plan_text = plans.plan_text(session.workstation.cluster.key, other_plan)
         call.say(f"\nThe rest of the plan for {other_plan_text}")
     if call.check:
         sys.exit(ending.PENDING if session.step else ending.plan_exit_code(session.plan))
-    if session.step or other_steps:
+    if session.step or has_other_work:
         confirm(yes=call.yes)
     session.store()
     ending.set_interruption_advice(_STORED_MESSAGE)  # the advice to print after Ctrl-C from now on
