@@ -24,7 +24,7 @@ from orchestrator.model import manifest
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest import SpecError
 from orchestrator.model.objects import Children
-from orchestrator.model.plan import Reason
+from orchestrator.model.plan import Plan, Reason
 from orchestrator.model.spec import CephCluster
 from orchestrator.reconcile import one_round
 from orchestrator.reconcile.one_round import Result
@@ -107,6 +107,7 @@ def watch(
     # Prompt now, because later runs are unattended.
     ansible_passwords = passwords.prompt_for_passwords(target.password_options)
     reader = Manifest(target=target)
+    metrics = PassMetrics(interval=interval)
     loop = Watch(
         manifest=str(target.manifest),
         inventories=target.inventories,
@@ -118,7 +119,8 @@ def watch(
             build_workstation=lambda cluster: reader.workstation(cluster, view, ansible_passwords),
             run=run,
             conclude=_summarize_run,
-            back_up=partial(_back_up_and_report, PassMetrics(interval=interval)),
+            back_up=partial(_back_up_and_report, metrics),
+            back_up_without_run=partial(_back_up_without_run, metrics),
             print_line=_message_printer(output),
         ),
     )
@@ -155,6 +157,25 @@ def _back_up_and_report(
     if facts := _facts_after_failed_step(workstation, result):
         result = replace(result, facts=facts)
         notices = workstation.report_operations(facts)
+    return _back_up(metrics, workstation, result, notices, converged=converged)
+
+
+def _back_up_without_run(metrics: PassMetrics, workstation: on_hosts.Workstation) -> str:
+    """Take the backup while the manifest has a mistake. That does not count as a good run."""
+    if not backups.are_wanted():
+        return ""
+    result = Result(plan=Plan(), facts=_gather_facts(workstation))
+    return _back_up(metrics, workstation, result, (), converged=False)
+
+
+def _back_up(
+    metrics: PassMetrics,
+    workstation: on_hosts.Workstation,
+    result: Result,
+    notices: tuple[Reason, ...],
+    *,
+    converged: bool,
+) -> str:
     warning = backups.after_run(workstation, result)
     notices += metrics.store(workstation, result, converged=converged, backup_failed=bool(warning))
     warnings = (warning, *(f"Warning: {notice.code}: {notice.message}" for notice in notices))
@@ -168,6 +189,11 @@ def _facts_after_failed_step(workstation: on_hosts.Workstation, result: Result) 
     """
     if result.facts or result.step is None or workstation.interruption.event.is_set():
         return None
+    return _gather_facts(workstation)
+
+
+def _gather_facts(workstation: on_hosts.Workstation) -> Facts | None:
+    """Return the facts, or None if a signal has cut the gathering short."""
     cluster = workstation.cluster
     facts, _ = one_round.get_or_gather_facts(cluster.key, workstation.dependencies, cluster)
     return None if workstation.interruption.event.is_set() else facts

@@ -148,3 +148,12 @@ def test_the_preview_of_a_request_names_all_that_restarts(life, monkeypatch, edi
     restarted = {act.split()[-1] for act in life.ceph.acts if act.startswith("the restart of")}
     assert len(restarted) > 1
     assert {name for name in restarted if name not in preview} == set()
+
+
+def test_a_backup_without_a_run_is_no_good_run(life, metrics, monkeypatch):
+    monkeypatch.setattr(watch.backups.destination, "read", lambda _environment: mock.MagicMock())
+    monkeypatch.setattr(mon_playbooks, "run", lambda *_: Outcome(ok=True, run="2", playbook=""))
+
+    assert not watch._back_up_without_run(PassMetrics(interval=300), life.workstation())
+    samples = [line for line in metrics["service"].splitlines() if not line.startswith("#")]
+    assert [float(line.split()[-1]) for line in samples] == [0, 300, 1]

@@ -1,4 +1,4 @@
-"""Takes the backup that follows each run of `orchestrator run --watch`."""
+"""Takes the backups of `orchestrator run --watch`."""
 
 import os
 
@@ -8,6 +8,14 @@ from orchestrator.reconcile.one_round import Result
 from orchestrator.stores import StoreError
 from orchestrator.workstation import on_hosts
 from orchestrator.workstation.procedures import mon_playbooks
+
+
+def are_wanted() -> bool:
+    """Return whether the environment asks for backups, even if with a wrong setting."""
+    try:
+        return destination.read(os.environ) is not None
+    except BackupError:
+        return True
 
 
 def after_run(workstation: on_hosts.Workstation, result: Result) -> str:

@@ -14,7 +14,6 @@ from pathlib import Path
 
 from orchestrator.ansible.inventories import InventoryError
 from orchestrator.model.manifest import SpecError
-from orchestrator.model.names import ClusterKey
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning.mons import failover_notices
 from orchestrator.reconcile.one_round import Result
@@ -51,6 +50,7 @@ class Callbacks:
 
     - `list_manifest_files`: the files can change if the manifest is a folder
     - `back_up`: is called after each run, and returns a warning or ""
+    - `back_up_without_run`: takes its place while the manifest cannot be used
     - `random_fraction`: returns a random number for the jitter
     """
 
@@ -61,6 +61,7 @@ class Callbacks:
     conclude: Callable[[Workstation, Result], Conclusion]
     print_line: Callable[[str], None]
     back_up: Callable[[Workstation, Result], str] = lambda _station, _result: ""
+    back_up_without_run: Callable[[Workstation], str] = lambda _station: ""
     pause: Callable[[float], None] = time.sleep
     clock: Callable[[], float] = time.monotonic
     random_fraction: Callable[[], float] = random.random
@@ -68,10 +69,13 @@ class Callbacks:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _CurrentRun:
-    """The current run: its Workstation, and the CephCluster as it was when the run began."""
+    """The current run: its Workstation, and the CephCluster as it was when the run began.
+
+    `cluster` is None for a mere backup, which no edit makes outdated.
+    """
 
     workstation: Workstation
-    cluster: CephCluster
+    cluster: CephCluster | None
 
 
 @dataclass(slots=True, kw_only=True)
@@ -94,9 +98,8 @@ class Watch:
     callbacks: Callbacks
     notifier: Notifier
     signals: Signals = field(default_factory=Signals)
-    _key: ClusterKey | None = None
+    _last_usable: CephCluster = field(init=False)
     _failures: int = 0
-    _waits_for_edit: bool = False
     _accepted_fingerprints: tuple[str, str] = ("", "")
     _last_fingerprints: tuple[str, str] = ("", "")
     _changed: bool = False
@@ -108,7 +111,7 @@ class Watch:
 
         Raises UnusableError if the manifest can't be used at the start.
         """
-        self._key = self.callbacks.read_manifest().key
+        self._last_usable = self.callbacks.read_manifest()
         with self.signals.catch_signals():
             self.notifier.ready()
             while not self.signals.stop_signal:
@@ -134,8 +137,9 @@ class Watch:
                 result = self.callbacks.run(workstation)
                 warning = self.callbacks.back_up(workstation, result)
         except UnusableError as error:
-            self._waits_for_edit = True
             self._report_error_once(f"{error}; waiting for a change")
+            self._back_up_without_run()
+            return self.pace.interval
         except (InventoryError, SpecError, StoreError) as error:
             self._failures += 1
             self._report_error_once(f"Error: {error}")
@@ -154,6 +158,19 @@ class Watch:
             )
         return self._usual_pause()
 
+    def _back_up_without_run(self) -> None:
+        """Take the backup that is due, because keys also change by hand and by other writers."""
+        try:
+            workstation = self.callbacks.build_workstation(self._last_usable)
+            with self._poll_in_background(_CurrentRun(workstation=workstation, cluster=None)):
+                warning = self.callbacks.back_up_without_run(workstation)
+        except (InventoryError, SpecError, StoreError) as error:
+            warning = f"Warning: BackupFailed: {error}"
+        else:
+            self._take_over_signal(workstation)
+        if warning:
+            self.callbacks.print_line(warning)  # the service's status keeps the manifest's mistake
+
     def _usual_pause(self) -> float:
         return self.pace.delay(self._failures, self.callbacks.random_fraction())
 
@@ -164,19 +181,22 @@ class Watch:
         self._last_error = text
 
     def _read_cluster(self) -> CephCluster:
-        self._waits_for_edit = False
-        cluster = self.callbacks.read_manifest()
-        if cluster.key != self._key:
+        cluster, key = self.callbacks.read_manifest(), self._last_usable.key
+        if cluster.key != key:
             raise UnusableError(
-                f"Error: {self.manifest} is about {cluster.key} now, and this watches {self._key}"
+                f"Error: {self.manifest} is about {cluster.key} now, and this watches {key}"
             )
+        self._last_usable = cluster
         return cluster
 
-    def _handle_result(self, workstation: Workstation, result: Result) -> None:
-        # A run catches signals itself, so take over the number of a signal that has ended it.
+    def _take_over_signal(self, workstation: Workstation) -> None:
+        """Take over the number of a signal that a run has caught itself."""
         self.signals.stop_signal = (
             self.signals.stop_signal or workstation.interruption.signal_number
         )
+
+    def _handle_result(self, workstation: Workstation, result: Result) -> None:
+        self._take_over_signal(workstation)
         if result.outcome and result.outcome.canceled and not self.signals.stop_signal:
             return  # `_cancel_outdated_run` has already said so
         conclusion = self.callbacks.conclude(workstation, result)
@@ -187,7 +207,7 @@ class Watch:
         """Wait until the next run is due, a signal arrives, or a watched file changes."""
         next_run = self.callbacks.clock() + pause
         while not (self.signals.stop_signal or self.signals.rerun_requested or self._changed):
-            if self.callbacks.clock() >= next_run and not self._waits_for_edit:
+            if self.callbacks.clock() >= next_run:
                 return
             self._poll_files()
             self.callbacks.pause(POLL_SECONDS)
@@ -235,7 +255,7 @@ class Watch:
         If the manifest is broken, the run goes on.
         """
         current_run = self._current_run
-        if current_run is None:
+        if current_run is None or current_run.cluster is None:
             return
         try:
             wanted = self.callbacks.read_manifest()

@@ -53,6 +53,7 @@ class Scene:
     mon_counts: list = field(default_factory=list)
     printed: list = field(default_factory=list)
     start_times: list = field(default_factory=list)
+    back_up_without_run: object = lambda _station: ""
 
     def read(self):
         """Parse the manifest. "bad" is invalid, and "5" describes another cluster."""
@@ -95,6 +96,7 @@ class Scene:
                     converged=result is CONVERGED_RESULT,
                 ),
                 print_line=self.printed.append,
+                back_up_without_run=self.back_up_without_run,
                 pause=self.pause,
                 clock=lambda: self.time,
                 random_fraction=lambda: 0.5,
@@ -355,3 +357,27 @@ def test_a_manifest_that_is_bad_from_the_beginning_is_refused(make_scene):
 
     with pytest.raises(UnusableError, match="Error: bad"):
         watcher.run_until_signal()
+
+
+@pytest.mark.parametrize("manifest", ["bad", "5"])
+def test_backups_go_on_while_the_manifest_cannot_be_used(make_scene, manifest):
+    backups = []
+
+    def back_up(workstation):
+        backups.append((watcher.time, workstation.cluster.key.name))
+        if len(backups) == 3:
+            watcher.manifest.write_text("3")
+        return "Warning: BackupFailed" if len(backups) == 2 else ""
+
+    watcher = make_scene(
+        converging_run,
+        converging_run,
+        pause_actions=[lambda scene: scene.manifest.write_text(manifest)],
+        back_up_without_run=back_up,
+    )
+    watcher.run_until_signal()
+
+    assert backups == [(pytest.approx(n * INTERVAL, abs=3), "test") for n in range(3)]
+    assert watcher.printed[1].endswith("waiting for a change")
+    assert watcher.printed[2:] == ["Warning: BackupFailed", "converged"]
+    assert watcher.mon_counts == [1, 3]
