@@ -238,9 +238,9 @@ def _upgrade(state: _State) -> Iterator[Operation]:
         is_image_unknown = state.view.platform.has_one_image and not target.image_version(
             state.view
         )
-        refusals = version_checks.blocking_reasons(state.spec, state.view)
-        if downgrade := next((why for why in refusals if why.code == "DowngradeRefused"), None):
-            progress = f"{operation.progress}; it cannot go on: {downgrade.message}"
+        is_unfinished = is_autoscaler_paused or len(running) > 1
+        if is_unfinished and (refusal := next(_version_refusals(state, upgrade), "")):
+            progress = f"{operation.progress}; it cannot go on: {refusal}"
             owner = "an earlier manifest"
             yield replace(operation, progress=progress, owner=owner, resume="", cancel="")
         elif upgrade or is_autoscaler_paused or is_image_unknown:
@@ -250,6 +250,16 @@ def _upgrade(state: _State) -> Iterator[Operation]:
                 f"{operation.progress}; the versions are mixed, but no upgrade is in progress"
             )
             yield replace(operation, progress=progress, owner="nobody", resume="", cancel="")
+
+
+def _version_refusals(state: _State, upgrade: Upgrade | None) -> Iterator[str]:
+    """Yield why no run goes on with an unfinished upgrade until the manifest has another image."""
+    for reason in version_checks.blocking_reasons(state.spec, state.view):
+        if reason.code in {"DowngradeRefused", "UpgradeTooFar"}:
+            yield reason.message
+    if upgrade and (wanted := target.desired_version(state.spec, state.view)):
+        for blocker in upgrade_blockers.tag_blockers(state.spec, state.view, wanted):
+            yield blocker.message
 
 
 def _with_pause(operation: Operation, upgrade: Upgrade | None, state: _State) -> Operation:

@@ -142,3 +142,14 @@ def test_an_upgrade_whose_old_image_is_named_again_is_reported_as_unfinished(aft
 
     assert "it cannot go on: daemons run Ceph 20.2.5" in operation.progress
     assert (operation.owner, operation.resume) == ("an earlier manifest", "")
+
+
+@pytest.mark.parametrize("events", ["name_patch:4", "name_patch:7", "name_release:19"])
+@pytest.mark.parametrize("pause", ["", "resume_upgrade"])
+def test_no_run_is_advised_while_the_manifest_names_another_version(after, events, pause):
+    life, _, facts = after(f"{PAUSED} {events} {pause}")
+
+    operation = shown_operation(life, facts)
+
+    assert "it cannot go on: the upgrade to Ceph 20.2.5 is not finished" in operation.progress
+    assert (operation.owner, operation.resume, operation.cancel) == ("an earlier manifest", "", "")

@@ -33,8 +33,7 @@ def status(target: options.Target, output: str) -> NoReturn:
     """Show how far the upgrade is, and what it waits for."""
     from orchestrator.cli.common import reading, workstations
     from orchestrator.console import documents, plans, upgrades
-    from orchestrator.planning.upgrades import former_pods
-    from orchestrator.planning.upgrades.releases import count_daemons_by_version, describe_counts
+    from orchestrator.planning.upgrades import former_pods, releases
     from orchestrator.planning.upgrades.upgrade_blockers import pauses
 
     workstation = workstations.build_workstation(target, reading.quiet_progress_view(), warn=False)
@@ -51,13 +50,14 @@ def status(target: options.Target, output: str) -> NoReturn:
         plan = replace(plan, upgrade=progress, blocked=(*plan.blocked, *waits))
     cluster = facts.cluster if facts else None
     all_pauses = list(pauses(workstation.cluster.annotations, cluster))
+    running = releases.count_daemons_by_version(cluster, "overall")
     if output == "text":
         if plan.upgrade:
             lines = [*upgrades.progress_lines(plan.upgrade)]
         elif cluster is None and plan.blocked:  # without a blocker, it is yet to be created
             lines = ["Ceph does not answer, so it is not known whether an upgrade is in progress"]
-        elif plan.blocked and len(running := count_daemons_by_version(cluster, "overall")) > 1:
-            lines = [f"the daemons have different versions: {describe_counts(running)}"]
+        elif plan.blocked and len(running) > 1:
+            lines = [f"the daemons have different versions: {releases.describe_counts(running)}"]
         else:
             lines = ["no upgrade is in progress", *upgrades.new_image_lines(plan)]
         if all(reason.code != "UpgradePaused" for reason in plan.blocked):
@@ -70,6 +70,10 @@ def status(target: options.Target, output: str) -> NoReturn:
     else:
         document = documents.plan_document(plan)
         shown = {key: document.get(key) for key in ("upgrade", "blocked")}
+        if len(running) > 1:  # a refused image leaves no stages, although the upgrade is unfinished
+            shown["versions"] = {
+                releases.format_version(version): running[version] for version in sorted(running)
+            }
         if all_pauses:
             shown["pauses"] = [
                 {"before": before, "remedy": remedy} for before, remedy in all_pauses

@@ -139,3 +139,6 @@ def test_a_refused_version_does_not_hide_an_unfinished_upgrade(
 
     assert shown.startswith("the daemons have different versions: 7 of 18.2.7, 5 of 20.2.4\n")
     assert "DowngradeRefused" in shown
+
+    document = orchestrator_with_cluster("upgrade", "status", *HOSTS, "-o", "json").stdout
+    assert json.loads(document)["versions"] == {"18.2.7": 7, "20.2.4": 5}
