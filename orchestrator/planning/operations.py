@@ -205,13 +205,16 @@ def _restarts(state: _State) -> Iterator[Operation]:
 
 
 def _reboots(state: _State) -> Iterator[Operation]:
-    if hosts := sorted(state.cluster.requests.reboots):
+    requests = state.cluster.requests.reboots
+    if hosts := sorted(requests):
+        # The command refuses to go on without the playbooks with which it began.
+        hooks = dict.fromkeys(hook for request in requests.values() for hook in request.hooks)
         yield Operation(
             kind="reboot",
             subject=join_limited(hosts),
             progress=f"{len(hosts)} left",
             owner="host reboot",
-            resume="orchestrator host reboot --all",
+            resume="orchestrator host reboot --all" + "".join(f" --{hook} FILE" for hook in hooks),
             cancel="orchestrator host reboot --cancel",
         )
 

@@ -3,6 +3,7 @@
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
+from pathlib import Path
 from unittest import mock
 
 import click
@@ -13,6 +14,7 @@ from orchestrator.cli.common import ending
 from orchestrator.cli.maintenance import decommissioning
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import Plan
+from orchestrator.planning import operations
 from orchestrator.planning.decommissioning import host_requests
 from orchestrator.reconcile import planner
 from orchestrator.reconcile.converge import WaitLimit, converge
@@ -157,3 +159,16 @@ def test_a_backup_without_a_run_is_no_good_run(life, metrics, monkeypatch):
     assert not watch._back_up_without_run(PassMetrics(interval=300), life.workstation())
     samples = [line for line in metrics["service"].splitlines() if not line.startswith("#")]
     assert [float(line.split()[-1]) for line in samples] == [0, 300, 1]
+
+
+def test_the_advice_for_a_stopped_reboot_names_its_playbooks(life):
+    reboot = life._rebooting("store-3")
+    reboot._arguments = replace(reboot._arguments, before=Path("patch.yml"))
+    reboot._run_playbook = mock.Mock(side_effect=BlockedError("the playbook failed"))
+    with suppress(BlockedError):
+        reboot.carry_out(reboot.propose())
+
+    workstation = life.workstation()
+    listed = operations.find_open(workstation.cluster.spec, mon_playbooks.gather_facts(workstation))
+    (advice,) = (operation.resume for operation in listed if operation.kind == "reboot")
+    assert advice == "orchestrator host reboot --all --before FILE"
