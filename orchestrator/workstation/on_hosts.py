@@ -32,10 +32,11 @@ from orchestrator.model.applications.access import (
     check_user_exists,
     with_key_needs,
 )
+from orchestrator.model.applications.store_contents import Contents
 from orchestrator.model.daemons.placements import PlacementDecision
 from orchestrator.model.disks import device_report
 from orchestrator.model.disks.device_report import Listing
-from orchestrator.model.facts import Facts
+from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.formats.times import timestamp
 from orchestrator.model.manifest import Manifest
 from orchestrator.model.mons import endpoints
@@ -44,11 +45,13 @@ from orchestrator.model.objects import Child, Children, Objects
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import MoveStep, Plan, Reason, Step
 from orchestrator.model.spec import CephCluster
+from orchestrator.planning import ok_to_stop
 from orchestrator.reconcile import one_round
 from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.memory import Memory
 from orchestrator.report.record import RunRecord, document
 from orchestrator.report.recorder import Recorder
+from orchestrator.shared.wording import pluralize
 from orchestrator.status import format_reason
 from orchestrator.stores import files, optional_writes
 from orchestrator.workstation import metrics_files
@@ -271,6 +274,8 @@ class Workstation:
             access = check_user_exists(describe_access(child, objects, facts), facts.cluster)
             if access.problem or not access.user:
                 return Credentials(access=access), outcome
+            if problem := _why_keys_are_unreadable(access, facts.cluster):
+                return Credentials(access=Access(problem=problem)), outcome
             outcome, secrets = self.secrets(
                 host, {"ceph_fsid": facts.cluster.fsid, **access.playbook_variables}
             )
@@ -303,6 +308,20 @@ class Workstation:
     def health(self) -> str:
         stored = self.dependencies.statuses.get(self.cluster.key)
         return str((stored.get("ceph") or {}).get("health", ""))
+
+
+def _why_keys_are_unreadable(access: Access, cluster: Cluster) -> str:
+    """Say why a read of S3 keys would hang, or return "". The mons have all other keys."""
+    are_in_pools = access.realm_secret or (access.store and not access.realm.get("external"))
+    inactive = ok_to_stop.count_stopped_pgs(ok_to_stop.pgmap(cluster))
+    stores = cluster.object_stores
+    is_unread = stores.error or stores.stores.get(access.store, Contents()).error
+    if not (are_in_pools and inactive and is_unread):
+        return ""
+    return (
+        f"its keys are in a pool that cannot be read, with {pluralize(inactive, 'PG')} inactive; "
+        "`orchestrator ceph -- health detail` says why"
+    )
 
 
 def last_status(home: files.Home, key: ClusterKey) -> dict[str, Any]:

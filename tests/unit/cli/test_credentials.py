@@ -7,12 +7,15 @@ hosts, and its `caps` holds the Ceph users that exist. Exit code 2 means wrong i
 
 import json
 import shlex
+from unittest import mock
 
 import pytest
 
 from orchestrator.console import credentials
 from orchestrator.model.applications.access import Access, Credentials, with_key_needs
+from orchestrator.model.applications.store_contents import Contents, ObjectStores
 from orchestrator.model.facts import AuthEntity
+from orchestrator.workstation import on_hosts
 from tests.fakes import facts
 
 OBJECTS = """\
@@ -176,3 +179,38 @@ def test_it_says_which_clients_can_use_the_key():
         ),
         "[global]",
     ]
+
+
+S3_USER = Access(user="app", store="objects")
+UNREAD = ObjectStores(error="timed out")
+
+
+@pytest.mark.parametrize(
+    ("access", "pg_state", "stores", "is_read"),
+    [
+        (S3_USER, "undersized+peered", UNREAD, False),
+        (S3_USER, "down", ObjectStores(stores={"objects": Contents(error="timed out")}), False),
+        (Access(user="realm", realm_secret="keys"), "down", UNREAD, False),  # noqa: S106
+        (S3_USER, "down", ObjectStores(), True),  # the PGs belong to another pool
+        (S3_USER, "active+clean", UNREAD, True),
+        (Access(user="client.app"), "down", UNREAD, True),
+    ],
+)
+def test_no_read_is_begun_that_inactive_pgs_would_hold_up(
+    monkeypatch, access, pg_state, stores, is_read
+):
+    cluster = facts.ceph_state(
+        auth=(AuthEntity(entity="client.app", caps={}),),
+        status={"pgmap": {"pgs_by_state": [{"state_name": pg_state, "count": 3}]}},
+        object_stores=stores,
+    )
+    rounds = mock.Mock()
+    rounds.get_or_gather_facts.return_value = (mock.Mock(cluster=cluster), None)
+    rounds.compute_plan.return_value = (None, mock.Mock())
+    monkeypatch.setattr(on_hosts, "one_round", rounds)
+    workstation = mock.MagicMock(**{"secrets.return_value": (None, {})})
+
+    result, _ = on_hosts.Workstation.credentials(workstation, None, lambda *_: access)
+
+    assert workstation.secrets.called == is_read
+    assert ("3 PGs inactive" in result.access.problem) != is_read
