@@ -47,7 +47,8 @@ def status_table(
     )
     # Hide Rook's "Cluster created successfully", which is untrue after an adoption or recovery.
     message = str(status.get("message", "")).replace(CREATED, "")
-    details = [*first_rows, *_details(ceph, status)]
+    are_passes_stopped = any(label in {"paused", "operator"} for label, _ in first_rows)
+    details = [*first_rows, *_details(ceph, status, are_passes_stopped=are_passes_stopped)]
     if is_shut_down:  # the other rows are from before, or say that no mon answers
         details = [row for row in details if row[0] in {"operator", "fsid"}]
     message_row = ("", f"\n{escaping.quoted(message)}\n" if message else "")
@@ -63,11 +64,18 @@ def _is_unreachable(ceph: Mapping[str, Any]) -> bool:
     return "error" in (ceph.get("details") or {})
 
 
-def _details(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> list[tuple[str, str]]:
+def _details(
+    ceph: Mapping[str, Any], status: Mapping[str, Any], *, are_passes_stopped: bool
+) -> list[tuple[str, str]]:
+    # Only a pass renews the operations. Health checks may go on without one.
+    if are_passes_stopped or _is_unreachable(ceph):
+        age_of_operations = _staleness_suffix("", outdated=True)
+    else:
+        age_of_operations = _staleness_suffix(ceph.get("lastChecked", ""))
     return [
         *([("fsid", str(ceph["fsid"]))] if ceph.get("fsid") else []),
         *_daemons(ceph, status),
-        *_hosts_and_requests(ceph, status.get(overview.FIELD) or {}),
+        *_hosts_and_requests(status.get(overview.FIELD) or {}, age_of_operations),
         *_services(ceph, status),
         *_capacity(ceph),
         *(() if _is_unreachable(ceph) else _data(status.get(overview.FIELD) or {})),
@@ -137,9 +145,7 @@ def _missing(
             yield f"the host of mgr.{name} is unreachable"
 
 
-def _hosts_and_requests(
-    ceph: Mapping[str, Any], summary: Mapping[str, Any]
-) -> Iterator[tuple[str, str]]:
+def _hosts_and_requests(summary: Mapping[str, Any], age: str) -> Iterator[tuple[str, str]]:
     """Yield rows for unreachable hosts and for operations.
 
     A host in maintenance is not listed as unreachable, because it may well be switched off.
@@ -150,9 +156,8 @@ def _hosts_and_requests(
     }
     if failed := [host for host in unreachable if host not in hosts_in_maintenance]:
         yield "unreachable", wording.join_limited(failed, _MOST_NAMES)
-    age = _staleness_suffix("", outdated=_is_unreachable(ceph))
     for operation in summary.get("operations", ()):
-        yield operation["kind"], f"{_operation_text(operation)}{age}"
+        yield operation["kind"], _operation_text(operation, age)
     if "operations" in summary:
         return
     # A status that release 0.2 of this project wrote has no `operations`, only `requests`.
@@ -165,12 +170,12 @@ def _hosts_and_requests(
             yield "request", f"{goal} {subject} {host}{age}"
 
 
-def _operation_text(operation: Mapping[str, str]) -> str:
+def _operation_text(operation: Mapping[str, str], age: str) -> str:
     state = ": ".join(filter(None, (operation["subject"], operation["progress"])))
     stop = "pause it" if operation["kind"] == "upgrade" else "end it"  # Ceph has no downgrade
     commands = (("go on", operation["resume"]), (stop, operation["cancel"]))
     hints = (f"to {verb}: `{command}`" for verb, command in commands if command)
-    return escaping.lines((f"{state}; asked by {operation['owner']}", *hints))
+    return escaping.lines((f"{state}{age}; asked by {operation['owner']}", *hints))
 
 
 def _version_number(version: str) -> str:

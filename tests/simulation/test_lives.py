@@ -190,3 +190,13 @@ def test_no_server_is_added_ahead_of_its_turn_in_an_upgrade(kind):
         assert any("the creation of" in why.message for why in plan.blocked)
         life.pace.clear()
         life.end()
+
+
+@pytest.mark.parametrize("shape", [THREE_HOSTS, NODES])
+def test_a_host_in_maintenance_must_stay_on_once_an_osd_elsewhere_is_down(shape):
+    with mock.patch.object(lives.maps, "CrushMap", lives.Crush):
+        life = lives.play_scenario(shape, [])
+        life.play(lives.parse_events("maintenance:1 run disk_fails:0 run"))
+        (maintenance,) = life.dependencies().statuses.status["overview"]["operations"]
+
+    assert maintenance["progress"].startswith("keep it on for now: without it, these pools can")

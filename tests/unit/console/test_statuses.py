@@ -108,3 +108,29 @@ def test_good_news_neither_warns_nor_speaks_of_a_creation(is_safe):
     redundant = {"type": "Redundant", "status": str(is_safe), "message": "can lose data"}
     words = str(table_rows({**STATUS, "conditions": [*STATUS["conditions"], redundant]}))
     assert ("created" in words, "lose" in words) == (False, not is_safe)
+
+
+@pytest.mark.parametrize(
+    ("minutes", "first_rows", "age"),
+    [
+        (0, [], ";"),
+        (180, [], " (3h00m ago);"),
+        (0, [("paused", "by a label")], " (last known);"),
+        (0, [("operator", "none works")], " (last known);"),
+    ],
+)
+def test_an_old_permission_to_switch_a_host_off_has_its_age(minutes, first_rows, age):
+    checked = (datetime.now(UTC) - timedelta(minutes=minutes)).strftime("%Y-%m-%dT%H:%M:%SZ")
+    maintenance = {
+        "kind": "maintenance",
+        "subject": "store-a",
+        "progress": "it may be switched off",
+        "owner": "host maintenance",
+        "resume": "",
+        "cancel": "orchestrator host return store-a",
+    }
+    status = {"ceph": {"lastChecked": checked}, "overview": {"operations": [maintenance]}}
+    out = io.StringIO()
+    Console(file=out, width=160).print(status_table(ClusterKey("a", "b"), status, first_rows))
+
+    assert f"it may be switched off{age} asked by" in out.getvalue()
