@@ -111,7 +111,6 @@ def compute_after_run(
         ready,
         phase=phase,
         message="; ".join(filter(None, (text, outage))),
-        risks=None,
         is_under_way=remaining.blocked == (UNDER_WAY,) and not outage,
     )
 

@@ -21,7 +21,8 @@ from orchestrator.model.facts import CrushRule, DaemonType, Filesystem, Osd, Poo
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.outcome import Cause, Failure
-from orchestrator.model.plan import ObjectPlan
+from orchestrator.model.plan import Action, Change, ObjectPlan
+from orchestrator.model.subjects import Noun, Subject
 from tests.fakes.clusters import make_ceph_cluster
 from tests.fakes.facts import daemon, with_extra_daemons
 from tests.unit.kinds.pools.test_pool_planning import pool_facts
@@ -300,3 +301,15 @@ def test_only_an_mds_of_the_same_filesystem_serves_a_rank_that_it_hands_over(sto
     facts = pool_facts()
     facts = replace(facts, cluster=replace(facts.cluster, filesystems=(filesystem,)))
     assert bool(mds_outages.describe("files", facts)) is not serves
+
+
+@pytest.mark.parametrize("part", ["changes", "postponed", "blocked"])
+def test_a_pool_stays_known_as_unsafe_while_an_edit_waits_or_has_failed(part):
+    pool = Pool(id=7, name="images", size=1, min_size=1, stored=1, owner="CephBlockPool=images")
+    change = Change(action=Action.SET, subject=Subject(Noun.POOL, "images"), reason="an edit")
+    remaining = ObjectPlan(**{part: (states.UNDER_WAY if part == "blocked" else change,)})
+    state = states.compute_after_run(
+        BLOCK_POOL, make_pool("images"), remaining, pool_facts(pool), ()
+    )
+    assert state.phase is not Phase.READY
+    assert state.risks[:2] == ("Redundant", False)
