@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from orchestrator.controller.object_changes import PAUSED_BY_LABEL, cluster_view
 from orchestrator.controller.resources import invalid_references
+from orchestrator.model.names import ObjectKey
 from orchestrator.model.plan import ObjectPlan, Plan, Reason
 from orchestrator.stores.kubernetes.objects import ChildResource
 
@@ -15,7 +16,8 @@ def is_paused(resource: ChildResource) -> bool:
 
 def with_resources_named(plan: Plan, absent: Sequence[ChildResource]) -> Plan:
     """Name the resources that the planners did not get, also where another one refers to them."""
-    notices, invalid, deleted, paused = [], [], [], []
+    notices = []
+    invalid, deleted, paused = list[ObjectKey](), list[ObjectKey](), list[ObjectKey]()
     for resource in absent:
         key = resource.child.key
         if is_paused(resource):
@@ -25,7 +27,7 @@ def with_resources_named(plan: Plan, absent: Sequence[ChildResource]) -> Plan:
         # Tenants may have thousands of invalid resources.
         elif (resource.deleting or resource.problems) and not resource.kind.cluster_namespace:
             (deleted if resource.deleting else invalid).append(key)
-            why = resource.problems if not resource.deleting else _deletion_state(resource)
+            why = _deletion_state(resource) if resource.deleting else resource.problems
             text = f"{key} is not in this plan: {why}"
             notices.append(Reason(code="ObjectNotReady", message=text))
     if not notices:

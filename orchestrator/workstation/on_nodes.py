@@ -10,10 +10,12 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
-from functools import partial
+from functools import cache, partial
 
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.kubernetes.visits import Visit
+from orchestrator.console import escaping
+from orchestrator.console.output import echo
 from orchestrator.console.progress import ProgressView
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.manager import SETTINGS
@@ -310,6 +312,7 @@ def build_kubernetes_workstation(
     managed.dependencies.on_step = recorder.on_step
     managed.dependencies.on_result = view.on_result
     managed.dependencies.on_wait = view.on_wait
+    resource_passes = object_passes(connection, csi_profiles, settings.environment)
     return KubernetesWorkstation(
         cluster=cluster,
         home=settings.home,
@@ -322,9 +325,17 @@ def build_kubernetes_workstation(
             connection=connection, write_event=event_writer(connection), profiles=csi_profiles
         ),
         object_passes=replace(
-            object_passes(connection, csi_profiles, settings.environment), progress_view=view
+            resource_passes,
+            objects=replace(resource_passes.objects, warn=_warn_once),
+            progress_view=view,
         ),
     )
+
+
+@cache
+def _warn_once(text: str) -> None:
+    """Warn on standard error. The operator's log would land in a command's JSON."""
+    echo(escaping.lines([f"Warning: {text}"]), err=True)
 
 
 def _merged_children_lister(
