@@ -12,6 +12,7 @@ import structlog
 
 from orchestrator.ansible.kubernetes import manifest_secrets
 from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.controller.object_changes import CLUSTER_LABEL, owner_of
 from orchestrator.controller.process.logs import log
 from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.names import ClusterKey
@@ -44,7 +45,8 @@ class SecretChecks:
     def check(self, spec: Mapping[str, object]) -> None:
         """Queue a pass if a Secret was made, edited or deleted since the last check."""
         try:
-            versions = {name: self._version(name) for name in manifest_secrets.names(spec)}
+            names = manifest_secrets.names(spec)
+            versions = {name: version for name in names if (version := self._version(name))}
         except (StoreError, OSError) as error:
             log.debug("the Secrets could not be checked", why=str(error))
             return
@@ -55,5 +57,7 @@ class SecretChecks:
         self._versions = versions
 
     def _version(self, name: str) -> str:
-        secret = self.connection.get(SECRET, self.managed.key.namespace, name)
-        return text_at(secret or {}, "metadata", "resourceVersion")
+        """Return "" for a missing Secret, and for one of our own, which a watch covers."""
+        secret = self.connection.get(SECRET, self.managed.key.namespace, name) or {}
+        is_watched = CLUSTER_LABEL in mapping_at(secret, "metadata", "labels") and owner_of(secret)
+        return "" if is_watched else text_at(secret, "metadata", "resourceVersion")

@@ -51,3 +51,13 @@ def test_an_invalid_spec_does_not_end_the_checks(options):
     queued = []
     checks_of({}, queued).check({"cephConfigFromSecret": options})
     assert queued == []
+
+
+def test_the_password_that_the_operator_makes_starts_no_pass():
+    queued, owner = [], {"kind": "CephCluster", "name": "c1"}
+    checks = checks_of({}, queued)
+    checks.check({})
+    ours = {"resourceVersion": "1", "labels": {"rook_cluster": "ns"}, "ownerReferences": [owner]}
+    checks.connection = Mock(get=lambda *_: {"metadata": ours})
+    checks.check({"dashboard": {"enabled": True}})
+    assert queued == []
