@@ -105,7 +105,9 @@ def test_a_removal_is_listed_until_it_is_done():
 
 
 def test_an_open_operation_is_shown_once_with_its_commands():
-    with_removal = retirement.with_osd2_request(OsdGoal.REMOVE)
+    with_removal = retirement.with_ceph_state(
+        retirement.with_osd2_request(OsdGoal.REMOVE), status={"health": {"status": "HEALTH_OK"}}
+    )
 
     text = "\n".join(
         printed_lines(
