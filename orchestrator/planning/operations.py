@@ -209,12 +209,15 @@ def _reboots(state: _State) -> Iterator[Operation]:
     if hosts := sorted(requests):
         # The command refuses to go on without the playbooks with which it began.
         hooks = dict.fromkeys(hook for request in requests.values() for hook in request.hooks)
+        options = "".join(f" --{hook} FILE" for hook in hooks)
+        if any(request.if_needed for request in requests.values()):
+            options += " --if-needed"
         yield Operation(
             kind="reboot",
             subject=join_limited(hosts),
             progress=f"{len(hosts)} left",
             owner="host reboot",
-            resume="orchestrator host reboot --all" + "".join(f" --{hook} FILE" for hook in hooks),
+            resume=f"orchestrator host reboot --all{options}",
             cancel="orchestrator host reboot --cancel",
         )
 

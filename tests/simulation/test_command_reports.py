@@ -161,9 +161,10 @@ def test_a_backup_without_a_run_is_no_good_run(life, metrics, monkeypatch):
     assert [float(line.split()[-1]) for line in samples] == [0, 300, 1]
 
 
-def test_the_advice_for_a_stopped_reboot_names_its_playbooks(life):
+@pytest.mark.parametrize(("if_needed", "option"), [(False, ""), (True, " --if-needed")])
+def test_the_advice_for_a_stopped_reboot_names_its_options(life, if_needed, option):
     reboot = life._rebooting("store-3")
-    reboot._arguments = replace(reboot._arguments, before=Path("patch.yml"))
+    reboot._arguments = replace(reboot._arguments, before=Path("patch.yml"), if_needed=if_needed)
     reboot._run_playbook = mock.Mock(side_effect=BlockedError("the playbook failed"))
     with suppress(BlockedError):
         reboot.carry_out(reboot.propose())
@@ -171,4 +172,4 @@ def test_the_advice_for_a_stopped_reboot_names_its_playbooks(life):
     workstation = life.workstation()
     listed = operations.find_open(workstation.cluster.spec, mon_playbooks.gather_facts(workstation))
     (advice,) = (operation.resume for operation in listed if operation.kind == "reboot")
-    assert advice == "orchestrator host reboot --all --before FILE"
+    assert advice == f"orchestrator host reboot --all --before FILE{option}"

@@ -30,6 +30,7 @@ class RebootRequest:
 
     - `names`: the hosts that the reboot command was given
     - `hooks`: the values of the command's options `before` and `after`
+    - `if_needed`: whether the command had `--if-needed`
     - `boot`: identifies the host's boot before the reboot. It is stored just before the reboot.
     - `daemons`: the daemons that were serving on the host at that time
     - `marks_maintenance`: a reboot puts the host into maintenance with a second request, which
@@ -39,6 +40,7 @@ class RebootRequest:
 
     names: tuple[str, ...] = ()
     hooks: tuple[str, ...] = ()
+    if_needed: bool = False
     boot: str = ""
     daemons: tuple[str, ...] = ()
     marks_maintenance: bool = True
@@ -50,6 +52,7 @@ class RebootRequest:
         return cls(
             names=items_at(document, "names", str),
             hooks=items_at(document, "hooks", str),
+            if_needed=document.get("if_needed") is True,
             boot=text_at(document, "boot"),
             daemons=items_at(document, "daemons", str),
             marks_maintenance=not is_legacy_format,
@@ -58,6 +61,8 @@ class RebootRequest:
     @property
     def document(self) -> dict[str, Any]:
         document: dict[str, Any] = {"names": list(self.names), "hooks": list(self.hooks)}
+        if self.if_needed:
+            document["if_needed"] = True
         if self.boot:  # the reboot has begun
             document |= {"marks": True, "boot": self.boot, "daemons": list(self.daemons)}
         return document

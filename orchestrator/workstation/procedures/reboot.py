@@ -55,7 +55,7 @@ class RebootOptions:
     @property
     def request(self) -> RebootRequest:
         hooks = tuple(name for name in ("before", "after") if getattr(self, name))
-        return RebootRequest(names=tuple(sorted(self.names)), hooks=hooks)
+        return RebootRequest(names=tuple(sorted(self.names)), hooks=hooks, if_needed=self.if_needed)
 
 
 def _first_reason(reasons: Iterable[str]) -> str:
@@ -100,7 +100,7 @@ class Reboot:
         self._report_operations()
         self._print(f"given up: {', '.join(unfinished) or 'no reboot was under way'}")
         for name in ended_maintenances:
-            self._print(f"{name}: its maintenance has ended, and noout is unset")
+            self._print(f"{name}: its maintenance has ended")
 
     def propose(self) -> list[Group]:
         """Print the plan, and return the groups of hosts. Raises NotFoundError or RefusedError."""
