@@ -131,6 +131,7 @@ class Reason:
     - `dangling`: the manifests refer to a resource that they do not define
     - `missing`: the kind and name of each resource that such a reference may mean
     - `is_isolated`: `host` or one of its disks is broken, and the work on other hosts goes on
+    - `awaits_upgrade`: it passes only when the upgrade goes on
     """
 
     code: str
@@ -142,6 +143,7 @@ class Reason:
     dangling: bool = field(default=False, compare=False)
     missing: tuple[tuple[str, str], ...] = field(default=(), compare=False)
     is_isolated: bool = field(default=False, compare=False)
+    awaits_upgrade: bool = field(default=False, compare=False)
 
     @property
     def is_harmless(self) -> bool:
@@ -826,6 +828,14 @@ class Plan:
     @property
     def converged(self) -> bool:
         return not self.steps and not self.blocked
+
+    @property
+    def worth_waiting_for(self) -> tuple[Reason, ...]:
+        """The blockers that time alone can end. It does not end the pause of an upgrade."""
+        goes_on = self.upgrade is not None and all(why.transient for why in self.upgrade.blockers)
+        return tuple(
+            why for why in self.blocked if why.transient and (goes_on or not why.awaits_upgrade)
+        )
 
     @property
     def done_except_on(self) -> tuple[HostName, ...]:

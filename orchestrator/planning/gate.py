@@ -12,17 +12,14 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property, partial
 
-from orchestrator.model import certificates
 from orchestrator.model.daemons import overview, roster, supervisor
-from orchestrator.model.derived import derived, grouped
+from orchestrator.model.derived import grouped
 from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import (
     Daemon,
     DaemonType,
-    Facts,
     Host,
     Restarts,
-    StartBlocker,
     StopAnswer,
 )
 from orchestrator.model.mons import without_quorum
@@ -40,7 +37,7 @@ from orchestrator.model.plan import (
 )
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
-from orchestrator.planning import ok_to_stop, preparations, waiting_edits
+from orchestrator.planning import ok_to_stop, preparations, start_blockers, waiting_edits
 from orchestrator.planning.daemons import deleted_pvcs, drained_nodes
 from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.placement import placing, tolerations
@@ -140,7 +137,9 @@ class Gate:
     def _restart_blockers(self, name: str) -> Iterator[Reason]:
         kind, _, daemon_id = name.partition(".")
         is_stuck = name in self._stuck_if_stopped
-        cannot_start = self._planned_outages[name] if is_stuck else start_blocker(self.view, name)
+        cannot_start = (
+            self._planned_outages[name] if is_stuck else start_blockers.of_daemon(self.view, name)
+        )
         if cannot_start:
             yield cannot_start
         if name not in self._serving:
@@ -182,7 +181,7 @@ class Gate:
         if name not in self._pinned_to_version or name not in self._serving:
             return None
         why = "a restart would give it another version of Ceph before its turn in the upgrade"
-        return _transient_reason(code="RestartWaits", message=why)
+        return _transient_reason(code="RestartWaits", message=why, awaits_upgrade=True)
 
     @cached_property
     def _pinned_to_version(self) -> set[str]:
@@ -483,67 +482,6 @@ def _without_waiting_edits(
         blocked=(*plan.blocked, *reasons),
     )
     return plan, waiting
-
-
-def start_blocker(facts: Facts, name: str) -> Reason | None:
-    """Return why this running daemon could not start again, or None if no cause is known."""
-    cause = (
-        facts.start_blockers.get(name)
-        or _blockers_on_hosts(facts).get(name)
-        or _unusable_certificates(facts).get(name)
-        or _closed_filesystems(facts).get(name)
-    )
-    if not cause:
-        return None
-    why = f"it could not start again: {cause.message}"
-    return Reason(code=cause.code, message=why, transient=cause.transient)
-
-
-@derived
-def _blockers_on_hosts(facts: Facts) -> Mapping[str, StartBlocker]:
-    """Return why daemons on hosts could not start again, by the daemon's name.
-
-    A daemon with a changed or missing config file (`drifted`) is left out, because the repair of
-    that file may remove the blocker.
-    """
-    return {
-        daemon.name: StartBlocker(message=daemon.cannot_start)
-        for host in facts.hosts.values()
-        for daemon in host.daemons
-        if daemon.running and daemon.cannot_start and not daemon.drifted
-    }
-
-
-@derived
-def _unusable_certificates(facts: Facts) -> Mapping[str, StartBlocker]:
-    """Return the RGWs in Kubernetes whose certificate's Secret has become invalid, by name.
-
-    Their running pods keep the old certificate. New pods would get ready, but serve no HTTPS.
-    """
-    by_secret = certificates.by_secret(facts)
-    causes: dict[str, StartBlocker] = {}
-    for _, gateway in facts.daemons(DaemonType.RGW):
-        certificate = by_secret.get(gateway.served_secret)
-        if certificate and certificate.problem:
-            message = f"the Secret {gateway.served_secret} {certificate.problem}; replace it"
-            causes[gateway.name] = StartBlocker(message=message)
-    return causes
-
-
-@derived
-def _closed_filesystems(facts: Facts) -> Mapping[str, StartBlocker]:
-    """Return the NFS servers that would drop an export, as an admin has closed its filesystem."""
-    if facts.cluster is None:
-        return {}
-    closed = {entry.name for entry in facts.cluster.filesystems or () if entry.reopened_by}
-    causes: dict[str, StartBlocker] = {}
-    for _, server in facts.daemons(DaemonType.NFS) if closed else ():
-        in_ceph = facts.cluster.files.nfs.get(server.id.rpartition(".")[0])
-        exported = {export.filesystem for export in in_ceph.exports.values()} if in_ceph else set()
-        if names := join_limited(sorted(closed & exported)):
-            message = f"it could not mount {names}, which was closed by hand; open that first"
-            causes[server.name] = StartBlocker(message=message)
-    return causes
 
 
 def delay_reason(names: Sequence[str], blocker: Reason) -> Reason:

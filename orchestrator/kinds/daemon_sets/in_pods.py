@@ -17,7 +17,7 @@ from orchestrator.model.daemons.directive import Suspension
 from orchestrator.model.facts import Daemon, Host
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.view import View
-from orchestrator.planning import gate, waiting_edits
+from orchestrator.planning import start_blockers, waiting_edits
 from orchestrator.planning.daemons import postponed_edits
 
 
@@ -127,7 +127,7 @@ def _member(
         outage=outage,
         needed_change=needed_change,
         restarts=bool(daemon.config_hash) and not is_restored,
-        stop_blocker=approval_or_window_blocker or gate.start_blocker(view, daemon.name),
+        stop_blocker=approval_or_window_blocker or start_blockers.of_daemon(view, daemon.name),
         postponed=()
         if is_restored
         else tuple(postponed_edits.reasons(daemon, directive, wanted_hash)),

@@ -11,7 +11,7 @@ import pytest
 
 from orchestrator.model.applications.file_facts import Files, NfsCluster, NfsExport
 from orchestrator.model.facts import DaemonType, Filesystem, StartBlocker
-from orchestrator.planning import gate
+from orchestrator.planning import start_blockers
 from orchestrator.reconcile import start_checks
 from tests.fakes import facts
 from tests.fakes import gate_cases as cases
@@ -129,4 +129,4 @@ def test_an_nfs_server_stays_while_an_exported_filesystem_is_closed(closed, is_h
         files=Files(nfs={"shares": NfsCluster(exports=exports)}),
     )
     view = facts.with_changes(healthy, replace(host, daemons=(server,)), cluster=cluster)
-    assert bool(gate.start_blocker(view, "nfs.shares.a")) is is_held
+    assert bool(start_blockers.of_daemon(view, "nfs.shares.a")) is is_held
