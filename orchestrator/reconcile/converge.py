@@ -217,7 +217,7 @@ def _repeat_rounds(key: ClusterKey, dependencies: Dependencies, timeout: WaitLim
         dependencies.on_result(result)
         if result.failed:
             return result
-        transient = next((reason for reason in result.plan.blocked if reason.transient), None)
+        transient = next(iter(result.plan.worth_waiting_for), None)
         if result.step is None and transient and waited < timeout.seconds:
             dependencies.on_wait(transient)
             timeout.sleep(PAUSE_SECONDS)

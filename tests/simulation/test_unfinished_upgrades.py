@@ -11,8 +11,10 @@ from orchestrator.addons import alerts
 from orchestrator.console import upgrades
 from orchestrator.planning import operations
 from orchestrator.planning.upgrades import target
+from orchestrator.reconcile.converge import WaitLimit
 from tests.fakes import stores
 from tests.simulation.lives import Crush, Simulation, maps, parse_events
+from tests.simulation.with_clients import SimulationWithClients
 
 PAUSED = "pause_before_osds upgrade run"
 
@@ -39,6 +41,10 @@ class Upgrading(Simulation):
         """Make `noautoscale` the admin's own flag."""
         (key,) = (key for key in self.ceph.keys if "autoscale" in key)
         del self.ceph.keys[key]
+
+
+class UpgradingWithClients(Upgrading, SimulationWithClients):
+    pass
 
 
 @pytest.fixture
@@ -153,3 +159,17 @@ def test_no_run_is_advised_while_the_manifest_names_another_version(after, event
 
     assert "it cannot go on: the upgrade to Ceph 20.2.5 is not finished" in operation.progress
     assert (operation.owner, operation.resume, operation.cancel) == ("an earlier manifest", "", "")
+
+
+@pytest.mark.parametrize("then", ["", "name_release:19", "name_patch:7"])
+def test_a_run_does_not_wait_for_an_edit_that_a_halted_upgrade_holds(then):
+    pauses = []
+    with mock.patch.object(maps, "CrushMap", Crush):
+        life = UpgradingWithClients(3, 1, 3, gently=False)
+        life.play(parse_events(f"{PAUSED} edit_servers {then}"))
+        life._wait_limit = lambda: WaitLimit(seconds=10, sleep=pauses.append, clock=life.ceph.time)
+
+        plan = life.run().plan
+
+    assert any(reason.awaits_upgrade for reason in plan.blocked)
+    assert pauses == []

@@ -198,8 +198,7 @@ class _Session:
         self.workstation.dependencies.cache.facts.clear()  # the next attempt needs new facts
 
     def _print_waiting(self, plan: Plan) -> None:
-        transient_reasons = [reason for reason in plan.blocked if reason.transient]
-        for reason in transient_reasons or plan.blocked:
+        for reason in plan.worth_waiting_for or plan.blocked:
             if self._call.output == "json":
                 self._view.on_wait(reason)
             elif reason not in self._waited_for:

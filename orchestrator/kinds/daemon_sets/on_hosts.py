@@ -470,7 +470,7 @@ def _with_waiting_creations(plan: SetPlan, creations: Sequence[DaemonChange]) ->
         f"the creation of {join_limited([change.subject for change in changes])} waits until the "
         "upgrade of Ceph reaches such daemons, because a new one would get the new version"
     )
-    why = Reason(code="RestartWaits", message=text, transient=True)
+    why = Reason(code="RestartWaits", message=text, transient=True, awaits_upgrade=True)
     return replace(
         plan, later_changes=(*plan.later_changes, *changes), blocked=(*plan.blocked, why)
     )

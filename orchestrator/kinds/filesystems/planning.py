@@ -324,7 +324,7 @@ class _ComparedFilesystem:
             ]
             if absent:
                 text += f"; until then, these are missing: {join_limited(absent)}"
-            yield Reason(code="FilesystemWaits", message=text, transient=True)
+            yield Reason(code="FilesystemWaits", message=text, transient=True, awaits_upgrade=True)
 
     @property
     def changes(self) -> Iterator[Change]:

@@ -51,7 +51,9 @@ def cause_of(directive: Directive) -> str:
 def reason(subject: str, cause: str) -> Reason:
     """Return the message that the change of `subject` is postponed."""
     text = f"the change of {subject} waits, because {cause}"
-    return Reason(code="RestartWaits", message=text, transient=True)
+    return Reason(
+        code="RestartWaits", message=text, transient=True, awaits_upgrade=cause == UPGRADE_ORDER
+    )
 
 
 def repairs(daemons: Iterable[Daemon], blockers: Iterable[Reason]) -> Iterator[Reason]:

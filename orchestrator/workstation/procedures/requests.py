@@ -28,7 +28,7 @@ def run_until_done(
     while True:
         result = run()
         now = wait_limit.clock()
-        if result.plan.steps or any(reason.transient for reason in result.plan.blocked):
+        if result.plan.steps or result.plan.worth_waiting_for:
             last_progress = now
         timed_out = now - began >= wait_limit.seconds or now - last_progress > STALLED_SECONDS
         if timed_out or result.failed or is_stuck(result.plan) or _has_ended(proposal, result):
