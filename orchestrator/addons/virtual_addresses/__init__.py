@@ -38,13 +38,13 @@ def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
             refusals.find(address, [other for other in requested_addresses if other is not address])
         )
         addons = () if errors else tuple(_addons(address, Ports(address)))
-        is_refused = not all(error.transient for error in errors)
         yield Group(
             names=_addon_names(address.service),
             addons=addons,
-            later_addons=() if is_refused else tuple(_addons_after_port_edit(address)),
+            later_addons=() if errors else tuple(_addons_after_port_edit(address)),
             validation_errors=errors,
-            outages=tuple(_outages(address)),
+            # No wait ends an outage whose repair is refused.
+            outages=tuple(replace(why, transient=not errors) for why in _outages(address)),
         )
 
 

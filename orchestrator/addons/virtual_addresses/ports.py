@@ -85,7 +85,10 @@ class Ports:
 
     @cached_property
     def _gateway_with_former_https(self) -> Daemon | None:
-        """An RGW that still serves haproxy's HTTPS, although the manifest ends it."""
+        """An RGW that still serves haproxy's HTTPS, although the manifest ends it.
+
+        Its Secret must still be usable, because each repair of haproxy reads it.
+        """
         plain, secure = addon_requests.ports(self.address.child.annotations)
         is_ending = self._had_https and not self.wanted["secure_port"]
         if self.assumes_wanted_ports or not is_ending or plain == secure:
@@ -93,19 +96,18 @@ class Ports:
         for host, gateway in self.address.daemons_with_hosts:
             port = served.ports_on_host(host, gateway, self.address.child)["https"]
             has_our_secret = certificates.OF_GATEWAY in gateway.hashed_settings
-            if port and (has_our_secret or port != self._tls_port_of_frontends):
+            certificate = certificates.by_secret(self.address.facts).get(self._secret_of(gateway))
+            is_usable = certificate is not None and not certificate.problem
+            if port and is_usable and (has_our_secret or port != self._tls_port_of_frontends):
                 return gateway
         return None
 
     @property
-    def has_former_https(self) -> bool:
-        """Whether haproxy keeps HTTPS only because the edit that ends it waits, or has failed."""
-        return self._gateway_with_former_https is not None
-
-    @property
     def secret(self) -> str:
         """The name of the Secret with haproxy's certificate."""
-        gateway = self._gateway_with_former_https
+        return self._secret_of(self._gateway_with_former_https)
+
+    def _secret_of(self, gateway: Daemon | None) -> str:
         former = gateway.hashed_settings.get(certificates.OF_GATEWAY) if gateway else ""
         return former or str(self.address.child.spec.gateway.ssl_certificate_ref)
 
@@ -134,7 +136,7 @@ class Ports:
             host.name: self._present_ports(host, daemon)
             for host, daemon in self.address.daemons_with_hosts
         }
-        has_https = self.wanted["secure_port"] or self.has_former_https
+        has_https = self.wanted["secure_port"] or self._gateway_with_former_https
         by_host = {}
         for name in self.address.rgw_addresses:
             http, https = present.get(name) or self._earlier_ports(name)

@@ -27,15 +27,7 @@ def find(address: Address, others: Sequence[Address]) -> Iterator[Reason]:
         return
     ports = Ports(address)
     secret_name = ports.secret
-    if ports.has_former_https:
-        # The Secret may be gone or expired, and haproxy cannot be written without it.
-        certificate = certificates.by_secret(address.facts).get(secret_name)
-        if certificate is None or certificate.problem:
-            text = (
-                f"haproxy.{address.service} follows when its RGWs have given up their certificate"
-            )
-            yield Reason(code="RestartWaits", message=text, transient=True)
-    elif ports.wanted["secure_port"]:
+    if ports.wanted["secure_port"]:
         user = f"object store {address.child.key.name}"
         if refused := list(certificates.refusals(secret_name, user, address.facts)):
             yield from refused

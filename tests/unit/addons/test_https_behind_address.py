@@ -121,15 +121,14 @@ def test_each_gateway_gets_https_at_its_own_port(edit):
 
 
 @pytest.mark.parametrize("secrets", [{}, {"tls": Certificate(problem="has expired")}])
-def test_haproxy_stays_as_it_is_without_the_former_secret(secrets):
+def test_https_ends_at_once_without_the_former_secret(secrets):
     state = converged()
     state = facts.with_changes(
         state, *(replace(host, certificates=secrets) for host in state.hosts.values())
     )
     plan = plan_addons(manifest({}), state)
-    assert (plan.steps, [why.transient for why in plan.blocked]) == ((), [True])
-    assert closing(plan.postponed)
-    assert closing(plan_addons(manifest({}), with_started(state, "ab", {})).changes)
+    assert plan.blocked == ()
+    assert closing(plan.changes)
 
 
 def test_a_dead_host_does_not_open_https():

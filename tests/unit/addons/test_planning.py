@@ -266,6 +266,8 @@ def test_an_edit_does_not_hide_a_hanging_haproxy(objects):
     assert any(
         why.message.startswith(f"clients of {VIRTUAL_IP} are not") for why in planned.blocked
     )
+    is_refused = not all(why.transient for why in planned.blocked)
+    assert bool(planned.worth_waiting_for) is not is_refused
 
 
 def test_it_goes_with_its_annotation_and_stays_with_an_unlisted_store():
