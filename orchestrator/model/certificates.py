@@ -43,9 +43,9 @@ def expiries(facts: Facts, dashboard: str = DASHBOARD) -> dict[str, str]:
     servers have different certificates of one Secret, the earliest time is returned.
     """
     served = [*_expiries_on_hosts(facts), *_expiries_in_pods(facts)]
-    dashboard_certificate = read(_served_by_dashboard(facts))
-    if dashboard_certificate.names != _SELF_SIGNED_NAMES:
-        served.append((dashboard, dashboard_certificate.expires))
+    state = facts.cluster.dashboard if facts.cluster else None
+    of_mgrs = map(read, (state.served, *state.served_by_standbys) if state else ())
+    served += [(dashboard, each.expires) for each in of_mgrs if each.names != _SELF_SIGNED_NAMES]
     earliest: dict[str, str] = {}
     for secret, expires in sorted(served):
         if secret and expires:

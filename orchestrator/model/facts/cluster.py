@@ -256,13 +256,15 @@ class Dashboard:
     """The present setup of Ceph's dashboard.
 
     - `certificate`: whether it has a certificate
-    - `served`: the certificate that it presents, as PEM; the stored one unless a mgr has another
+    - `served`: the certificate that it presents, as PEM; the stored one if it does not answer
+    - `served_by_standbys`: other certificates that standby mgrs present
     - `password`: a digest of the password that we have set
     """
 
     certificate: bool = False
     certificate_digest: str = ""
     served: str = ""
+    served_by_standbys: tuple[str, ...] = ()
     users: tuple[str, ...] = ()
     password: str = ""
 

@@ -136,7 +136,8 @@ def _former_certificate_reasons(context: Context) -> Iterator[Reason]:
     is_due = not cluster.requests.are_known or not mgrs.isdisjoint(cluster.requests.restarts)
     if digest != cluster.dashboard.certificate_digest or is_due or not cluster.dashboard.served:
         return
-    if certificates.describe_if_new(secret, cluster.dashboard.served, context.view):
+    served = (cluster.dashboard.served, *cluster.dashboard.served_by_standbys)
+    if any(certificates.describe_if_new(secret, pem, context.view) for pem in served):
         text = (
             f"a mgr serves another certificate than that of the Secret {secret}; "
             "`orchestrator restart --type mgr` loads it"

@@ -93,7 +93,8 @@ def describe_dashboard(dashboard_state: Mapping[str, Any] | None) -> dict[str, A
 
     - `certificate`: whether the dashboard has a certificate
     - `certificate_digest` and `served`: the digest of its stored certificate chain, and the
-      certificate that a mgr presents instead, or else the chain's first. Both need a chain.
+      certificate that it presents, or else the chain's first. Both are missing without a chain.
+    - `served_by_standbys`: other certificates that standby mgrs present, if there are any
     - `users`: the names of its accounts
     - `password`: the digest of the login password that we stored, or ""
     """
@@ -101,12 +102,15 @@ def describe_dashboard(dashboard_state: Mapping[str, Any] | None) -> dict[str, A
         return None
     accounts = dashboard_state["accounts"] or {}
     login = dashboard_state["login"] or {}
-    chain_facts = {}
+    chain_facts: dict[str, Any] = {}
     if chain := dashboard_state.get("chain"):
+        active, *standbys = dashboard_state.get("presented") or [""]
         chain_facts = {
             "certificate_digest": owned.digest(chain),
-            "served": dashboard_state.get("presented") or certificates.first_in(chain),
+            "served": active or certificates.first_in(chain),
         }
+        if others := sorted(set(standbys) - {"", active}):
+            chain_facts["served_by_standbys"] = others
     return {
         "certificate": bool(dashboard_state["certificate"]),
         **chain_facts,
@@ -131,16 +135,16 @@ def read_dashboard(client: ceph_client.CephClient, mgr_dump: object) -> dict[str
     return {
         "certificate": has_certificate,
         "chain": chain,
-        "presented": _presented_certificate(client, mgr_dump, chain) if chain else "",
+        "presented": _presented_certificates(client, mgr_dump) if chain else [],
         "accounts": config_keys.get(client, f"{DASHBOARD}accessdb_v2"),
         "login": config_keys.get(client, owned.DASHBOARD),
     }
 
 
-def _presented_certificate(
-    client: ceph_client.CephClient, mgr_dump: Mapping[str, Any], chain: str
-) -> str:
-    """Return the first certificate that a mgr presents instead of the stored one, or "".
+def _presented_certificates(
+    client: ceph_client.CephClient, mgr_dump: Mapping[str, Any]
+) -> list[str]:
+    """Return the certificate of the active mgr, and then those of the standbys; "" if unknown.
 
     A standby answers too, with a redirect, so browsers also see its certificate.
     """
@@ -148,19 +152,17 @@ def _presented_certificate(
         url = urlsplit(str((mgr_dump.get("services") or {}).get("dashboard", "")))
         port = url.port or 443
     except ValueError:
-        return ""
+        return []
     if url.scheme != "https" or not url.hostname:
-        return ""
-    stored = "".join(certificates.first_in(chain).split())  # PEM lines may have any length
-    for address in (url.hostname, *_standby_addresses(client, mgr_dump)):
-        presented = probes.certificate_at(address, port)
-        if presented and "".join(presented.split()) != stored:
-            return presented
-    return ""
+        return []
+    addresses = (url.hostname, *_standby_addresses(client, mgr_dump))
+    return [probes.certificate_at(address, port) for address in addresses]
 
 
 def _standby_addresses(client: ceph_client.CephClient, mgr_dump: Mapping[str, Any]) -> list[str]:
+    """Return the addresses of the standbys, except those that the admin gave a certificate."""
     names = {standby.get("name") for standby in mgr_dump.get("standbys") or ()}
+    names = {name for name in names if not config_keys.exists(client, f"{DASHBOARD}{name}/crt")}
     known = client.command("mgr metadata") if names else ()
     return [mgr["addr"] for mgr in known if mgr.get("name") in names and mgr.get("addr")]
 

@@ -279,10 +279,15 @@ def test_a_key_that_would_end_the_dashboard_is_refused(bits, version, is_served,
     ("serves_former", "intents", "codes"),
     [(False, {}, []), (True, {}, ["RestartCanceled"]), (True, {"restart/mgr.a": {}}, [])],
 )
-def test_a_stored_certificate_that_no_restart_will_load_blocks(serves_former, intents, codes):
+@pytest.mark.parametrize("on_standby", [False, True])
+def test_a_stored_certificate_that_no_restart_will_load_blocks(
+    serves_former, intents, codes, on_standby
+):
     former, renewed = (pem.make_tls_secret(days, bits=0)["tls.crt"] for days in (10, 80))
     served = former if serves_former else renewed
     state = replace(CONFIGURED_DASHBOARD, certificate_digest=digest("chain"), served=served)
+    if on_standby:
+        state = replace(state, served=renewed, served_by_standbys=(served,))
     found = dashboard_facts(state, secrets={"web": {"cert": digest("chain")}})
     in_secret = {"web": certificates.read(renewed)}
     hosts = (replace(host, certificates=in_secret) for host in found.hosts.values())
@@ -293,3 +298,4 @@ def test_a_stored_certificate_that_no_restart_will_load_blocks(serves_former, in
     )
 
     assert [reason.code for reason in dashboard.blockers(context)] == codes
+    assert certificates.expiries(context.view, "web") == {"web": certificates.read(served).expires}

@@ -107,16 +107,22 @@ def test_the_dashboard_serves_a_stored_certificate_only_after_a_restart(monkeypa
 
 
 @pytest.mark.parametrize(
-    ("active", "standby", "served"),
+    ("active", "standby", "has_its_own", "served"),
     [
-        ("stored", "stored", "stored"),
-        ("stored", "old", "old"),
-        ("old", "stored", "old"),
-        ("", "old", "old"),
-        ("sto\nred", "", "stored"),
+        ("stored", "stored", False, ("stored", None)),
+        ("stored", "old", False, ("stored", ["old"])),
+        ("stored", "old", True, ("stored", None)),
+        ("old", "stored", False, ("old", ["stored"])),
+        ("", "old", False, ("stored", ["old"])),
+        ("stored", "", False, ("stored", None)),
     ],
 )
-def test_a_former_certificate_of_any_mgr_is_the_served_one(monkeypatch, active, standby, served):
+def test_the_certificates_of_standbys_are_told_apart(
+    monkeypatch, active, standby, has_its_own, served
+):
+    monkeypatch.setattr(
+        config_view.config_keys, "exists", lambda _, key: has_its_own or "/b/" not in key
+    )
     presented = {"192.0.2.1": active, "192.0.2.2": standby, "192.0.2.3": "of a former mgr"}
     monkeypatch.setattr(config_view.probes, "certificate_at", lambda address, _: presented[address])
     monkeypatch.setattr(config_view.certificates, "first_in", str)
@@ -133,4 +139,5 @@ def test_a_former_certificate_of_any_mgr_is_the_served_one(monkeypatch, active, 
 
     state = config_view.read_dashboard(client, mgr_dump)
 
-    assert config_view.describe_dashboard(state)["served"] == served
+    described = config_view.describe_dashboard(state)
+    assert (described["served"], described.get("served_by_standbys")) == served
