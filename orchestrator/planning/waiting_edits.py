@@ -202,9 +202,11 @@ def _in_step(view: View, step: Step, change: Change) -> Reason | None:
         return None
     if isinstance(step, AddonStep) and view.terms.conflicts:  # they follow from all objects
         return next(iter(view.terms.conflicts.values()))
-    if isinstance(step, KeyStep) and step.phase is Phase.KEYS and step.stops:
-        rotation_blocker = view.terms.lacks_approval(terms.ROTATION) or view.terms.outside_hours()
-        return _conflict(view, change) or rotation_blocker
+    is_rotation = isinstance(step, KeyStep) and step.phase is Phase.KEYS
+    if is_rotation and (step.stops or change.action is Action.ROTATE):
+        # A key that needs no restart, such as the admin's, cannot be taken back either.
+        hours = view.terms.outside_hours() if step.stops else None
+        return _conflict(view, change) or view.terms.lacks_approval(terms.ROTATION) or hours
     is_renewal = isinstance(step, MgrStep) and step.dashboard and step.dashboard.chain
     if is_renewal and certificates.DASHBOARD in _expiring_secrets(view):
         return _conflict(view, change)

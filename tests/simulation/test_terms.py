@@ -79,6 +79,20 @@ def test_no_daemon_restarts_for_an_edit_that_waits(life, hold, edit):
     assert life.run().plan.converged
 
 
+def test_no_key_is_rotated_before_the_approval(life):
+    def rotations():
+        return [act for act in life.ceph.acts if "get-or-create-pending" in act]
+
+    play(life, "require_approval rotate_keys")
+    (reason,) = life.run().plan.blocked
+    assert rotations() == []
+    assert "copies that you made yourself stop working" in reason.message
+
+    play(life, "approve run")
+    assert rotations()
+    assert codes(life) == set()
+
+
 def test_a_new_port_of_a_mgr_module_waits_because_it_restarts_the_mgrs(on_hosts):
     play(on_hosts, "require_approval")
     on_hosts.spec["monitoring"] = {"port": 9284}
