@@ -42,11 +42,14 @@ def _in_kubernetes(target: options.Target, plan_id: str) -> str:
     from orchestrator.stores.kubernetes import children, connection
 
     messages = children.status_messages(connection.connect(target.kubeconfig), key.namespace)
-    texts = (str(status.get("message", "")), *messages)
-    waiting = {waiting_id for text in texts for waiting_id in terms.WAITING_PLAN.findall(text)}
+    texts = (*messages, str(status.get("message", "")))
+    waiting = {found: text for text in texts for found in terms.WAITING_PLAN.findall(text)}
+    # While a step runs or fails, the CephCluster's message names no plan.
+    listed = status.get("overview", {}).get(terms.WAITING_PLANS, ())
+    waiting |= {plan["id"]: plan["message"] for plan in listed}
     approval.require_waiting(plan_id, waiting)
     # An approval that the operator has not read yet must stay.
     annotations = kubernetes.stored_cluster(target)["metadata"].get("annotations") or {}
-    ids = {plan_id, *waiting.intersection(terms.approved_plans(annotations))}
+    ids = {plan_id, *(waiting.keys() & terms.approved_plans(annotations))}
     kubernetes.annotate(target, terms.APPROVED_PLAN, ",".join(sorted(ids)))
-    return next(text for text in texts if plan_id in terms.WAITING_PLAN.findall(text))
+    return waiting[plan_id]

@@ -25,9 +25,13 @@ LIMIT = "ceph-orchestrator/limit-to"
 _ANNOTATIONS = (REQUIRE_APPROVAL, APPROVED_PLAN, RESTART_HOURS, LIMIT)
 PLAN_ID = re.compile("p[0-9a-f]{8}")  # with a letter first, so that YAML never reads a number
 WAITING_PLAN = re.compile(f"the plan ({PLAN_ID.pattern}) waits for approval")
-"""Finds the id in a status of Kubernetes, which has only a message for it."""
+"""Finds the id in the status of a resource in Kubernetes, which has only a message for it."""
+WAITING_PLANS = "waitingPlans"
+"""The field of the CephCluster's `status.overview` with the plans that wait for approval."""
 
 APPROVAL = "ApprovalNeeded"
+HOURS = "OutsideRestartHours"
+LIMITED = "RolloutLimited"
 CONFLICT = "NewerFilesApplied"
 ROTATION = descriptions.digest("rotation")
 """The signature of all steps of a key rotation, which a plan shows only as far as it can go."""

@@ -7,13 +7,16 @@ and names the planner that carries them out. Planning, `orchestrator status` and
 
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
+from datetime import datetime
 from typing import Any
 
+from orchestrator.model import terms
 from orchestrator.model.daemons import key_generations, overview, roster
 from orchestrator.model.daemons.upgrade import ORDER, Upgrade
 from orchestrator.model.disks import decommissioning, pace
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.names import HostName
+from orchestrator.model.plan import WAITS_ON_TERMS, KeyStep, Plan
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.stored_requests.records import KeyRecord
 from orchestrator.model.stored_requests.retirements import HostGoal, OsdGoal, Source
@@ -413,20 +416,52 @@ def unfinished(spec: CephClusterSpec, facts: Facts) -> list[str]:
     return [*names, *(f"the request {key}" for key in facts.requests.unreadable_keys)]
 
 
-def into_status(
+def _with_terms(operation: Operation, plan: Plan, hours: terms.Terms) -> Operation:
+    """Return the operation with the admin's terms that hold it. A run alone does not go on then."""
+    if operation.kind == "upgrade" and plan.upgrade:
+        signature = terms.upgrade_signature(plan.upgrade.target)
+        codes = {blocker.code for blocker in plan.upgrade.blockers} & WAITS_ON_TERMS
+    elif operation.kind == "key rotation" and not any(isinstance(s, KeyStep) for s in plan.steps):
+        signature = terms.ROTATION
+        codes = {terms.HOURS} & {reason.code for reason in plan.blocked}
+    else:
+        return operation
+    plan_ids = (
+        approval.id
+        for approval in plan.approvals
+        if any(signature in signatures for signatures in approval.signatures.values())
+    )
+    if plan_id := next(plan_ids, ""):
+        why, resume = "it waits for approval", f"orchestrator approve {plan_id}"
+    elif terms.HOURS in codes and (closed := hours.outside_hours()):
+        why, resume = closed.message, ""
+    elif terms.LIMITED in codes:
+        why, resume = f"it waits until you widen or remove the annotation {terms.LIMIT}", ""
+    else:
+        return operation
+    return replace(operation, progress=f"{operation.progress}; {why}", resume=resume)
+
+
+def into_status(  # noqa: PLR0913
     status: Mapping[str, Any],
     spec: CephClusterSpec,
     facts: Facts,
     *,
     by_operator: bool = False,
     annotations: Mapping[str, str] | None = None,
+    plan: Plan | None = None,
+    now: datetime | None = None,
 ) -> dict[str, Any]:
     """Return the status with `overview.operations`. Keep the old list if they cannot be read.
 
     With `by_operator`, omit the advice to resume with `orchestrator run`: the operator does that.
+    `plan` and `now` tell whether the admin's terms hold an operation.
     """
     if (operations := find_open(spec, facts, annotations)) is None:
         return dict(status)
+    if plan:
+        hours = terms.Terms(now=now, restart_hours=terms.read_hours(annotations or {}))
+        operations = [_with_terms(operation, plan, hours) for operation in operations]
     operations = [
         replace(operation, resume="")
         if by_operator and operation.resume == _RUN_COMMAND

@@ -25,7 +25,6 @@ from orchestrator.model import certificates
 from orchestrator.model.daemons import overview
 from orchestrator.model.descriptions import Applied
 from orchestrator.model.disks import pace, refused_restarts
-from orchestrator.model.disks.decisions import Decision
 from orchestrator.model.facts import Cluster, Facts, FactsQuery, Lock, Restarts, StoredIdentity
 from orchestrator.model.formats.times import timestamp
 from orchestrator.model.mons import mon_outages
@@ -255,7 +254,7 @@ def refresh_status(key: ClusterKey, dependencies: Dependencies) -> Outcome | Non
         plan = planning.locks.block_if_locked(plan, facts)
         condition = status.end_of_pass_condition(plan, None, deleting=cluster.deleting)
         condition = status.with_last_failure(condition, dependencies.statuses.get(key))
-        _write_status(cluster, dependencies, facts, condition, plan.devices)
+        _write_status(cluster, dependencies, facts, condition, plan)
     return gathering
 
 
@@ -562,7 +561,7 @@ def _run_first_step(
     step = plan.steps[0]
     dependencies.on_step(plan, step)
     condition = status.running_step_condition(step, deleting=cluster.deleting)
-    _write_status(cluster, dependencies, facts, condition, plan.devices)
+    _write_status(cluster, dependencies, facts, condition, plan)
     # The step erases the cluster's identity from the hosts, so remember it for the rest of the run.
     if isinstance(step, CleanupStep) and step.destroy and step.fsid:
         dependencies.memory.wiped_identity = StoredIdentity(fsid=step.fsid, established=True)
@@ -715,7 +714,7 @@ def _finish_round(cluster: CephCluster, dependencies: Dependencies, result: Resu
     ) and result.plan.converged:
         return _forget_cluster(cluster, dependencies, result)
     condition = status.end_of_pass_condition(result.plan, result.outcome, deleting=cluster.deleting)
-    _write_status(cluster, dependencies, result.facts, condition, result.plan.devices)
+    _write_status(cluster, dependencies, result.facts, condition, result.plan)
     return result
 
 
@@ -732,11 +731,12 @@ def _write_status(
     dependencies: Dependencies,
     facts: Facts | None,
     condition: Condition,
-    devices: Sequence[Decision] = (),
+    plan: Plan | None = None,
 ) -> None:
-    """Write the CephCluster's status. `devices` has the plan's decision for each disk."""
+    """Write the CephCluster's status. `plan` has the decision for each disk, and what waits."""
     if dependencies.memory.mode:
         return  # the plan of a special task, such as an adoption, does not cover the whole cluster
+    devices = plan.devices if plan else ()
     now, refused_since = (
         dependencies.now(),
         dependencies.cache.restarts_refused_since.get(cluster.key),
@@ -763,9 +763,12 @@ def _write_status(
                 view,
                 by_operator=by_operator,
                 annotations=cluster.annotations,
+                plan=plan,
+                now=now,
             )
             new_status = rebuilds.into_status(new_status, cluster.spec, view)
             new_status = records.into_status(new_status, facts)
+            new_status = records.with_waiting_plans(new_status, plan.approvals if plan else ())
         return refused_restarts.with_refused_since(
             status.with_devices(new_status, devices), refused_since
         )

@@ -4,7 +4,7 @@ That is which fields may act, which plans are approved, and who has applied whic
 entries change nothing in Ceph, so they are no step of the plan.
 """
 
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any
@@ -133,3 +133,14 @@ def into_status(status: Mapping[str, Any], facts: Facts) -> dict[str, Any]:
     if not writes:
         return dict(status)
     return {**status, "overview": {**status.get("overview", {}), "applied": writes}}
+
+
+def with_waiting_plans(status: Mapping[str, Any], waiting: Sequence[Approval]) -> dict[str, Any]:
+    """Return the status with the plans that await approval. Its message may be that of a step."""
+    overview = {**status.get("overview", {})}
+    overview.pop(terms.WAITING_PLANS, None)
+    if waiting:
+        overview[terms.WAITING_PLANS] = [
+            {"id": approval.id, "message": approval.reason.message} for approval in waiting
+        ]
+    return {**status, "overview": overview}
