@@ -4554,6 +4554,21 @@ spec:
                           description: What the pools promise by their rules, and clients do not get today.
                       nullable: true
                       description: Which single loss clients are sure to survive.
+                    waitingPlans:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          id:
+                            type: string
+                            nullable: true
+                            description: The id to give to `orchestrator approve`.
+                          message:
+                            type: string
+                            nullable: true
+                            description: What the plan does, and how to approve it.
+                      nullable: true
+                      description: The plans of the CephCluster that wait for approval.
                   nullable: true
                   description: Which daemons serve, which hosts are unreachable, and which requests are
                     open.

@@ -156,6 +156,11 @@ model.crd.status.Overview:
   move: How far a throttled backfill is.
   recoveryBytesPerSecond: How fast Ceph has recovered lately. Plans take their times from it.
   survives: Which single loss clients are sure to survive.
+  waitingPlans: The plans of the CephCluster that wait for approval.
+
+model.crd.status.WaitingPlan:
+  id: The id to give to `orchestrator approve`.
+  message: What the plan does, and how to approve it.
 
 model.crd.status.Survival:
   level: The widest type of which any one may fail, such as `host`.

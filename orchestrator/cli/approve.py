@@ -43,7 +43,7 @@ def _in_kubernetes(target: options.Target, plan_id: str) -> str:
 
     messages = children.status_messages(connection.connect(target.kubeconfig), key.namespace)
     texts = (*messages, str(status.get("message", "")))
-    waiting = {found: text for text in texts for found in terms.WAITING_PLAN.findall(text)}
+    waiting = {named: text for text in texts for named in terms.WAITING_PLAN.findall(text)}
     # While a step runs or fails, the CephCluster's message names no plan.
     listed = status.get("overview", {}).get(terms.WAITING_PLANS, ())
     waiting |= {plan["id"]: plan["message"] for plan in listed}

@@ -7,6 +7,7 @@ import pytest
 from orchestrator.cli import approve
 from orchestrator.cli.common import kubernetes
 from orchestrator.model import terms
+from orchestrator.model.crd.status import Overview
 from orchestrator.reconcile import one_round
 from orchestrator.stores.kubernetes import children, connection
 from tests.simulation import lives
@@ -60,6 +61,8 @@ def test_a_plan_can_be_approved_while_the_message_is_that_of_a_step(life, monkey
     one_round.refresh_status(key, dependencies)
     status = dependencies.statuses.get(key)
     assert plan_id not in status["message"]
+    # The API server drops a field that the CRD lacks.
+    assert status["overview"].keys() <= Overview.model_json_schema()["properties"].keys()
     annotate = mock.Mock()
     monkeypatch.setattr(kubernetes, "status", lambda _: (key, status))
     monkeypatch.setattr(kubernetes, "stored_cluster", lambda _: {"metadata": {}})

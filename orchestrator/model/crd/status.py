@@ -190,6 +190,11 @@ class Write(Section):
     objects: tuple[str, ...] = ()
 
 
+class WaitingPlan(Section):
+    id: str = ""
+    message: str = ""
+
+
 class Overview(Section):
     applied: tuple[Write, ...] = ()
     certificates: tuple[Certificate, ...] = ()
@@ -201,6 +206,7 @@ class Overview(Section):
     requests: tuple[Request, ...] = ()
     silent_hosts: tuple[str, ...] = ()
     survives: Survival = Survival()
+    waiting_plans: tuple[WaitingPlan, ...] = ()
 
 
 class Replication(Section):
