@@ -319,12 +319,14 @@ class ModuleSetting:
 
     If the module listens at a wrong address and must restart, `serves` holds the correct address.
     Otherwise `serves` is None. `released` means that we no longer manage the module afterwards.
+    `force` is for a module that the running mgrs do not know yet.
     """
 
     name: str
     enabled: bool
     serves: Service | None = None
     released: bool = False
+    force: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

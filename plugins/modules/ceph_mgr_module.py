@@ -48,6 +48,11 @@ options:
           then deleted.
         type: bool
         default: false
+      force:
+        description: Whether to turn it on although the running mgrs do not know it. They then
+          restart, and find a module that was installed after their start.
+        type: bool
+        default: false
   record:
     description: Whether to save each module's original state in the config-key store, so that the
       orchestrator can undo a change.
@@ -334,7 +339,8 @@ def _change_modules(
         change = {name: changes[name]} if name in changes else {}
         recorded = change if parameters["record"] else {}
         with collect_failure(_subject(name), failures), _recording(client, recorded, [entry]):
-            apply(client, change, force=not current.available, wait_seconds=parameters["patience"])
+            force = entry["force"] or not current.available
+            apply(client, change, force=force, wait_seconds=parameters["patience"])
     return failures
 
 
@@ -378,6 +384,7 @@ def main() -> None:
         "released": {"type": "bool", "default": False},
         "serves": {"type": "dict"},
         "restart": {"type": "bool", "default": False},
+        "force": {"type": "bool", "default": False},
     }
     module = AnsibleModule(
         argument_spec={

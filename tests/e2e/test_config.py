@@ -7,6 +7,7 @@ pending.
 
 import json
 import re
+import shlex
 import ssl
 import threading
 from collections.abc import Iterator
@@ -237,3 +238,27 @@ def test_a_running_mgr_forgets_an_option_that_leaves_the_manifest(site: Site) ->
     eventually(lambda: site.ssh("ceph-1", "ceph balancer pool ls").strip(), 30)
     assert_succeeded(site.orchestrator("run"))
     eventually(lambda: not site.ssh("ceph-1", "ceph balancer pool ls").strip(), 30)
+
+
+def test_a_module_that_is_newer_than_the_mgrs_is_turned_on(site: Site) -> None:
+    folder, hosts = "/usr/share/ceph/mgr/latecomer", ("ceph-1", "ceph-2", "ceph-3")
+    source = (
+        "from mgr_module import MgrModule\n"
+        "class Module(MgrModule):\n"
+        "    def serve(self): self.set_uri('http://latecomer.test/')\n"
+    )
+    for host in hosts:
+        site.ssh(host, f"mkdir {folder}; echo 'from .module import Module' >{folder}/__init__.py")
+        site.ssh(host, f"echo {shlex.quote(source)} >{folder}/module.py")
+    mgr = yaml.safe_load(site.manifest.read_text())["spec"].get("mgr", {})
+    mgr["modules"] = [*mgr.get("modules", ()), {"name": "latecomer", "enabled": True}]
+
+    result = site.orchestrator("run", manifest=site.write_manifest_with("latecomer", mgr=mgr))
+
+    assert_succeeded(result)
+    assert "UnknownMgrModule" not in result.text
+    eventually(lambda: "latecomer" in site.ceph("mgr", "services"), 60)
+    assert_succeeded(site.orchestrator("run"))
+    assert "latecomer" not in site.ceph("mgr", "dump")["modules"]
+    for host in hosts:
+        site.ssh(host, f"rm -r {folder}")

@@ -101,6 +101,8 @@ def _module(module: ModuleSetting) -> dict[str, Any]:
         entry["serves"] = _drop_empty_keep_false(asdict(module.serves))
     if module.released:  # the manifest no longer manages this module
         entry["released"] = True
+    if module.force:
+        entry["force"] = True
     return entry
 
 

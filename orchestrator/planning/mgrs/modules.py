@@ -5,11 +5,12 @@ from urllib.parse import urlsplit
 
 from orchestrator.model import addon_requests
 from orchestrator.model.daemons import mgr_report
-from orchestrator.model.facts import Cluster, DaemonType, Facts, MgrModules
+from orchestrator.model.facts import Cluster, DaemonType, MgrModules
 from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.plan import Action, Change, ModuleSetting, Reason, Service
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.model.view import View
 from orchestrator.planning.config import config
 from orchestrator.planning.context import Context
 from orchestrator.planning.mgrs import failed_modules
@@ -72,7 +73,8 @@ def modules_to_change(context: Context, restarted: Collection[str] = ()) -> Iter
         if name in module_lists.always_on or (is_enabled and not is_wanted(context, name)):
             continue
         if is_enabled != (name in module_lists.enabled):
-            yield ModuleSetting(name=name, enabled=is_enabled)
+            force = is_enabled and _is_newer_than_mgrs(context.view, name)
+            yield ModuleSetting(name=name, enabled=is_enabled, force=force)
         elif cluster and is_enabled and name not in restarted:
             yield from _restart_if_url_differs(context, cluster, name)
     yield from _dropped_modules(context, module_lists)
@@ -150,7 +152,19 @@ def url_matches(url: str, endpoint: Service) -> bool:
     )
 
 
-def _is_not_installed(facts: Facts, name: str) -> bool:
+def _is_newer_than_mgrs(facts: View, name: str) -> bool:
+    """Return whether all mgrs have the module, but have not seen it. They look only at their start.
+
+    A mgr that awaits its upgrade cannot load a module of the new packages.
+    """
+    known = facts.cluster.mgr_modules.available if facts.cluster else ()
+    mgrs = list(facts.daemons(DaemonType.MGR))
+    return bool(known and mgrs and name not in known) and all(
+        name in host.mgr_modules and not facts.directive(host, mgr).is_pinned for host, mgr in mgrs
+    )
+
+
+def _is_not_installed(facts: View, name: str) -> bool:
     """Return whether the mgr module `name` is not installed.
 
     Normally, a running mgr reports which modules it has. If no mgr has run yet, look at the
@@ -158,7 +172,7 @@ def _is_not_installed(facts: Facts, name: str) -> bool:
     """
     module_lists = facts.cluster.mgr_modules if facts.cluster else MgrModules()
     if module_lists.available:
-        return name not in module_lists.available
+        return name not in module_lists.available and not _is_newer_than_mgrs(facts, name)
     hosts = host_choice.eligible_hosts(facts, DaemonType.MGR)
     installed = {module for host in hosts if host.reachable for module in host.mgr_modules}
     return bool(installed) and name not in installed
@@ -220,15 +234,8 @@ def notices(context: Context) -> Iterator[Reason]:
                 text = f"spec.mgr.modules has {name} off, but Ceph always runs it"
                 yield Reason(code="MgrModuleAlwaysOn", message=text)
         elif is_enabled and _is_not_installed(context.view, name):
-            yield Reason(code="UnknownMgrModule", message=_unknown_text(context.view, name))
-
-
-def _unknown_text(facts: Facts, name: str) -> str:
-    """A mgr lists its modules when it starts. The facts include the packages of this plan."""
-    hosts = [host for host, _ in facts.daemons(DaemonType.MGR)]
-    if hosts and all(name in host.mgr_modules for host in hosts):
-        return f"the module {name} is newer than the running mgrs; they find it when they restart"
-    return f"the mgr has no module named {name}; its package may not be installed"
+            text = f"the mgr has no module named {name}; its package may not be installed"
+            yield Reason(code="UnknownMgrModule", message=text)
 
 
 def web_server_failures(context: Context) -> Iterator[Reason]:

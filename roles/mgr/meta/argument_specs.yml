@@ -83,6 +83,9 @@ argument_specs:
           released:
             description: Whether to stop managing the module afterwards. Its saved original state is then deleted.
             type: bool
+          force:
+            description: Whether to turn it on although the running mgrs do not know it yet.
+            type: bool
       mgr_ports:
         description:
           - Ports of the dashboard and the metrics to open, such as C(9283/tcp).

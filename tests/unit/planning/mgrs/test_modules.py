@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.model.facts import Mgr, MgrModules, Setting
+from orchestrator.model.facts import DaemonType, Mgr, MgrModules, Setting
 from orchestrator.model.plan import Service
 from orchestrator.planning.mgrs import modules
 from orchestrator.planning.options import module_options
@@ -208,17 +208,29 @@ def test_before_the_first_mgr_runs_the_hosts_say_which_modules_exist():
     ]
 
 
-def test_a_module_that_was_installed_after_the_mgrs_began_is_not_called_missing():
+@pytest.mark.parametrize(
+    ("name", "spec"),
+    [
+        ("dashboard", {"dashboard": DASHBOARD}),
+        ("zabbix", {"mgr": {"count": 2, "modules": [{"name": "zabbix", "enabled": True}]}}),
+    ],
+)
+@pytest.mark.parametrize("on_all_hosts", [True, False])
+def test_a_module_that_was_installed_after_the_mgrs_began_is_forced_on(name, spec, on_all_hosts):
     cluster = facts.healthy_cluster()
-    hosts = (replace(host, mgr_modules=("dashboard",)) for host in cluster.hosts.values())
-    view = facts.ceph_state(mgr_modules=MgrModules(available=("prometheus",)))
-    context = facts.planner_context(
-        facts.with_changes(cluster, *hosts, cluster=view), dashboard=DASHBOARD
+    hosts = [replace(host, mgr_modules=(name,)) for host, _ in cluster.daemons(DaemonType.MGR)]
+    lists = MgrModules(available=("prometheus",), enabled=("prometheus",))
+    cluster = facts.with_changes(
+        cluster, *hosts[: None if on_all_hosts else 1], cluster=facts.ceph_state(mgr_modules=lists)
     )
+    context = facts.planner_context(cluster, **spec)
 
-    assert [reason.message for reason in modules.notices(context)] == [
-        "the module dashboard is newer than the running mgrs; they find it when they restart"
-    ]
+    changed = [(module.name, module.force) for module in modules.modules_to_change(context)]
+    codes = [reason.code for reason in modules.notices(context)]
+
+    assert (changed, codes) == (
+        ([(name, True)], []) if on_all_hosts else ([], ["UnknownMgrModule"])
+    )
 
 
 def test_a_module_that_ceph_always_runs_cannot_be_turned_off():

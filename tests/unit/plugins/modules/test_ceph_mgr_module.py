@@ -68,6 +68,11 @@ def test_pacific_needs_force_as_a_text(run_module, ceph, available, wanted) -> N
     assert ceph.changes()[-1][1]["force"] == "--force"
 
 
+def test_a_module_that_is_newer_than_the_mgrs_is_forced_on(run_module, ceph) -> None:
+    run_module(ceph_mgr_module, modules=[{"name": "prometheus", "force": True}])
+    assert ceph.changes() == [("mgr module enable", {"module": "prometheus", "force": True})]
+
+
 def test_an_unknown_module_is_tried_again(run_module, ceph) -> None:
     ceph.answers["mgr module enable"] = [Answer(UNKNOWN), Answer(UNKNOWN), Answer("")]
     assert run_module(ceph_mgr_module, modules=[{"name": "prometheus"}])["changed"]
