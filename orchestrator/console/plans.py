@@ -119,7 +119,7 @@ def warning_lines(changes: Iterable[Change]) -> list[str]:
 
 
 def _reason_lines(plan: Plan, *, verbose: bool) -> Iterator[str]:
-    if warnings := warning_lines(plan.changes):
+    if warnings := warning_lines((*plan.changes, *plan.postponed)):
         yield from ("", *warnings)
     if plan.blocked:
         yield from ("", *blocked_lines(plan.blocked, short=not verbose))

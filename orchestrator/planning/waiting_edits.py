@@ -11,7 +11,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from orchestrator.model import certificates, descriptions, terms
-from orchestrator.model.daemons import overview, supervisor
+from orchestrator.model.daemons import overview, roster, supervisor
 from orchestrator.model.derived import derived, grouped
 from orchestrator.model.descriptions import CLUSTER, label
 from orchestrator.model.facts import DaemonType
@@ -124,12 +124,21 @@ def _moves(view: View, change: Change) -> bool:
 
 
 def _moves_address(view: View, change: Change) -> bool:
-    """Return whether it takes a virtual IP or its port from clients. A renewal must not wait."""
+    """Return whether it takes a virtual IP or its port from clients. A renewal must not wait.
+
+    Nor must a host that has missed a new address: it would be a second active NFS server.
+    """
     program, _, service = change.subject.name.partition(".")
+    installed = roster.installed_virtual_ips(view).get(service, ())
+    moves = (
+        delta.name in _ADDRESS_SETTINGS and delta.was != "0"
+        for delta in change.differs
+        if delta.wanted not in installed
+    )
     return (
         change.subject.noun is Noun.SERVICE
         and program in {"haproxy", "keepalived"}
-        and any(delta.name in _ADDRESS_SETTINGS and delta.was != "0" for delta in change.differs)
+        and any(moves)
         and (change.action is Action.REMOVE or not _is_renewed(view, service))
     )
 
@@ -328,6 +337,8 @@ def _describe(plan: Plan, view: View, changes: Sequence[Change], *, is_upgrade: 
         ).items()
     ]
     details = f" ({join_limited(lines, _SHOWN_CHANGES, '; ')})" if lines else ""
+    if risks := [change.warning for change in changes if change.risk]:
+        details += f". Warning: {join_limited(risks, _SHOWN_CHANGES, '; ')}"
     return f"it {', '.join(costs)}{details}{_EDITS_COME_ALONG if is_upgrade else ''}"
 
 

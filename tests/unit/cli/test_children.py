@@ -14,6 +14,7 @@ import pytest
 
 from orchestrator.cli import watch
 from orchestrator.cli.common import confirmation, workstations
+from orchestrator.model import terms
 from tests.fakes.commands import CLUSTER_MANIFEST
 
 POOL_MANIFEST = """\
@@ -179,3 +180,15 @@ def test_a_watch_at_a_terminal_neither_asks_nor_applies_it(
     monkeypatch.setattr(watch, "watch", watch_once)
     assert orchestrator(*RUN, "--watch").output.endswith("OneCopyNotConfirmed\n")
     assert pool_with_data["size"] == 3
+
+
+def test_a_change_that_waits_for_approval_has_its_warning(
+    orchestrator, add_to_manifest, pool_with_data, monkeypatch
+):
+    add_to_manifest(POOL_MANIFEST.replace("size: 3", "size: 2"))
+    monkeypatch.setattr(terms, "requires_approval", lambda _annotations: True)
+
+    text = orchestrator("plan", "-f", "F", "-i", "I", "-v").stdout
+
+    assert "warning: with the new size of pool replicapool" in text
+    assert "Warning: with the new size of pool replicapool" in text.partition("ApprovalNeeded")[2]
