@@ -45,7 +45,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
             rgw_removed=(rgw for store in changed for rgw in store.gateways.plan.to_remove),
         ),
         postponed=tuple(
-            change
+            store.secrets.with_new_certificate(change)
             for store in unblocked
             for change in assign_to(store.key, store.gateways.plan.later_changes)
         ),

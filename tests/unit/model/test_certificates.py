@@ -13,6 +13,8 @@ from cryptography.hazmat.primitives.asymmetric import rsa
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model import addon_requests, certificates, confirmations
 from orchestrator.model.facts import DaemonType, Dashboard
+from orchestrator.model.plan import Reason
+from orchestrator.planning import waiting_edits
 from orchestrator.reconcile import planner
 from orchestrator.shared.certificates import first_in
 from orchestrator.shared.secret_values import Secrets
@@ -169,6 +171,16 @@ def test_every_server_shows_its_certificate_and_waits_for_the_lost_name(plan_wit
     confirmed = plan_with({confirmations.LOSE_NAMES: S3})
     assert "CertificateNameLost" not in [reason.code for reason in confirmed.blocked]
     assert any(WIKI_DESCRIPTION in change.reason for change in confirmed.changes)
+
+
+def test_a_new_certificate_is_shown_while_it_waits_for_approval(monkeypatch):
+    why = Reason(code="ApprovalNeeded", message="its plan is not approved")
+    (records,) = in_pods(S3, {}).roles["intents"]["intents_stored"]
+    monkeypatch.setattr(waiting_edits, "blocker", lambda *_: why)
+
+    plan = in_pods(WIKI, records, {confirmations.LOSE_NAMES: S3})
+
+    assert any(WIKI_DESCRIPTION in change.reason for change in plan.postponed)
 
 
 def test_the_note_of_an_earlier_release_gets_its_names_without_a_restart():
