@@ -8,6 +8,7 @@ from orchestrator.addons.virtual_addresses.ports import Ports
 from orchestrator.model import addon_requests, adoption, certificates, confirmations
 from orchestrator.model.disks import decommissioning
 from orchestrator.model.plan import Reason
+from orchestrator.shared.wording import join_limited
 
 _SELINUX_HTTP_PORTS = frozenset({80, 81, 443, 488, 8008, 8009, 8080, 8118, 8123, 8443, 9000})
 """The ports that Red Hat's SELinux policy lets haproxy listen on and connect to."""
@@ -52,9 +53,29 @@ def _validation_errors(address: Address, others: Sequence[Address]) -> Iterator[
     for name in decommissioning.unknown_hosts(address.requested_host_names, address.facts):
         yield f"{addon_requests.HOSTS} has {name}, which the inventory lacks"
     yield from _network_errors(address)
+    yield from _missing_host_errors(address)
     if address.child.annotations.get(adoption.DAEMONS):
         yield "adopted RGWs keep their own settings; remove it, and keep your proxy"
     yield from _port_errors(address)
+
+
+def _missing_host_errors(address: Address) -> Iterator[str]:
+    """A host that misses a new address returns with the old one, as a second active NFS server.
+
+    Both have the same name, so the MDS would shut out the one that clients use.
+    """
+    hosts = address.facts.hosts
+    if address.is_store or any(map(address.is_set_up, hosts.values())):
+        return
+    if missing := [
+        name
+        for name, host in hosts.items()
+        if not host.reachable and name in address.keepalived_addresses
+    ]:
+        yield (
+            f"{join_limited(missing)} is unreachable, and would return as a second active server "
+            "at the old address; bring it back, or keep the old address"
+        )
 
 
 def _network_errors(address: Address) -> Iterator[str]:

@@ -663,3 +663,31 @@ def test_nfs_is_probed_at_the_port_of_the_active_server(ports, holder, probed):
     urls = {*(addon.probe for addon in group.addons), *(target.url for target in targets)}
     assert urls == {f"nfs://{VIRTUAL_IP}:{probed}"}
     assert bool(group.later_addons) is (probed != 2050)
+
+
+@pytest.mark.parametrize(
+    ("wanted", "is_dead", "is_refused"),
+    [("192.0.2.101", True, True), ("192.0.2.101", False, False), (VIRTUAL_IP, True, False)],
+)
+def test_nfs_gets_no_new_address_while_one_of_its_hosts_is_dead(wanted, is_dead, is_refused):
+    objects, state = nfs_in_port_edit((2050, 2050), "a")
+    nfs = replace(objects.children[0], annotations={addon_requests.ADDRESS: wanted})
+    (keepalived,) = state.hosts["store-a"].addons
+    keepalived = replace(keepalived, peers={"store-a": "192.0.2.1", "store-b": "192.0.2.2"})
+    state = facts.with_changes(state, replace(state.hosts["store-a"], addons=(keepalived,)))
+    if is_dead:
+        state = facts.with_changes(state, Host(name="store-b", reachable=False))
+
+    (group,) = virtual_addresses.groups(replace(objects, children=(nfs,)), state)
+
+    assert [why.code for why in group.validation_errors] == ["VirtualAddressRefused"] * is_refused
+
+
+def test_a_host_that_has_missed_a_new_address_needs_no_approval():
+    objects = make_objects("192.0.2.101")
+    missed = converged_facts(make_objects()).hosts["store-b"]
+
+    planned = plan_with_approval(objects, facts.with_changes(converged_facts(objects), missed))
+
+    assert planned.approvals == ()
+    assert "keepalived.rgw.s3" in [change.subject.name for change in planned.changes]
