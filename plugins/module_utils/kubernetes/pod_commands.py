@@ -54,4 +54,8 @@ def _exchange(session: Any, stdin: bytes) -> CommandResult:  # noqa: ANN401 - th
     session.run_forever(_TIMEOUT_SECONDS)
     if session.is_open():
         raise TimeoutError(f"the command has not ended after {_TIMEOUT_SECONDS:g} s")
-    return CommandResult(session.returncode, session.read_stdout(0), session.read_stderr(0))
+    try:
+        code = session.returncode
+    except ValueError as error:  # the client takes the API server's error for an exit code
+        raise OSError(str(error).partition(": ")[2].strip("'\"")) from error
+    return CommandResult(code, session.read_stdout(0), session.read_stderr(0))
