@@ -6,6 +6,7 @@ is not enough either, because another program may own it.
 
 from __future__ import annotations
 
+import re
 import time
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
@@ -29,6 +30,9 @@ START_SECONDS = 300.0
 
 _MDS_STATES = ("up:active", "up:standby", "up:standby-replay")
 _FRONTEND_FAILED = "failed initializing frontend"
+_BLOCKLISTED = re.compile(r"^[^]\n]*\] posix2fsal_error .*\(108\) to ERR_FSAL", re.MULTILINE)
+"""What Ganesha logs for each request after the MDS has evicted it. Only a restart helps."""
+_FORMER_PROCESS_SECONDS = 5.0  # the uptime is inexact, so the first lines may be a former process's
 
 
 @dataclass(frozen=True)
@@ -113,7 +117,18 @@ def _check_ports(process: Process, listening: Sequence[HeldPort]) -> ServingResu
             return ServingResult(problem, stuck=_is_stuck(process, open_ports))
         if problem := _probe(process, endpoint):
             return ServingResult(problem)
+    if process.type == "nfs" and _is_blocklisted(process):
+        return ServingResult("Ceph has blocklisted it, so its exports fail", stuck=True)
     return ServingResult()
+
+
+def _is_blocklisted(server: Process) -> bool:
+    """Ask the journal: such a server answers the probe, and its mounts have no admin socket."""
+    if server.seconds <= _FORMER_PROCESS_SECONDS:
+        return False
+    unit = layout.find_daemon(server.type, server.id).unit
+    since = time.time() - server.seconds + _FORMER_PROCESS_SECONDS
+    return bool(_BLOCKLISTED.search(systemctl.journal_tail(unit, since=since, most=200)))
 
 
 def _endpoints(process: Process) -> list[rgw_frontends.Endpoint]:

@@ -81,6 +81,32 @@ def test_the_port_of_another_gateway_does_not_count(monkeypatch, seconds, journa
     )
 
 
+EVICTED = (
+    "ganesha.nfsd-7[svc_3] posix2fsal_error :FSAL :CRIT :Default case mapping "
+    "Cannot send after transport endpoint shutdown (108) to ERR_FSAL_SERVERFAULT"
+)
+
+
+@pytest.mark.parametrize(
+    ("seconds", "journal", "stuck"),
+    [
+        (60, EVICTED, True),
+        (60, f"ganesha.nfsd-7[main] nfs_start :NFS STARTUP :EVENT :READY\n{EVICTED}", True),
+        (60, EVICTED.replace("(108)", "(110)"), False),
+        (60, f"ganesha.nfsd-7[svc_3] lookup :FSAL :INFO :no file named {EVICTED}", False),
+        (2, EVICTED, False),
+    ],
+    ids=["evicted", "later line", "other error", "a client's text", "former process"],
+)
+def test_a_blocklisted_nfs_server_needs_a_restart(monkeypatch, seconds, journal, stuck):
+    monkeypatch.setattr(serving, "_endpoints", lambda _: rgw_frontends.parse("beast port=2049"))
+    monkeypatch.setattr(serving.probes, "nfs_problem", lambda *_: "")
+    monkeypatch.setattr(serving.systemctl, "journal_tail", lambda *_, **__: journal)
+    own = HeldPort(2049, "", "ganesha.nfsd", "nfs.a")
+    verdict = serving.probe_serving(serving.Process("nfs", "a", "", seconds), [own])
+    assert (bool(verdict.why), verdict.stuck) == (stuck, stuck)
+
+
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
