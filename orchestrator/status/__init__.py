@@ -121,6 +121,7 @@ _LAST_FAILURE = "; the last run has failed: "
 _ALARMS = {
     "ClaimDeleted": Cause.VOLUMES_AT_RISK,
     "UnmanagedDaemonDown": Cause.DAEMONS_LEFT_DOWN,
+    "UnknownMgrModule": Cause.MGR_MODULES_MISSING,
 }
 """Notices that come first in the UpToDate condition, as no step or health check shows them."""
 

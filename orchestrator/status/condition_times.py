@@ -60,6 +60,7 @@ class Cause(StrEnum):
     DISKS_REFUSED = "DisksRefused"
     VOLUMES_AT_RISK = "VolumesAtRisk"
     DAEMONS_LEFT_DOWN = "DaemonsLeftDown"
+    MGR_MODULES_MISSING = "MgrModulesMissing"
     CHANGES_PENDING = "ChangesPending"
     WAITING = "Waiting"
     BLOCKED = "Blocked"

@@ -11,7 +11,8 @@ conditions:
 - type: UpToDate
   status: 'False'
   reason: ChangesPending
-  message: Configuring the Ceph cluster
+  message: the mgr has no module named nfs; its package may not be installed; Configuring
+    the Ceph cluster
   lastHeartbeatTime: '2030-01-02T03:04:05Z'
   lastTransitionTime: '2030-01-02T03:04:05Z'
 - type: Progressing

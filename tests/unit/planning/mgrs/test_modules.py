@@ -4,8 +4,9 @@ from dataclasses import replace
 
 import pytest
 
+from orchestrator import status
 from orchestrator.model.facts import DaemonType, Mgr, MgrModules, Setting
-from orchestrator.model.plan import Service
+from orchestrator.model.plan import Plan, Service
 from orchestrator.planning.mgrs import modules
 from orchestrator.planning.options import module_options
 from tests.fakes import facts
@@ -231,6 +232,19 @@ def test_a_module_that_was_installed_after_the_mgrs_began_is_forced_on(name, spe
     assert (changed, codes) == (
         ([(name, True)], []) if on_all_hosts else ([], ["UnknownMgrModule"])
     )
+
+
+def test_a_cluster_that_lacks_a_wanted_module_is_not_up_to_date():
+    lists = MgrModules(available=("prometheus",), enabled=("prometheus",))
+    cluster = facts.with_changes(
+        facts.healthy_cluster(), cluster=facts.ceph_state(mgr_modules=lists)
+    )
+    notices = tuple(modules.notices(facts.planner_context(cluster, dashboard=DASHBOARD)))
+
+    condition = status.end_of_pass_condition(Plan(notices=notices), None)
+
+    assert condition.cause == "MgrModulesMissing"
+    assert "no module named dashboard" in condition.remaining_problem
 
 
 def test_a_module_that_ceph_always_runs_cannot_be_turned_off():
