@@ -46,7 +46,7 @@ def test_a_short_certificate_alone_lets_no_edit_pass(monkeypatch, served, given,
 )
 def test_an_address_of_clients_changes_only_with_approval(monkeypatch, addon, delta, waits):
     monkeypatch.setattr(waiting_edits, "_expiring_gateways", lambda _view: set())
-    view = mock.Mock(cluster=None, terms=Terms(approved=frozenset()))
+    view = mock.Mock(cluster=None, hosts={}, terms=Terms(approved=frozenset()))
     subject = Subject(Noun.SERVICE, addon)
     change = Change(action=Action.UPDATE, subject=subject, reason="", differs=(delta,))
     assert bool(waiting_edits.blocker(view, change)) is waits
@@ -68,4 +68,4 @@ def test_a_renewal_brings_along_only_a_new_address_of_its_store(
     subject = Subject(Noun.SERVICE, f"keepalived.{service}")
     lost = Delta("address", "", "192.0.2.8")
     change = Change(action=action, subject=subject, reason="", differs=(lost,))
-    assert waiting_edits._moves_address(mock.Mock(), change) is waits
+    assert waiting_edits._moves_address(mock.Mock(hosts={}), change) is waits
