@@ -175,6 +175,8 @@ def plan_namespaces(
 
 def _namespace_blocker(child: Namespace, first: Namespace, pool: Pool) -> str:
     """Return why `child` cannot be mirrored, or "". `first` decides for the same namespace."""
+    if pool.spec.is_erasure_coded:
+        return f"{pool.key} has spec.erasureCoded, and only replicated pools are mirrored"
     if not is_mirrored(pool):
         return f"its pool is not mirrored. Set mirroring.enabled in {pool.key}"
     if first.spec.mirroring != child.spec.mirroring:
@@ -211,9 +213,12 @@ def _schedules(listed: Iterable[SnapshotSchedule]) -> list[dict[str, str]]:
 
 @derived
 def _mirrored_pools(wanted: Objects) -> frozenset[Target]:
-    """Return the pools that any CephBlockPool mirrors. Two of them may describe the same pool."""
+    """Return the pools that any CephBlockPool asks to mirror. Two may describe the same pool.
+
+    An added `erasureCoded` must not end the mirroring, because the pool stays replicated.
+    """
     pools = (child for child in wanted.of(_POOL_KIND) if not child.deleting)
-    return frozenset(pool_target(child) for child in pools if is_mirrored(child))
+    return frozenset(pool_target(child) for child in pools if child.spec.mirroring.enabled)
 
 
 @derived

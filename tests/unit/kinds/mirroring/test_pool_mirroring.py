@@ -252,6 +252,19 @@ def test_a_namespace_and_its_pool_must_agree():
     assert blocker_codes(plan_mirroring(mirroring_facts({}), *children)) == ["MirroringImpossible"]
 
 
+@pytest.mark.parametrize("enabled", [True, False])
+def test_an_edit_to_erasure_coding_does_not_end_the_mirroring(enabled):
+    spec = {
+        "erasureCoded": {"dataChunks": 2, "codingChunks": 1},
+        "mirroring": {**IMAGE_MIRRORING, "enabled": enabled},
+    }
+    pool = make_resource("CephBlockPool", BlockPoolSpec, "images", spec)
+
+    lines = change_lines(plan_mirroring(mirroring_facts({}), pool))
+
+    assert any("mirroring" in line for line in lines) is not enabled
+
+
 def test_the_unnamed_namespace_is_mirrored_as_a_part_of_its_pool():
     unnamed = make_namespace({"mode": "image", "remoteNamespace": "far"}, name="<implicit>")
     (entry,) = role_entries(
