@@ -147,7 +147,7 @@ class _Session:
         )
         if self.workstation.cluster.deleting:
             ending.refuse("the cluster is being deleted")
-        _, facts = self._plan_and_facts()
+        present_plan, facts = self._plan_and_facts()
         self._proposal = _proposal(propose, self.workstation.cluster.spec, facts)
         self.predicted_facts = self._proposal.predict_facts(facts)
         self.plan = one_round.plan_for_predicted_facts(
@@ -159,9 +159,9 @@ class _Session:
             ending.refuse(why)
         self.step = self._proposal.step(self.plan, facts)
         warnings = (
-            f"note: {notice.message}"
-            for notice in self.plan.notices
-            if notice.code == "DataHasNoRoom"
+            f"note: {reason.message}"
+            for reason in (*self.plan.notices, *present_plan.blocked)
+            if reason.code in {"DataHasNoRoom", "NotReconciled"}
         )
         forecast = forecasts.lines(self.plan.forecast) if self._proposal.shows_forecast else ()
         call.say(escaping.lines((*self._proposal.lines, *forecast, *warnings)))

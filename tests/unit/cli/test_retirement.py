@@ -16,7 +16,7 @@ from orchestrator.model.outcome import REFUSED, Cause, Failure, Outcome
 from orchestrator.planning.decommissioning import host_requests
 from orchestrator.reconcile import one_round
 from orchestrator.stores import BusyError
-from orchestrator.workstation import on_hosts
+from orchestrator.workstation import left_out, on_hosts
 from orchestrator.workstation.procedures import requests
 from tests.fakes import facts
 from tests.fakes.commands import CLUSTER_KEY
@@ -268,3 +268,13 @@ def test_repeated_runs_do_not_wrap_the_stores_again(orchestrator_with_cluster, m
 def test_the_stored_status_knows_a_maintenance_at_once(run_command, scripted_cluster):
     assert run_command("host maintenance store-c").exit_code == 0
     assert scripted_cluster.in_status == scripted_cluster.stored != []
+
+
+@pytest.mark.parametrize("command", ["osd remove 2 --check", "host maintenance store-c --check"])
+def test_a_preview_says_that_the_cluster_is_not_reconciled(run_command, monkeypatch, command):
+    plan = on_hosts.Workstation.plan
+    monkeypatch.setattr(
+        on_hosts.Workstation, "plan", lambda station: (left_out.as_paused(plan(station)[0]), None)
+    )
+
+    assert "note: the CephCluster has the label" in run_command(command).output
