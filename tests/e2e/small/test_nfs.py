@@ -199,6 +199,22 @@ def test_an_export_that_failed_to_load_is_not_served(nfs_cluster: SmallCluster) 
     wait_for_greeting(nfs_cluster)
 
 
+def test_a_blocklisted_server_is_not_serving_and_one_run_repairs_it(
+    nfs_cluster: SmallCluster,
+) -> None:
+    documents, client = [FILESYSTEM, SMALLEST], Client(nfs_cluster)
+    assert "1 of 1 serving" in nfs_cluster.orchestrator("status", documents=documents).text
+    user = nfs_cluster.ceph("nfs", "export", "info", "shares", "/files")["fsal"]["user_id"]
+    nfs_cluster.ssh(f"ceph tell mds.files:0 client evict auth_name={user}")
+    eventually(lambda: client.read("/files/greeting"), 60, until=lambda text: "NFS4ERR" in text)
+
+    status = nfs_cluster.orchestrator("status", documents=documents).text
+    nfs_cluster.run(documents)
+
+    assert "0 of 1 serving" in status
+    wait_for_greeting(nfs_cluster)
+
+
 def test_the_exports_come_back_after_a_power_cut(nfs_cluster: SmallCluster) -> None:
     hosts.vanish(Lab.at(nfs_cluster.site.folder), nfs_cluster.host)
     nfs_cluster.site.lab("start", nfs_cluster.host)
