@@ -79,7 +79,14 @@ def upgrade_progress(
         upgraded = len(not_outdated) - unseen
         absent = 0
     else:
-        upgraded = count_by_version[target_version]
+        # Hosts and mons answer at different times. A daemon that restarts between is in `waiting`.
+        on_new_version = count_by_version[target_version]
+        still_old = sum(daemon.running for daemon in daemons if is_outdated(daemon, target_version))
+        counted_twice = min(
+            still_old - (count_by_version.total() - on_new_version),
+            on_new_version - len(not_outdated),
+        )
+        upgraded = on_new_version - max(0, counted_twice)
         absent = _count_absent_daemons(kind, not_outdated, cluster, upgraded)
     # With a host missing, the old daemon that only Ceph reports may be on that host instead.
     have_all_answered = all(host.reachable for host in facts.hosts.values())

@@ -13,11 +13,20 @@ OLD, NEW = "18.2.7", "20.2.4"
 
 
 @pytest.mark.parametrize(
-    ("in_ceph", "upgraded"), [({OLD: 2}, 0), ({OLD: 1}, 0), ({OLD: 1, NEW: 1}, 1)]
+    ("first", "in_ceph", "upgraded"),
+    [
+        (NEW, {OLD: 2}, 0),
+        (NEW, {OLD: 1}, 0),
+        (NEW, {OLD: 1, NEW: 1}, 1),
+        (NEW, {NEW: 2}, 1),
+        (OLD, {NEW: 2}, 0),
+        (OLD, {NEW: 1}, 0),
+        (OLD, {OLD: 1, NEW: 1}, 0),
+    ],
 )
-def test_a_daemon_that_restarts_counts_once(in_ceph, upgraded):
+def test_a_daemon_that_restarts_counts_once(first, in_ceph, upgraded):
     cluster_facts = three_host_facts()
-    versions = {"store-a": NEW, "store-b": OLD}
+    versions = {"store-a": first, "store-b": OLD}
     hosts = (
         replace(host, daemons=(facts.mgr(name, version=versions[name]),))
         if name in versions
