@@ -187,6 +187,7 @@ def test_no_server_is_added_ahead_of_its_turn_in_an_upgrade(kind):
         assert {name for host in life.ceph.machines.values() for name in host.units} == before
         plan = life.run().plan
         assert not any("max_mds" in change.subject for change in plan.changes)
+        assert {fs.standbys_wanted for fs in life.run().facts.cluster.filesystems} == {1}
         assert any("the creation of" in why.message for why in plan.blocked)
         life.pace.clear()
         life.end()

@@ -378,7 +378,9 @@ class _ComparedFilesystem:
         """The filesystem as input for the Ansible module `ceph_filesystem`."""
         server = self.spec.metadata_server
         names = [pool.name for pool in self.pools]
-        standbys = server.active_count if server.active_standby else 0
+        # Ceph would warn of the standbys of ranks that do not exist yet.
+        ranks = self.ranks.present if self.ranks.is_postponed else server.active_count
+        standbys = ranks if server.active_standby else 0
         if self.existing and self.mds.adopted:  # another tool set up its MDS; keep its setting
             standbys = self.existing.standbys_wanted
         keeps_ranks = self.ranks.must_wait or self.ranks.is_postponed
