@@ -326,7 +326,7 @@ def _row(
         detail=daemon.not_serving
         or daemon.problem
         or (_role(host, daemon, facts) if is_running else ""),
-        version=daemon.version,
+        version="" if daemon.own_image else daemon.version,
         cephadm_service=host.containers.services.get(daemon.name, ""),
         # `runs_image` means that the host runs its daemons in pods, which have no unit.
         unit="" if supervisor.runs_image(host) else supervisor.unit_name(daemon),
@@ -337,6 +337,8 @@ def _row(
 
 
 def _role(host: Host, daemon: Daemon, facts: Facts) -> str:
+    if daemon.own_image:
+        return f"runs {daemon.own_image}"
     if daemon.type is DaemonType.NFS and daemon.hashed_settings.get("mode") == "failover":
         addresses = installed_virtual_ips(facts).get(daemon.name.rpartition(".")[0], ())
         held = (address for address in addresses if addon_requests.has_virtual_ip(host, address))

@@ -75,6 +75,7 @@ class Daemon(Supervised, Configured):
 
     - `not_serving`: why clients cannot use the daemon although it runs; empty if they can
     - `former_pods`: its Deployment still has pods of an earlier template
+    - `own_image`: the image of an NFS server's pod, if it is not the one that `version` describes
     - `stuck`: startup has failed but the process has not exited, so it needs a restart
 
     For gateways in Kubernetes:
@@ -143,6 +144,7 @@ class Daemon(Supervised, Configured):
     store: Store = Store.USUAL
     not_serving: str = ""
     former_pods: bool = False
+    own_image: str = ""
     stuck: bool = False
     ready_pods: int = 0
     served_ports: Mapping[str, int] = field(default_factory=dict, hash=False)

@@ -23,6 +23,7 @@ from . import replacement as kubernetes_replacement
 from . import served_gateways
 from .pods import mgr as kubernetes_mgr
 from .pods import mon as kubernetes_mon
+from .pods import nfs as kubernetes_nfs
 from .pods import osd as kubernetes_osd
 from .pods import pod as kubernetes_pod
 from .pods import programs as kubernetes_programs
@@ -419,12 +420,21 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
             report["stale"] = "its ceph.conf comes from another ConfigMap now"
         return _osd_report(report, snapshot, deployment, stale="stale" in report)
     if kind in kubernetes_cluster.TYPES_OF_RESOURCES:  # an MDS, RGW, NFS server or mirror daemon
-        pods = snapshot.pods_of(deployment)
-        report["not_serving"] = kubernetes_rollout.why_not_serving(deployment, pods)
-        report["former_pods"] = kubernetes_rollout.has_former_pods(deployment)
-        if kind == "rgw":
-            report.update(served_gateways.report(deployment, pods, snapshot.services))
+        report.update(_server_facts(snapshot, kind, deployment))
     return _mark_if_outdated(report, outdated=outdated)
+
+
+def _server_facts(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any]) -> Object:
+    pods = snapshot.pods_of(deployment)
+    facts: Object = {
+        "not_serving": kubernetes_rollout.why_not_serving(deployment, pods),
+        "former_pods": kubernetes_rollout.has_former_pods(deployment),
+    }
+    if kind == "rgw":
+        facts.update(served_gateways.report(deployment, pods, snapshot.services))
+    elif kind == "nfs" and (image := kubernetes_nfs.own_image(_pod_spec(deployment))):
+        facts["own_image"] = image
+    return facts
 
 
 def _restorable(

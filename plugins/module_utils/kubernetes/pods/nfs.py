@@ -25,6 +25,7 @@ if TYPE_CHECKING:
 _METRICS_PORT = 9587
 _LONGEST_HOSTNAME = 63
 _NFS_PROGRAM = "100003"
+_CONF_CONTAINER = "generate-minimal-ceph-conf"
 _CEPH_MOUNT = {"name": "etc-ceph", "mountPath": "/etc/ceph"}
 _KEYRING_MOUNT = {"name": "keyring", "mountPath": "/etc/ceph/keyring-store/", "readOnly": True}
 _CONFIG_MOUNT = {"name": "ganesha-config", "mountPath": "/etc/ganesha"}
@@ -92,8 +93,16 @@ def _volumes(server_id: str) -> list[Object]:
     ]
 
 
+def own_image(pod: Mapping[str, Any]) -> str:
+    """Return the image in which the pod runs Ganesha, or "" if that is the image of Ceph."""
+    containers = (*(pod.get("initContainers") or ()), *(pod.get("containers") or ()))
+    images = {container.get("name"): str(container.get("image") or "") for container in containers}
+    server = images.get(kubernetes_cluster.container_name("nfs"), "")
+    return "" if server == images.get(_CONF_CONTAINER, server) else server
+
+
 def _ceph_conf_container(cluster: Cluster, server_id: str, fsid: str) -> Object:
-    name = "generate-minimal-ceph-conf"
+    name = _CONF_CONTAINER
     entity = daemon_types.by_name("nfs").entity(server_id)
     return {
         **kubernetes_pod.container(cluster, name, [_CEPH_MOUNT]),

@@ -1,4 +1,4 @@
-"""Test the role that `orchestrator daemons` shows for a mgr or an MDS."""
+"""Test the role that `orchestrator daemons` shows for a mgr, an MDS or an NFS server."""
 
 from dataclasses import replace
 
@@ -33,3 +33,14 @@ def test_an_mds_that_ceph_has_dropped_is_no_standby(states, role):
 
     details = {row.id: row.detail for row in rows if row.type is DaemonType.MDS}
     assert details == {"a": "active", "b": role}
+
+
+def test_a_server_with_its_own_image_has_no_known_version():
+    healthy = facts.healthy_cluster()
+    server = facts.daemon(DaemonType.NFS, "shares.a", version="18.2.7", own_image="ganesha:6")
+    rows = roster.rows(
+        facts.with_changes(healthy, replace(healthy.hosts["store-a"], daemons=(server,)))
+    )
+
+    (row,) = (row for row in rows if row.type is DaemonType.NFS)
+    assert (row.version, row.detail) == ("", "runs ganesha:6")

@@ -4,6 +4,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
     cluster,
     desired,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import nfs
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
     renewal,
 )
@@ -74,6 +75,12 @@ def test_only_ganesha_and_dbus_get_the_servers_image():
     assert [container["image"] for container in pod_spec["initContainers"]] == ["ceph"]
     assert [container["image"] for container in pod_spec["containers"]] == ["ganesha", "ganesha"]
     assert "livenessProbe" not in pod_spec["containers"][0]
+
+
+def test_only_an_image_other_than_cephs_is_the_servers_own():
+    images = [nfs.own_image(server_pod_spec(image=image)) for image in ("", "ceph", "ganesha")]
+
+    assert images == ["", "", "ganesha"]
 
 
 def test_sssd_and_ganesha_share_sockets_and_kerberos():
