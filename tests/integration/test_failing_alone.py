@@ -6,8 +6,10 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
 import yaml
 
+from orchestrator.ansible.launch import PlaybookRequest
 from orchestrator.ansible.results.facts import build_facts
 from orchestrator.ansible.run import Runner
 from tests.contract.paths import ROOT
@@ -92,3 +94,42 @@ def test_each_role_and_each_deletion_has_its_turn_after_a_failure(tmp_path: Path
     assert re.search(r"absent\.yml for (a, b|b, a) ", output), output
     assert "remove the users of the object" in output, output
     assert "undefined" not in output
+
+
+@pytest.mark.parametrize(
+    "task",
+    [
+        {},
+        {"no_log": True},
+        {"run_once": True},
+        {"register": "answer", "until": "answer is success", "retries": 1, "delay": 0},
+        {"delegate_to": "{{ item }}", "loop": ["alive", "dead"]},
+        {"delegate_to": "{{ item }}", "loop": ["dead", "alive"], "no_log": True},
+    ],
+    ids=["plain", "secret", "once", "until", "loop", "secret loop"],
+)
+def test_a_dead_host_is_not_blamed_on_the_one_that_delegates_to_it(tmp_path: Path, task) -> None:
+    local = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
+    hosts = {
+        "alive": local,
+        "other": local,
+        "dead": {"ansible_host": "127.0.0.1", "ansible_ssh_executable": str(tmp_path / "ssh")},
+    }
+    (tmp_path / "ssh").write_text("#!/bin/sh\necho No route to host >&2; exit 255\n")
+    (tmp_path / "ssh").chmod(0o755)
+    tasks = [{"name": "Ask", "ansible.builtin.ping": {}, "delegate_to": "{{ 'dead' }}", **task}]
+    play = {"hosts": "alive,other", "gather_facts": False, "tasks": tasks}
+    (tmp_path / "play.yml").write_text(yaml.safe_dump([play]))
+    (tmp_path / "inventory.yml").write_text(yaml.safe_dump({"all": {"hosts": hosts}}))
+    shown = []
+    runner = Runner(
+        inventories=(tmp_path / "inventory.yml",),
+        artifacts=tmp_path / "runs",
+        on_progress=shown.append,
+        canceled=lambda: False,
+    )
+
+    outcome = runner.run(PlaybookRequest(playbook=str(tmp_path / "play.yml"), extra={}, forks=2))
+
+    assert [(failure.host, failure.unreachable) for failure in outcome.failures] == [("dead", True)]
+    assert {progress.host for progress in shown if progress.kind == "unreachable"} == {"dead"}

@@ -7,6 +7,7 @@ an empty answer.
 This module does no I/O.
 """
 
+import re
 from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -48,6 +49,8 @@ _REQUIRED_FACTS = frozenset({"conf", "daemons", "devices"})
 
 Without them, the host would look like an empty machine.
 """
+_DELEGATE = re.compile(r"^(?:\x1b\[[\d;]*m)?(?:fatal|failed): \[\S+ -> ([^\s(\]{]+)", re.MULTILINE)
+"""Only Ansible's printed line, `fatal: [HOST -> DELEGATE]`, says on which host a task has run."""
 ARGUMENT_CHECK = "Validating arguments against arg spec"
 """The task that Ansible runs at the start of each role to check the role's arguments.
 
@@ -114,6 +117,10 @@ class EventCollector:
     shown_changes: Counter[str] = field(default_factory=Counter)
     awaited: dict[HostName, str] = field(default_factory=dict)
     """The hosts whose result is still missing, each with the task that it has begun."""
+    delegates: dict[str, str] = field(default_factory=dict)
+    """The hosts whose present task has failed on another host, each with that host."""
+    lost_hosts: dict[str, str] = field(default_factory=dict)
+    """For each host that Ansible calls unreachable, the one that is: itself, or its delegate."""
 
     def feed(self, event: Mapping[str, Any]) -> Progress | None:
         """Add one event of the run. Returns the progress to show, or None if there is none.
@@ -137,6 +144,7 @@ class EventCollector:
             self.awaited[HostName(str(data.get("host")))] = str(data.get("task", ""))
         elif kind or event.get("event") == "runner_on_skipped":
             self.awaited.pop(HostName(str(data.get("host"))), None)
+        self._note_delegate(event, str(data.get("host")))
         if event.get("event") == "playbook_on_stats":
             self._read_totals(data)
         if kind and (causes := _causes(data.get("res") or {})):
@@ -145,9 +153,21 @@ class EventCollector:
             return None
         if kind != "failed" and str(data.get("task", "")).startswith(ARGUMENT_CHECK):
             return None
+        if kind == "unreachable":
+            host = str(data.get("host"))
+            self.lost_hosts[host] = self.delegates.get(host, host)
+            data = {**data, "host": self.lost_hosts[host]}
         self._record_task_result(kind, data)
         is_lock_conflict = kind == "failed" and self.foreign_lock is not None
         return None if is_lock_conflict else self._progress(kind, data)
+
+    def _note_delegate(self, event: Mapping[str, Any], host: str) -> None:
+        if event.get("event") == "runner_on_start":
+            self.delegates.pop(host, None)
+        elif event.get("event") in {"runner_on_unreachable", "runner_item_on_failed"} and (
+            label := _DELEGATE.search(str(event.get("stdout") or ""))
+        ):
+            self.delegates[host] = label[1]
 
     def _read_totals(self, data: Mapping[str, Any]) -> None:
         """Read the totals that Ansible reports at the end of a run.
@@ -156,7 +176,9 @@ class EventCollector:
         the tasks that hide their output because they handle secrets.
         """
         # Ansible calls unreachable hosts "dark".
-        self.unreachable_hosts = frozenset(data.get("dark", {}))
+        self.unreachable_hosts = frozenset(
+            self.lost_hosts.get(host, host) for host in data.get("dark", {})
+        )
         self.failed_hosts = self.unreachable_hosts | frozenset(data.get("failures", {}))
         self.changed = max(self.changed, sum(data.get("changed", {}).values()))
         if not self.check:
