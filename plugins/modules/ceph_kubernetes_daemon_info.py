@@ -40,6 +40,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.kubernetes import api as kubernetes_api
 from ..module_utils.kubernetes import cluster as kubernetes_cluster
+from ..module_utils.kubernetes.startup import node_rules
 from ..module_utils.shared import redact
 
 if TYPE_CHECKING:
@@ -73,6 +74,14 @@ def container_problems(pod: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
             yield entry["name"], f"container {entry['name']} ended with {ended['exitCode']}"
 
 
+def _silent_node(api: kubernetes_api.Api, pod: Mapping[str, Any]) -> str:
+    """Return the name of the pod's node if that is gone or not ready, and "" otherwise."""
+    name = str(pod["spec"].get("nodeName") or "")
+    if name and not any(map(node_rules.is_ready, api.list("Node", fields=f"metadata.name={name}"))):
+        return name
+    return ""
+
+
 def _explain_daemon(
     api: kubernetes_api.Api,
     cluster: kubernetes_cluster.Cluster,
@@ -85,6 +94,9 @@ def _explain_daemon(
         return f"{name}: no pod"
     problems: list[str] = []
     for pod in pods:
+        if node := _silent_node(api, pod):  # the pod's status is then as last reported
+            problems.append(f"its node {node} is not ready")
+            continue
         for container, text in container_problems(pod):
             log = api.log(pod["metadata"]["name"], container, _LOG_LINES) if container else ""
             problems.append(f"{text} {log}".strip())
