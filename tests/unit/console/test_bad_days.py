@@ -153,7 +153,7 @@ def test_the_health_check_forgets_a_mon_that_is_back_and_the_place_of_a_moved_mg
 def test_daemons_that_no_host_reports_may_be_on_a_silent_one():
     with_silent_host = facts.with_changes(HEALTHY, facts.unreachable_host("store-d"))
 
-    assert "rgw 0 of 1 serving; 1 not seen, perhaps on store-d" in printed_lines(
+    assert "rgw 0 of 1 serving; 1 not seen: not created yet, or on store-d" in printed_lines(
         stored_status(with_silent_host, gateways=1)
     )
 
