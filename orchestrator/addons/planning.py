@@ -26,10 +26,12 @@ from orchestrator.model.plan import Action, AddonStep, Change, Layout, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.view import View
 from orchestrator.planning import firewall, new_daemons
+from orchestrator.planning.daemons import postponed_edits
 from orchestrator.planning.identity import foreign_hosts
 from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.options import config_hashes
 from orchestrator.planning.proposals import NOTHING, Proposal
+from orchestrator.shared.wording import join_limited
 
 AddonChange = tuple[Change, Addon | None]
 """A change, with the add-on that it sets up. The add-on is None for a removal."""
@@ -176,7 +178,13 @@ def _proposal_for_current_daemons(
         ),
         package_queries=dict(_package_queries(groups, view)),
         blocked=tuple(
-            why for group in groups for why in (*group.validation_errors, *_outages(view, group))
+            why
+            for group in groups
+            for why in (
+                *group.validation_errors,
+                *_outages(view, group),
+                *_waits_for_peers(view, group),
+            )
         ),
         notices=tuple(notice for group in groups for notice in _notices(group)),
     )
@@ -316,7 +324,30 @@ def _now_and_later(view: View, group: Group) -> tuple[list[AddonChange], list[Ad
     late: list[AddonChange] = [(change, addon) for change, addon in pending if addon.changes_last]
     if early or any(addon.host.failed_in_run for addon in group.addons):
         return early, late
+    if _uninformed_peers(view, group):
+        joining = [(change, addon) for change, addon in late if change.action is Action.CREATE]
+        return [work for work in late if work not in joining], joining
     return late, []
+
+
+def _uninformed_peers(view: View, group: Group) -> list[HostName]:
+    """Return the hosts whose keepalived runs, and may not be told of a host that joins.
+
+    That host would hear no VRRP from them, and take the address too.
+    """
+    return [
+        addon.host.name
+        for addon in group.addons
+        if addon.name.startswith("keepalived.") and not _may_change(view, addon)
+        if (installed := _installed(addon)) and installed.running
+        if addon.peers.keys() - installed.peers.keys()
+    ]
+
+
+def _waits_for_peers(view: View, group: Group) -> Iterator[Reason]:
+    if hosts := _uninformed_peers(view, group):
+        cause = f"{join_limited(hosts)} must learn of the new hosts first, and may not be changed"
+        yield postponed_edits.reason(group.names[0], cause)
 
 
 def _changes_after_edits(view: View, group: Group) -> Iterator[Change]:

@@ -6,6 +6,7 @@ from ipaddress import ip_address, ip_interface
 from orchestrator.addons.virtual_addresses.address import Address, is_confined
 from orchestrator.addons.virtual_addresses.ports import Ports
 from orchestrator.model import addon_requests, adoption, certificates, confirmations
+from orchestrator.model.daemons import roster
 from orchestrator.model.disks import decommissioning
 from orchestrator.model.plan import Reason
 from orchestrator.shared.wording import join_limited
@@ -65,16 +66,18 @@ def _missing_host_errors(address: Address) -> Iterator[str]:
     Both have the same name, so the MDS would shut out the one that clients use.
     """
     hosts = address.facts.hosts
-    if address.is_store or any(map(address.is_set_up, hosts.values())):
+    is_moved = address.service in roster.installed_virtual_ips(address.facts)
+    if address.is_store or not is_moved or any(map(address.is_set_up, hosts.values())):
         return
+    in_maintenance = {request.host for request in decommissioning.maintenances(address.facts)}
     if missing := [
         name
         for name, host in hosts.items()
-        if not host.reachable and name in address.keepalived_addresses
+        if (name in in_maintenance or not host.reachable) and name in address.keepalived_addresses
     ]:
         yield (
-            f"{join_limited(missing)} is unreachable, and would return as a second active server "
-            "at the old address; bring it back, or keep the old address"
+            f"{join_limited(missing)} is unreachable or in maintenance, and would be a second "
+            "active server at the old address; bring it back, or keep the old address"
         )
 
 

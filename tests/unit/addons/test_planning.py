@@ -16,10 +16,12 @@ from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model import addon_requests, terms
 from orchestrator.model.daemons.packages import Offers, PackageRequest, Packages
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Certificate, DaemonType, FoundAddon, HeldPort, Host, System
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Layout
+from orchestrator.model.stored_requests.retirements import HostGoal, HostRequest
 from orchestrator.planning import gate
 from orchestrator.planning.moves import power_off
 from tests.fakes import facts
@@ -27,6 +29,7 @@ from tests.fakes.clusters import make_ceph_cluster
 from tests.fakes.plans import plan_of_planner, planner_inputs
 
 VIRTUAL_IP = "192.0.2.100"
+MAINTENANCE_OF_B = HostRequest(host="store-b", goal=HostGoal.MAINTENANCE)
 
 
 def make_objects(address=VIRTUAL_IP, port=8080, **annotations):
@@ -56,9 +59,9 @@ def plan_addons(objects, cluster_facts):
     )
 
 
-def converged_facts(objects):
-    """Return the facts of a cluster with two RGWs, after all planned add-ons are installed."""
-    cluster_facts = with_gateways(facts.healthy_cluster(), "ab")
+def converged_facts(objects, gateways="ab"):
+    """Return the facts of a cluster with these RGWs, after all planned add-ons are installed."""
+    cluster_facts = with_gateways(facts.healthy_cluster(), gateways)
     while step := plan_addons(objects, cluster_facts).first:
         for name, host_variables in step.hosts.items():
             new = (
@@ -95,6 +98,21 @@ def test_the_others_learn_of_a_new_host_before_it_starts():
     planned = plan_addons(make_objects(), with_gateways(converged_facts(make_objects()), "c"))
     assert list(planned.first.hosts) == ["store-a", "store-b"]
     assert {change.host for change in planned.postponed} == {"store-c"}
+
+
+@pytest.mark.parametrize(("unit", "joins"), [("active", False), ("inactive", True)])
+def test_no_host_joins_while_a_peer_in_maintenance_could_keep_the_address(unit, joins):
+    state = with_gateways(converged_facts(make_objects()), "c")
+    informed = converged_facts(make_objects(), "abc").hosts["store-a"]
+    kept = state.hosts["store-b"]
+    kept = replace(kept, addons=tuple(replace(addon, active=unit) for addon in kept.addons))
+    state = facts.with_changes(state, informed, kept)
+    state = decommissioning.with_requests(state, [MAINTENANCE_OF_B])
+
+    planned = plan_addons(make_objects(), state)
+
+    assert {change.host for change in planned.changes} == ({"store-c"} if joins else set())
+    assert ("RestartWaits" in {why.code for why in planned.blocked}) is not joins
 
 
 def objects_with_ip_on(names):
@@ -666,17 +684,25 @@ def test_nfs_is_probed_at_the_port_of_the_active_server(ports, holder, probed):
 
 
 @pytest.mark.parametrize(
-    ("wanted", "is_dead", "is_refused"),
-    [("192.0.2.101", True, True), ("192.0.2.101", False, False), (VIRTUAL_IP, True, False)],
+    ("wanted", "absence", "is_refused"),
+    [
+        ("192.0.2.101", "dead", True),
+        ("192.0.2.101", "maintenance", True),
+        ("192.0.2.101", "", False),
+        (VIRTUAL_IP, "dead", False),
+        (VIRTUAL_IP, "maintenance", False),
+    ],
 )
-def test_nfs_gets_no_new_address_while_one_of_its_hosts_is_dead(wanted, is_dead, is_refused):
+def test_nfs_gets_no_new_address_while_one_of_its_hosts_is_away(wanted, absence, is_refused):
     objects, state = nfs_in_port_edit((2050, 2050), "a")
     nfs = replace(objects.children[0], annotations={addon_requests.ADDRESS: wanted})
     (keepalived,) = state.hosts["store-a"].addons
     keepalived = replace(keepalived, peers={"store-a": "192.0.2.1", "store-b": "192.0.2.2"})
     state = facts.with_changes(state, replace(state.hosts["store-a"], addons=(keepalived,)))
-    if is_dead:
+    if absence == "dead":
         state = facts.with_changes(state, Host(name="store-b", reachable=False))
+    elif absence:
+        state = decommissioning.with_requests(state, [MAINTENANCE_OF_B])
 
     (group,) = virtual_addresses.groups(replace(objects, children=(nfs,)), state)
 
