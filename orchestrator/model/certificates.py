@@ -104,7 +104,13 @@ def refusals(name: str, user: str, facts: Facts) -> Iterator[Reason]:
     elif problem := by_secret(facts).get(name, Certificate()).problem:
         place = facts.platform.place_of_secrets(facts.namespace)
         text = f"{user} stays as it is: the Secret {name} in {place} {problem}; replace it"
+        if _is_served_by_pods(name, facts):
+            text += ". Until then, a pod that Kubernetes replaces may serve no HTTPS"
         yield Reason(code="CertificateRefused", message=text)
+
+
+def _is_served_by_pods(name: str, facts: Facts) -> bool:
+    return any(gateway.served_secret == name for _, gateway in facts.daemons(DaemonType.RGW))
 
 
 @lru_cache(maxsize=64)

@@ -14,13 +14,17 @@ def of_daemon(facts: Facts, name: str) -> Reason | None:
     cause = (
         facts.start_blockers.get(name)
         or _blockers_on_hosts(facts).get(name)
-        or _unusable_certificates(facts).get(name)
-        or _closed_filesystems(facts).get(name)
+        or on_any_node(facts, name)
     )
     if not cause:
         return None
     why = f"it could not start again: {cause.message}"
     return Reason(code=cause.code, message=why, transient=cause.transient)
+
+
+def on_any_node(facts: Facts, name: str) -> StartBlocker | None:
+    """Return why this daemon would not serve after a start, wherever that is."""
+    return _unusable_certificates(facts).get(name) or _closed_filesystems(facts).get(name)
 
 
 @derived

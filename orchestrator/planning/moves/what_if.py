@@ -27,6 +27,7 @@ from orchestrator.model.disks.rule_places import leaf
 from orchestrator.model.facts import Cluster, DaemonType, Facts, Host
 from orchestrator.model.formats.numbers import is_whole
 from orchestrator.model.names import HostName, OsdId
+from orchestrator.planning import start_blockers
 from orchestrator.planning.crush import topology
 from orchestrator.planning.placement.pods import node_labels
 from orchestrator.shared import kube_matching
@@ -474,9 +475,10 @@ class LossEvaluator:
 
     def _is_rescheduled(self, server: _Server, lost_hosts: Collection[HostName]) -> bool:
         """Return whether a node would be left on which Kubernetes may start the daemon again."""
-        if not self._can_move(server):
+        name = f"{server.type}.{server.id}"
+        if not self._can_move(server) or start_blockers.on_any_node(self._facts, name):
             return False
-        affinity = self._node_affinities.get(f"{server.type}.{server.id}")
+        affinity = self._node_affinities.get(name)
         return any(
             affinity is None or kube_matching.selects_node(affinity, host.name, node_labels(host))
             for host in self._facts.hosts.values()

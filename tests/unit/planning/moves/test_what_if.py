@@ -11,7 +11,7 @@ import pytest
 from orchestrator.console import what_if_answers
 from orchestrator.model.daemons.containers import Containers, OtherContainer
 from orchestrator.model.disks.forecast import Damage, Forecast, Healing
-from orchestrator.model.facts import CrushRule, DaemonType, Filesystem, Taint
+from orchestrator.model.facts import Certificate, CrushRule, DaemonType, Filesystem, Taint
 from orchestrator.planning.moves import survived
 from orchestrator.planning.moves.what_if import LossEvaluator, UnknownPartError
 from tests.fakes import facts
@@ -320,6 +320,21 @@ def test_a_pod_survives_its_node_only_if_its_placement_allows_another(allowed, s
 
     assert result_of_losing(cluster_facts, "host/store-c").gateways == stopped
     assert result_of_losing(cluster_facts, "host/store-b").gateways == ()
+
+
+@pytest.mark.parametrize(("problem", "stopped"), [("", ()), ("has expired", ("rgw.s3",))])
+def test_a_pod_that_would_get_an_unusable_certificate_does_not_survive(problem, stopped):
+    name = "tls"
+    gateway = facts.daemon(DaemonType.RGW, "s3.a", running_seconds=9, served_secret=name)
+    cluster_facts = with_store_c(facts_with_racks(), daemons=(facts.mon("c"), gateway))
+    certificates = {name: Certificate(problem=problem)}
+    nodes = (
+        replace(host, pods=True, certificates=certificates) for host in cluster_facts.hosts.values()
+    )
+
+    lost = result_of_losing(facts.with_changes(cluster_facts, *nodes), "host/store-c")
+
+    assert lost.gateways == stopped
 
 
 def test_a_pod_does_not_move_to_a_cordoned_node():
