@@ -21,6 +21,7 @@ FOLDER = Path("/var/lib/ceph-orchestrator")
 SYS = Path("/sys/class/block")
 _START_PRE_SETTING = b"\nExecStartPre="
 _TIMEOUT_SETTING = b"\nTimeoutStartSec="
+_CHANGED = "changed"
 _TIMEOUT_TOO_SHORT = "gives the start of an OSD 90 s, and opening volumes can take longer"
 
 
@@ -60,6 +61,10 @@ class SetupRecord:
                 with suppress(OSError):
                     times.append(Path(path).stat().st_mtime)
         return max(times, default=None)
+
+    def changed_files(self) -> list[str]:
+        """Return the paths of our files that exist with another content."""
+        return [path for path, problem in _problems_by_path(self.files) if problem == _CHANGED]
 
     def describe_drift(self) -> list[str]:
         """Describe each file that has changed or disappeared since we wrote it."""
@@ -118,7 +123,7 @@ def _file_problem(path: Path, digest: str) -> str:
     except OSError as error:
         return f"unreadable ({error.strerror})"
     if hashlib.sha256(content).hexdigest() != digest:
-        return "changed"
+        return _CHANGED
     return _TIMEOUT_TOO_SHORT if _needs_timeout(content) else ""
 
 

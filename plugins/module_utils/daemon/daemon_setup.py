@@ -7,7 +7,6 @@ take effect only after a restart.
 
 from __future__ import annotations
 
-import ast
 import json
 import os
 import shutil
@@ -25,6 +24,7 @@ from . import (
     container_setup,
     container_unit,
     daemon_description,
+    edits,
     secret_files,
     serving,
     serving_setup,
@@ -58,6 +58,7 @@ class State:
     saved_restart_hashes: Mapping[str, str]  # by the daemon's name
     missing_paths: frozenset[str]
     stuck_units: Sequence[str] = ()  # units that run, and will not serve without a restart
+    edited_units: Sequence[str] = ()  # units whose process may have read a change made by hand
 
 
 @dataclass
@@ -105,12 +106,13 @@ def observe(conf: Conf, daemons: Sequence[daemon_description.Daemon]) -> State:
     paths = [daemon.data_dir for daemon in daemons] + [step.creates for step in steps]
     names = [daemon.unit for daemon in daemons] + sorted({daemon.target for daemon in daemons})
     units = systemctl.show([*names, _ROOT_TARGET] if names else [])
+    restartable = [daemon for daemon in daemons if daemon.may_restart and _was_set_up_by_us(daemon)]
     return State(
         units=units,
-        stuck_units=serving_setup.stuck_units(
-            [daemon for daemon in daemons if daemon.may_restart and _was_set_up_by_us(daemon)],
-            units,
-        ),
+        stuck_units=serving_setup.stuck_units(restartable, units),
+        edited_units=[
+            daemon.unit for daemon in restartable if edits.may_be_in_effect(daemon.type, daemon.id)
+        ],
         files_to_write=managed_file.outdated_files([_conf(conf, daemons), *wanted.values()]),
         state_files_to_write=managed_file.outdated_files(
             [daemon.state_file() for daemon in daemons]
@@ -133,17 +135,10 @@ def _conf(conf: Conf, daemons: Sequence[daemon_description.Daemon]) -> ManagedFi
 
 
 def _former_options(daemon: daemon_description.Daemon) -> list[str]:
-    """Return the options that we set for a gateway earlier, and that must now be removed.
-
-    The role `rgw` passes all options as `restart_on`, in Python's syntax. The state file stores
-    that text, so it lists the previous options.
-    """
+    """Return the options that we set for a gateway earlier, and that must now be removed."""
     if daemon.type != "rgw" or not daemon.settings:
         return []
-    try:
-        former = dict(ast.literal_eval(_read_state_file(daemon).get("restart_on", "")))
-    except (SyntaxError, TypeError, ValueError):
-        return []
+    former = edits.recorded_options(daemon.state_file_path)
     return sorted(former.keys() - {name for name, value in daemon.settings if value})
 
 
@@ -251,9 +246,9 @@ def _add_daemon_changes(changes: Changes, state: State, daemon: daemon_descripti
         changes.reset_failed.append(daemon.unit)
     if not unit.running:
         changes.start.append(daemon.unit)
-    elif (
-        _needs_restart(daemon, state.saved_restart_hashes[daemon.name])
-        or daemon.unit in state.stuck_units
+    elif _needs_restart(daemon, state.saved_restart_hashes[daemon.name]) or daemon.unit in (
+        *state.stuck_units,
+        *state.edited_units,
     ):
         changes.restart.append(daemon.unit)
 

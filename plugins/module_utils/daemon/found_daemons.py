@@ -26,7 +26,7 @@ from ..osd import osd_sizes
 from ..shared import daemon_types, polling
 from ..systemd import next_start, unit_states
 from ..systemd.supervisor import SUPERVISOR
-from . import container_facts, endpoints, running_version, serving
+from . import container_facts, edits, endpoints, running_version, serving
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -261,7 +261,7 @@ def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | 
         enabled=unit.enabled,
         record=record.config_hash,
         described=record.applied_settings,
-        drifted=record.describe_drift(),
+        drifted=[*record.describe_drift(), *edits.in_ceph_conf(kind, daemon_id)],
         uptime=unit.running_seconds(),
         memory_bytes=unit.resident_bytes(),
         version=running_version.ask_daemon(kind, daemon_id) if unit.active == "active" else "",

@@ -64,6 +64,10 @@ def assert_date_is_served(cluster: SmallCluster, values: dict[str, str]) -> None
     ]
 
 
+def until_port_is_open(port: int) -> str:
+    return f"timeout 120 sh -c 'until ss -Htln sport {port} | grep -q .; do sleep 0.5; done'"
+
+
 def test_a_refused_port_is_not_published(cluster):
     refused = cluster.orchestrator("run", "--timeout", "0", documents=manifests(port=22))
     assert (refused.code, "port 22" in refused.text) == (3, True), refused.text
@@ -98,3 +102,31 @@ def test_the_date_is_that_of_the_process_and_not_of_its_file(cluster):
         assert_date_is_served(cluster, {"tls.crt": served})
     finally:
         cluster.ssh(f"cat /tmp/served.pem > {path}")
+
+
+def test_a_certificate_that_was_put_in_by_hand_is_replaced_in_the_process(cluster):
+    wanted, by_hand = ssl.get_server_certificate((cluster.address, SECURE_PORT)), FIRST_CERTIFICATE
+    folder = cluster.ssh("ls -d /var/lib/ceph/radosgw/*shown*").strip()
+    cluster.ssh(f"""
+        echo '{by_hand["tls.crt"]}' >{folder}/given-certificate
+        echo '{by_hand["tls.key"]}' >{folder}/given-key
+        systemctl restart 'ceph-radosgw@*shown*'; {until_port_is_open(SECURE_PORT)}""")
+    assert ssl.get_server_certificate((cluster.address, SECURE_PORT)) == by_hand["tls.crt"]
+
+    cluster.run(manifests())
+
+    assert_date_is_served(cluster, {"tls.crt": wanted})
+
+
+def test_a_port_that_was_changed_by_hand_comes_back(cluster):
+    cluster.ssh(f"""
+        sed -i 's/ port={PORT}/ port={PORT + 2}/' /etc/ceph/ceph.conf
+        systemctl restart 'ceph-radosgw@*shown*'; {until_port_is_open(PORT + 2)}""")
+
+    plan = cluster.orchestrator("plan", documents=manifests()).text
+    cluster.run(manifests())
+
+    assert "rgw_frontends is changed" in " ".join(plan.split())
+    assert published_endpoint(cluster, manifests()) == f"http://{cluster.address}:{PORT}"
+    assert f":{PORT + 2} " not in cluster.ssh("ss -Htln")
+    assert cluster.orchestrator("plan", documents=manifests()).code == 0
