@@ -125,6 +125,22 @@ def test_the_date_changes_only_with_the_served_certificate(ceph_site: Site):
     assert_date_is_served(ceph_site, RENEWED_CERTIFICATE)
 
 
+def test_a_store_is_not_ready_while_its_pods_have_an_unusable_certificate(ceph_site: Site):
+    pods = ("pod", "--selector", "rgw=objects")
+    apply_tls_secret(ceph_site, {**RENEWED_CERTIFICATE, "tls.key": FIRST_CERTIFICATE["tls.key"]})
+    until_not_ready(ceph_site, "does not fit")
+    ceph_site.kubectl("delete", *pods, timeout=served.TIMEOUT_SECONDS)
+    ceph_site.kubectl("wait", *pods, "--for=condition=Ready", "--timeout=200s", timeout=240)
+
+    apply_tls_secret(ceph_site, RENEWED_CERTIFICATE)
+
+    until_not_ready(ceph_site, "HTTPS fails")
+    assert published_urls(ceph_site) == ([HTTP, HTTPS], HTTPS)
+    ceph_site.kubectl("delete", *pods, timeout=served.TIMEOUT_SECONDS)
+    served.wait_until_ready(ceph_site, STORE)
+    assert_date_is_served(ceph_site, RENEWED_CERTIFICATE)
+
+
 def test_the_old_ports_answer_while_the_pods_of_an_edit_fail(ceph_site: Site):
     """The edit closes HTTP and moves HTTPS, and has a flag with which no RGW starts."""
     address = ceph_site.get("service/rook-ceph-rgw-objects")["spec"]["clusterIP"]

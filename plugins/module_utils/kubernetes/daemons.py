@@ -18,9 +18,9 @@ from ..shared import daemon_types, letters, pending_pods
 from ..shared.well_known import CONFIG_OVERRIDE, MON_ENDPOINTS, MON_SECRET, REQUIRED_AFFINITY
 from . import cluster as kubernetes_cluster
 from . import desired as kubernetes_desired
+from . import gateway_tls, served_gateways
 from . import identity as kubernetes_identity
 from . import replacement as kubernetes_replacement
-from . import served_gateways
 from .pods import mgr as kubernetes_mgr
 from .pods import mon as kubernetes_mon
 from .pods import nfs as kubernetes_nfs
@@ -72,6 +72,7 @@ class Snapshot:
     - `nodes`: the nodes that are ready
     - `deleted_nodes`: the nodes that no longer exist, but still have a crash collector or exporter
     - `hostnames`: the host name of each Node object; only read if the cluster has PVCs
+    - `pods_without_https`: the names of the ready RGW pods that turn down each TLS client
     """
 
     cluster: kubernetes_cluster.Cluster
@@ -99,6 +100,7 @@ class Snapshot:
     nodes: Collection[str] = ()
     deleted_nodes: Collection[str] = ()
     hostnames: Mapping[str, str] = field(default_factory=dict)
+    pods_without_https: Collection[str] = ()
 
     @cached_property
     def formed(self) -> bool:
@@ -432,6 +434,10 @@ def _server_facts(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any]) 
     }
     if kind == "rgw":
         facts.update(served_gateways.report(deployment, pods, snapshot.services))
+        names = (pod["metadata"].get("name") for pod in pods)
+        facts["not_serving"] = facts["not_serving"] or gateway_tls.outage(
+            [name for name in names if name in snapshot.pods_without_https]
+        )
     elif kind == "nfs" and (image := kubernetes_nfs.own_image(_pod_spec(deployment))):
         facts["own_image"] = image
     return facts

@@ -36,6 +36,14 @@ def report(deployment: Object, pods: Sequence[Object], services: Mapping[str, Ob
     return {"ready_pods": len(ready_pods), "served_ports": served_ports, "served_secret": secret}
 
 
+def tls_endpoints(pods: Sequence[Object]) -> Iterator[tuple[str, str, int]]:
+    """Yield the name, the address and the HTTPS port of each RGW pod that gets requests."""
+    for pod in filter(_gets_requests, pods):
+        if address := pod["status"].get("podIP"):
+            ports = (port for scheme, port in _listeners(pod) if scheme == "https")
+            yield from ((pod["metadata"]["name"], address, port) for port in ports)
+
+
 def _gets_requests(pod: Object) -> bool:
     return kube_objects.is_pod_ready(pod) and "deletionTimestamp" not in pod["metadata"]
 

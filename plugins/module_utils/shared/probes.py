@@ -45,6 +45,18 @@ def certificate_at(address: str, port: int) -> str:
     return ssl.DER_cert_to_PEM_cert(certificate) if certificate else ""
 
 
+def refuses_tls(address: str, port: int, seconds: float) -> bool:
+    """Return whether the server turns down each TLS client. One that is silent is not judged."""
+    context = _tls_context()
+    try:
+        context.set_ciphers("ALL:@SECLEVEL=0")  # an admin's choice of ciphers is no outage
+        with socket.create_connection((address, port), seconds) as connection:
+            context.wrap_socket(connection).close()
+    except OSError as error:
+        return isinstance(error, ssl.SSLError) and "HANDSHAKE_FAILURE" in str(error.reason)
+    return False
+
+
 def _certificate_of(connection: socket.socket) -> bytes | None:
     with _tls_context().wrap_socket(connection) as secured:
         return secured.getpeercert(binary_form=True)

@@ -22,6 +22,7 @@ from ..kubernetes import budgets as kubernetes_budgets
 from ..kubernetes import cluster as kubernetes_cluster
 from ..kubernetes import daemons as kubernetes_daemons
 from ..kubernetes import desired as kubernetes_desired
+from ..kubernetes import gateway_tls
 from ..kubernetes import identity as kubernetes_identity
 from ..kubernetes import monitors as kubernetes_monitors
 from ..kubernetes import watch_cache as kubernetes_watch_cache
@@ -282,6 +283,7 @@ def collect(parameters: Mapping[str, Any]) -> Object:
         nodes=frozenset(parameters.get("nodes") or ()),
         deleted_nodes=objects.deleted_nodes(parameters.get("nodes") or ()),
         hostnames=objects.hostnames if has_claims else {},
+        pods_without_https=gateway_tls.pods_without_https(objects.pods),
     )
     nodes = parameters.get("nodes") or {}
     hosts = _reports_by_node(snapshot, objects, nodes, has_claims=has_claims)
