@@ -214,6 +214,11 @@ class _ComparedFilesystem:
             # A new rank on a newer MDS raises the filesystem's features, and the mons then abort.
             return "its MDS are upgraded"
         is_growing = any(mds.change.action is Action.CREATE for mds in self.mds.plan.to_set_up)
+        # A run that was interrupted may have left new MDS that do not serve yet.
+        is_growing |= any(
+            not (directive.suspension or (mds.running and not mds.not_serving))
+            for directive, (_, mds) in zip(directives, self.mds.existing.values(), strict=True)
+        )
         if is_growing and any(directive.suspension for directive in directives):
             return "its new MDS serve"  # the only standby may be switched off at any moment
         return ""
