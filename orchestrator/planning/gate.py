@@ -117,7 +117,7 @@ class Gate:
         """Return the OSDs among these daemons that need an ok-to-stop check to stop together.
 
         Several OSDs that are up always need it. A single one needs it only while other OSDs are
-        down or PGs lack replicas.
+        down, PGs lack replicas, or a pool has none to spare.
         """
         cluster = self.view.cluster
         osds = [OsdId(int(name.removeprefix("osd."))) for name in names if name.startswith("osd.")]
@@ -127,7 +127,10 @@ class Gate:
             return ()
         down = {osd.id for osd in cluster.osds if not osd.up}
         up = tuple(osd for osd in osds if osd not in down)
-        return up if len(up) > 1 or down or not ok_to_stop.is_whole(cluster) else ()
+        has_spares = all(pool.size > pool.min_size for pool in cluster.pools or ())
+        return (
+            () if len(up) == 1 and has_spares and not down and ok_to_stop.is_whole(cluster) else up
+        )
 
     def ok_to_stop_answer(self, osd: OsdId) -> StopAnswer | None:
         """Return Ceph's ok-to-stop answer for this OSD, or None if Ceph was not asked."""

@@ -9,7 +9,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator.model.daemons.directive import Directive
-from orchestrator.model.facts import DaemonType, StopAnswer, Taint
+from orchestrator.model.facts import DaemonType, Pool, StopAnswer, Taint
 from orchestrator.model.objects import Objects
 from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, KeyStep, Plan
@@ -281,3 +281,11 @@ def test_without_a_quorum_an_edit_restarts_a_mon_only_if_a_majority_runs(dead_ho
     assert [change.subject for change in planned.changes] == ["mon.a"] * restarts
     assert [change.subject for change in planned.postponed] == ["mon.a"] * (not restarts)
     assert "NoQuorum" in {reason.code for reason in planned.blocked}
+
+
+@pytest.mark.parametrize(("size", "min_size", "asked"), [(3, 2, ()), (3, 3, (0,)), (1, 1, (0,))])
+def test_ceph_is_asked_about_one_osd_if_a_clean_pool_has_no_spare_replica(size, min_size, asked):
+    pool = Pool(id=1, name="images", size=size, min_size=min_size)
+    gate = Gate(spec=facts.make_spec(), view=with_ceph_state(three_host_facts(), pools=(pool,)))
+
+    assert gate.osds_needing_ok_to_stop(["osd.0"]) == asked
