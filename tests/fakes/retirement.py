@@ -27,7 +27,7 @@ def three_host_facts(copies=2):
         crush_hosts={name: {"root": "default"} for name in cluster_facts.hosts},
         crush_weights=dict.fromkeys(range(3), 0.01),
         crush_rules=(CrushRule(name="r", root="default", failure_domain="host"),),
-        pools=(Pool(id=1, name="data", size=copies, rule="r"),),
+        pools=(Pool(id=1, name="data", size=copies, min_size=copies - copies // 2, rule="r"),),
         intents={},
     )
 
