@@ -82,7 +82,7 @@ def _osd_deployment(deployment: Object) -> Object:
         kubernetes_drift.EDITED: kubernetes_drift.edited_paths(deployment),
         "metadata": {**metadata, "annotations": annotations},
         "spec": {
-            **_select_fields(deployment["spec"], "selector"),
+            **_select_fields(deployment["spec"], "selector", "replicas"),
             "template": {"spec": trimmed_pod},
         },
         "status": _select_fields(deployment.get("status"), "readyReplicas"),
