@@ -71,16 +71,17 @@ def _expiries_on_hosts(facts: Facts) -> Iterator[tuple[str, str]]:
 
 
 def _expiries_in_pods(facts: Facts) -> Iterator[tuple[str, str]]:
-    """Yield the Secret and the expiry time that were noted when a store's pods last started.
+    """Yield the Secret and the expiry time of each certificate that the pods of a store present.
 
-    `facts.requests.certificates` has these notes. A store is skipped if it has ready pods, but no
-    Secret is known whose certificate they serve (`served_secret`).
+    If they could not be asked, as from a workstation, the note of their last rollout stands in,
+    unless the ready ones have no certificate.
     """
-    gateways = {gateway.id: gateway for _, gateway in facts.daemons(DaemonType.RGW)}
-    for store, note in facts.requests.certificates.items():
-        gateway = gateways.get(pod_gateway_id(store))
-        if gateway and (gateway.served_secret or not gateway.ready_pods):
-            yield note.secret, note.expires
+    notes = {pod_gateway_id(store): note for store, note in facts.requests.certificates.items()}
+    for _, gateway in facts.daemons(DaemonType.RGW):
+        if presented := gateway.presented_certificates:
+            yield from ((secret, read(pem).expires) for pem, secret in presented.items())
+        elif gateway.id in notes and (gateway.served_secret or not gateway.ready_pods):
+            yield notes[gateway.id].secret, notes[gateway.id].expires
 
 
 def _served_by_dashboard(facts: Facts) -> str:

@@ -125,6 +125,21 @@ def test_the_date_changes_only_with_the_served_certificate(ceph_site: Site):
     assert_date_is_served(ceph_site, RENEWED_CERTIFICATE)
 
 
+def test_the_date_follows_pods_that_are_replaced_while_a_renewal_waits(ceph_site: Site):
+    ceph_site.kubectl("label", DEPLOYMENT, f"{LABEL}=true")
+    apply_tls_secret(ceph_site, FIRST_CERTIFICATE)
+    until_not_ready(ceph_site, "waits, because it has the label")
+
+    ceph_site.kubectl("delete", "pod", "--selector", "rgw=objects", timeout=served.TIMEOUT_SECONDS)
+
+    assert_date_is_served(ceph_site, FIRST_CERTIFICATE)
+    apply_tls_secret(ceph_site, RENEWED_CERTIFICATE)
+    ceph_site.kubectl("delete", "pod", "--selector", "rgw=objects", timeout=served.TIMEOUT_SECONDS)
+    ceph_site.kubectl("label", DEPLOYMENT, f"{LABEL}-")
+    served.wait_until_ready(ceph_site, STORE)
+    assert_date_is_served(ceph_site, RENEWED_CERTIFICATE)
+
+
 def test_a_store_is_not_ready_while_its_pods_have_an_unusable_certificate(ceph_site: Site):
     pods = ("pod", "--selector", "rgw=objects")
     apply_tls_secret(ceph_site, {**RENEWED_CERTIFICATE, "tls.key": FIRST_CERTIFICATE["tls.key"]})

@@ -83,6 +83,7 @@ class Daemon(Supervised, Configured):
     - `ready_pods`: how many pods of the Deployment get requests from the Service
     - `served_ports`: the Service's ports on which all these pods listen, as `http` and `https`
     - `served_secret`: the Secret with the certificate of these pods
+    - `presented_certificates`: the Secret of each PEM that they present; empty if one was silent
 
     For mons:
 
@@ -149,6 +150,7 @@ class Daemon(Supervised, Configured):
     ready_pods: int = 0
     served_ports: Mapping[str, int] = field(default_factory=dict, hash=False)
     served_secret: str = ""
+    presented_certificates: Mapping[str, str] = field(default_factory=dict, hash=False)
     unit: str = ""
     image: str = ""
     outdated: str = ""

@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from ..shared import daemon_types, letters, pending_pods
+from ..shared import daemon_types, letters, pending_pods, probes
 from ..shared.well_known import CONFIG_OVERRIDE, MON_ENDPOINTS, MON_SECRET, REQUIRED_AFFINITY
 from . import cluster as kubernetes_cluster
 from . import desired as kubernetes_desired
@@ -72,7 +72,7 @@ class Snapshot:
     - `nodes`: the nodes that are ready
     - `deleted_nodes`: the nodes that no longer exist, but still have a crash collector or exporter
     - `hostnames`: the host name of each Node object; only read if the cluster has PVCs
-    - `pods_without_https`: the names of the ready RGW pods that turn down each TLS client
+    - `handshakes`: how each ready RGW pod answers a TLS client, by its name
     """
 
     cluster: kubernetes_cluster.Cluster
@@ -100,7 +100,7 @@ class Snapshot:
     nodes: Collection[str] = ()
     deleted_nodes: Collection[str] = ()
     hostnames: Mapping[str, str] = field(default_factory=dict)
-    pods_without_https: Collection[str] = ()
+    handshakes: Mapping[str, probes.Handshake] = field(default_factory=dict)
 
     @cached_property
     def formed(self) -> bool:
@@ -434,10 +434,9 @@ def _server_facts(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any]) 
     }
     if kind == "rgw":
         facts.update(served_gateways.report(deployment, pods, snapshot.services))
-        names = (pod["metadata"].get("name") for pod in pods)
-        facts["not_serving"] = facts["not_serving"] or gateway_tls.outage(
-            [name for name in names if name in snapshot.pods_without_https]
-        )
+        facts["not_serving"] = facts["not_serving"] or gateway_tls.outage(pods, snapshot.handshakes)
+        if presented := gateway_tls.presented_certificates(pods, snapshot.handshakes):
+            facts["presented_certificates"] = presented
     elif kind == "nfs" and (image := kubernetes_nfs.own_image(_pod_spec(deployment))):
         facts["own_image"] = image
     return facts

@@ -8,6 +8,7 @@ import ssl
 import struct
 from contextlib import closing
 from http import HTTPStatus
+from typing import NamedTuple
 
 _SECONDS = 3.0
 _LAST_FRAGMENT = 1 << 31
@@ -17,6 +18,16 @@ _NULL_CALL = struct.pack(">11I", _LAST_FRAGMENT | 40, _XID, 0, 2, _NFS_PROGRAM, 
 """The procedure NULL of NFS 4, as an RPC call without authentication."""
 _NULL_REPLY = struct.pack(">7I", _LAST_FRAGMENT | 24, _XID, 1, 0, 0, 0, 0)
 """The reply that says that the call was accepted and has succeeded."""
+
+
+class Handshake(NamedTuple):
+    """The certificate that a TLS server presents, as PEM, or that it turns down each client.
+
+    A server that is silent has neither.
+    """
+
+    certificate: str = ""
+    is_refused: bool = False
 
 
 def gateway_problem(address: str, port: int, *, tls: bool) -> str:
@@ -37,28 +48,23 @@ def gateway_problem(address: str, port: int, *, tls: bool) -> str:
 
 def certificate_at(address: str, port: int) -> str:
     """Return the certificate that the server at this port presents, as PEM, or ""."""
-    try:
-        with socket.create_connection((address, port), _SECONDS) as connection:
-            certificate = _certificate_of(connection)
-    except OSError:
-        return ""
-    return ssl.DER_cert_to_PEM_cert(certificate) if certificate else ""
+    return handshake(address, port).certificate
 
 
-def refuses_tls(address: str, port: int, seconds: float) -> bool:
-    """Return whether the server turns down each TLS client. One that is silent is not judged."""
+def handshake(address: str, port: int, seconds: float = _SECONDS) -> Handshake:
     context = _tls_context()
     try:
         context.set_ciphers("ALL:@SECLEVEL=0")  # an admin's choice of ciphers is no outage
         with socket.create_connection((address, port), seconds) as connection:
-            context.wrap_socket(connection).close()
+            certificate = _certificate_of(connection, context)
     except OSError as error:
-        return isinstance(error, ssl.SSLError) and "HANDSHAKE_FAILURE" in str(error.reason)
-    return False
+        is_refused = isinstance(error, ssl.SSLError) and "HANDSHAKE_FAILURE" in str(error.reason)
+        return Handshake(is_refused=is_refused)
+    return Handshake(ssl.DER_cert_to_PEM_cert(certificate) if certificate else "")
 
 
-def _certificate_of(connection: socket.socket) -> bytes | None:
-    with _tls_context().wrap_socket(connection) as secured:
+def _certificate_of(connection: socket.socket, context: ssl.SSLContext) -> bytes | None:
+    with context.wrap_socket(connection) as secured:
         return secured.getpeercert(binary_form=True)
 
 

@@ -283,7 +283,7 @@ def collect(parameters: Mapping[str, Any]) -> Object:
         nodes=frozenset(parameters.get("nodes") or ()),
         deleted_nodes=objects.deleted_nodes(parameters.get("nodes") or ()),
         hostnames=objects.hostnames if has_claims else {},
-        pods_without_https=gateway_tls.pods_without_https(objects.pods),
+        handshakes=gateway_tls.handshakes(objects.pods),
     )
     nodes = parameters.get("nodes") or {}
     hosts = _reports_by_node(snapshot, objects, nodes, has_claims=has_claims)

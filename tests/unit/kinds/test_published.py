@@ -30,6 +30,7 @@ from orchestrator.model.daemons.directive import Directive, Suspension
 from orchestrator.model.facts import DaemonType, Dashboard, FoundAddon, HeldPort, Setting
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan
+from orchestrator.model.stored_requests import StoredRequests
 from orchestrator.model.view import View
 from orchestrator.planning.upgrades import directives
 from tests import pem
@@ -412,6 +413,29 @@ def test_the_date_in_pods_is_noted_only_after_their_rollout(state, is_noted):
 
     dates = certificates.expiries(replace(view, cluster=replace(view.cluster, intents=intents)))
     assert dates == ({"web": certificates.read(NEW).expires} if is_noted else {})
+
+
+@pytest.mark.parametrize(
+    ("presented", "earliest"),
+    [
+        pytest.param((), OLD, id="the pods could not be asked"),
+        pytest.param((NEW,), NEW, id="all were evicted while the renewal waits"),
+        pytest.param((NEW, OLD), OLD, id="one was evicted"),
+    ],
+)
+def test_the_date_in_pods_is_the_one_that_they_present(presented, earliest):
+    gateways = replace(
+        facts.gateway_pods("s3", https=443),
+        served_secret=HTTPS["sslCertificateRef"],
+        presented_certificates=dict.fromkeys(presented, "web"),
+    )
+    note = {"digest": "d", "secret": "web", "expires": certificates.read(OLD).expires}
+    view = in_pods.node_facts(daemons=[gateways])
+    cluster = replace(view.cluster, intents={StoredRequests.certificates.key("s3"): note})
+
+    dates = certificates.expiries(replace(view, cluster=cluster))
+
+    assert dates == {"web": certificates.read(earliest).expires}
 
 
 @pytest.mark.parametrize("names", ["s3.internal, s3.example.com", "s3.internal"])
