@@ -450,6 +450,8 @@ class LossEvaluator:
             yield f"where the mons {join_limited([mon.id for mon in mons])} are"
         elif more := [name for name in at_worst.names if name not in stopped.names]:
             yield f"where the daemons of {join_limited(more)} are"
+        if names := self._doubtful_osds(lost):
+            yield f"whether these OSDs of unreachable hosts still run: {names}"
         if damage.doubt:
             yield f"which replicas there are, as {damage.doubt}"
         if damage.recovering_pgs:
@@ -459,6 +461,26 @@ class LossEvaluator:
             has_lost_hosts = any(part.hosts for part in lost)
             if has_lost_hosts:
                 yield "where the NFS servers are"
+
+    def _doubtful_osds(self, lost: Sequence[Part]) -> str:
+        """Name the OSDs of unreachable hosts if a pool would depend on them after this loss."""
+        lost_osds = {osd for part in lost for osd in part.osds}
+        doubtful = self._up_on_unreachable_hosts - lost_osds
+        if not doubtful:
+            return ""
+        at_worst = self.rules.damage(lost_osds | doubtful)
+        if set(at_worst.may_stop) <= set(self.rules.damage(lost_osds).may_stop):
+            return ""
+        return join_limited([f"osd.{osd}" for osd in sorted(doubtful)])
+
+    @cached_property
+    def _up_on_unreachable_hosts(self) -> set[OsdId]:
+        """Ceph lists the OSDs of a dead host as up until their heartbeats have timed out."""
+        hosts = self._facts.hosts.values()
+        unreachable = {host.name for host in hosts if not (host.reachable or host.failed_in_run)}
+        parts = (part for part in self._parts_of_level("host") if part.hosts & unreachable)
+        up = {osd.id for osd in self._cluster.osds if osd.up}
+        return up & {osd for part in parts for osd in part.osds}
 
     def _surviving_servers(self, lost: Sequence[Part]) -> Iterator[_Server]:
         hosts = {host for part in lost for host in part.hosts}

@@ -347,3 +347,14 @@ def test_a_pod_does_not_move_to_a_cordoned_node():
     )
 
     assert result_of_losing(facts.with_changes(cluster_facts, *nodes), "host/store-c").gateways
+
+
+@pytest.mark.parametrize("size", [2, 3])
+def test_no_promise_rests_on_an_osd_of_a_host_that_does_not_answer(size):
+    cluster_facts = facts.with_changes(three_host_facts(size), facts.unreachable_host("store-c"))
+
+    summary = survived.summary(cluster_facts, cluster_facts.cluster)
+
+    assert summary["level"] == ""
+    assert summary["unknown"].endswith("unreachable hosts still run: osd.2")
+    assert result_of_losing(cluster_facts, "host/store-c").survives
