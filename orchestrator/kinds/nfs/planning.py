@@ -17,6 +17,7 @@ from orchestrator.kinds.nfs.drift import NfsState
 from orchestrator.kinds.nfs.servers import KIND, NFS
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.kinds.object_stores import planning as stores
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, assign_to
@@ -150,7 +151,7 @@ class _ComparedNfs:
         child: Child[NfsSpec],
         server_plan: SetPlan,
         wanted: Objects,
-        facts: Facts,
+        facts: View,
         filesystems: Collection[str],
     ) -> None:
         self._child = child
@@ -167,9 +168,9 @@ class _ComparedNfs:
             self._export_changes += tuple(exports.to_remove(self._name, child.spec.exports, facts))
         purpose = f"each export of CephNFS {self._name}"
         self._module_blockers = failed_modules.blocking_reasons(facts, MODULE, purpose)
-        self.exports = (
-            () if self._module_is_forbidden or self._module_blockers else self._export_changes
-        )
+        self._upgrade_blockers = tuple(self._waits_for_upgrade(facts))
+        is_held = self._module_is_forbidden or self._module_blockers or self._upgrade_blockers
+        self.exports = () if is_held else self._export_changes
         removed_ids = [removal.id for removal in server_plan.to_remove]
         ids = {
             *servers.existing(self._name, facts),
@@ -185,6 +186,26 @@ class _ComparedNfs:
             if server_id not in known_ids
         ]
         self.former_server_ids = [*removed_ids, *self._vanished_ids]
+
+    def _waits_for_upgrade(self, view: View) -> Iterator[Reason]:
+        """Hold the first export while a server is older than the packages of its host.
+
+        Ganesha loads its library for CephFS only then, and ends if that is a newer one.
+        """
+        has_exports = self._in_ceph.exports or exports.stored_hashes(self._name, view)
+        if has_exports or not self._export_changes:
+            return
+        if any(
+            server.serves
+            and view.directive(host, server).is_pinned
+            and not (server.image or supervisor.runs_image(host))
+            for host, server in servers.existing(self._name, view).values()
+        ):
+            text = (
+                f"the first export of CephNFS {self._name} waits until the upgrade of Ceph reaches "
+                "its servers, because the old ones could not load it"
+            )
+            yield Reason(code="NfsExportWaits", message=text, transient=True, awaits_upgrade=True)
 
     def _count_serving_if_settled(self) -> int:
         """Count the servers that should have loaded the exports, or 0 while any starts or stops."""
@@ -274,6 +295,7 @@ class _ComparedNfs:
         if self.servers.unplaced_count >= self._child.spec.server.active:
             yield from self._placement_problems()
         yield from self.servers.blocked
+        yield from self._upgrade_blockers
         yield from exports.missing_filesystem_blockers(self._child, self._facts, self._filesystems)
         if self._export_changes:
             yield from self._module_blockers

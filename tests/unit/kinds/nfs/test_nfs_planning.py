@@ -17,6 +17,7 @@ import pytest
 from orchestrator.kinds.nfs import planning, removal
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.kinds.pools.spec import BlockPoolSpec
+from orchestrator.model.daemons.directive import Directive
 from orchestrator.model.facts import (
     AuthEntity,
     DaemonType,
@@ -27,6 +28,7 @@ from orchestrator.model.facts import (
 )
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
+from orchestrator.model.view import View
 from tests.fakes import facts
 from tests.fakes.clusters import make_ceph_cluster
 from tests.unit.kinds.object_stores.test_object_store_planning import store_facts
@@ -367,3 +369,26 @@ def test_sessions_are_evicted_only_if_no_server_comes_back_for_them(state, serve
     plan = plan_nfs(facts_with_nfs(make_nfs(active=2), **state), make_nfs(**server))
 
     assert plan.roles["nfs"].get("nfs_evict_dead_sessions") == expected
+
+
+@pytest.mark.parametrize(
+    ("has_export", "place", "waits"),
+    [
+        (False, {}, True),
+        (True, {}, False),
+        (False, {"image": "quay.io/ceph/ceph:v18.2.7"}, False),
+    ],
+)
+def test_a_first_export_waits_for_a_server_that_is_older_than_its_packages(
+    has_export, place, waits
+):
+    seen = facts_with_nfs(**place)
+    if not has_export:
+        markers = {key: text for key, text in seen.cluster.made.items() if "Export" not in key}
+        seen = with_ceph_state(seen, made=markers)
+    view = View.of(seen).with_directives({("store-a", "nfs.shares.a"): Directive(is_pinned=True)})
+
+    plan = plan_nfs(view, make_nfs(exports=(FILES, {**FILES, "pseudoPath": "/more"})))
+
+    assert ("create export /more of shares" in change_lines(plan)) != waits
+    assert ("NfsExportWaits" in reason_codes(plan.blocked)) == waits
