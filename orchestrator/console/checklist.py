@@ -112,7 +112,7 @@ class Checklist:
         plan = result.plan
         serving = overview.serving(result.facts)
         self._count(plan)
-        pending = {_key(change) for change in self._changes(plan)}
+        pending = {_key(change): change for change in self._changes(plan)}
         queued = {name for names in _restart_queues(plan).values() for name in names}
         if not queued:
             self.time_left = ""
@@ -124,6 +124,11 @@ class Checklist:
         for key, begun in tuple(self._unfinished.items()):
             subject = begun.change.subject
             daemons = _daemons_that_must_serve(begun, osds)
+            is_followed = key in pending and _is_next_edit(pending[key], begun.change)
+            if begun.applied and is_followed and daemons == []:
+                self.total += 1
+                yield from self._mark_done(begun, [])
+                continue
             if key in pending or subject in blocked or daemons is None:
                 continue
             if subject in queued and begun.change.action in {Action.RESTART, Action.UPGRADE}:
@@ -233,6 +238,12 @@ def _was_compared(begun: _BegunChange, plan: Plan) -> bool:
     if change.object and change.object.kind in {"CephBlockPool", "CephClient"}:  # need no daemon
         return all(why.code in {"NotServing", "RestartWaits"} for why in causes)
     return kind in {ObjectStep, ConfigStep} and not causes
+
+
+def _is_next_edit(pending: Change, applied: Change) -> bool:
+    """Return whether the same subject now differs only in other settings, as a proxy's may."""
+    before, after = ({delta.name for delta in change.differs} for change in (applied, pending))
+    return bool(before and after) and before.isdisjoint(after)
 
 
 def _key(change: Change) -> tuple[str, Action]:
