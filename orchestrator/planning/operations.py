@@ -282,8 +282,11 @@ def _with_pause(operation: Operation, upgrade: Upgrade | None, state: _State) ->
     progress = f"{operation.progress}; it {'is paused' if reached else 'will pause'}"
     if next_stage:
         progress += f" before the next {next_stage}"
-    cancel = "" if reached else operation.cancel
-    return replace(operation, progress=f"{progress} until you {remedy}", cancel=cancel)
+    operation = replace(operation, progress=f"{progress} until you {remedy}")
+    if not reached:
+        return operation
+    is_stored = state.cluster.requests.upgrade_pause is not None
+    return replace(operation, resume="orchestrator upgrade resume" if is_stored else "", cancel="")
 
 
 def _key_rotation(state: _State) -> Iterator[Operation]:

@@ -116,6 +116,7 @@ def test_a_pause_that_lies_ahead_is_not_called_paused(after, run, words, can_pau
 
     assert words in operation.progress
     assert bool(operation.cancel) == can_pause
+    assert (operation.resume == "orchestrator run") == can_pause
 
 
 @pytest.mark.parametrize(
