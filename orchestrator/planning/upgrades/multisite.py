@@ -40,8 +40,11 @@ def blockers(
         return
     if cluster.gateways_with_peers is None:
         if not _is_stored_for("client.rgw", cluster):
-            text = "the RGWs wait until `radosgw-admin period get` tells whether their zones "
-            yield UpgradeBlocker(code="UpgradeWaits", message=f"{text}have peers; or {_REMEDY}")
+            text = (
+                "the RGWs wait until `radosgw-admin period get` tells whether their zones have "
+                "peers; it does not answer while the PGs of the pool .rgw.root are inactive"
+            )
+            yield UpgradeBlocker(code="UpgradeWaits", message=text)
         return
     strict_zones = {
         zone
