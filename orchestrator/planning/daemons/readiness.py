@@ -55,8 +55,14 @@ def _messages(view: View, state: str, daemons: Iterable[tuple[Host, Daemon]]) ->
     """Yield one message for each cause, with the daemons that have not reached `state` for it."""
 
     def cause(host: Host, daemon: Daemon) -> str:
-        if suspension := view.directive(host, daemon).suspension:
-            return f"left alone, because {suspension}"
+        directive = view.directive(host, daemon)
+        if directive.suspension:
+            return f"left alone, because {directive.suspension}"
+        if directive.is_pinned and daemon.type is DaemonType.OSD and daemon.without_replicas:
+            return (
+                "these are scaled to 0 until the upgrade reaches them; "
+                "`kubectl scale --replicas 1` starts them sooner, with their present version"
+            )
         if supervisor.awaits_process(host, daemon):
             return _why_no_pod(daemon)
         if daemon.uptime > _LONGEST_START_SECONDS:

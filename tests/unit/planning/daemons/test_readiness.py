@@ -10,6 +10,7 @@ from unittest.mock import Mock
 
 import pytest
 
+from orchestrator.model.daemons.directive import Directive
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.view import View
 from orchestrator.planning.daemons import readiness
@@ -111,3 +112,6 @@ def test_a_deployment_that_is_scaled_to_0_has_no_pod_to_describe(name: str) -> N
     reasons = readiness.starting_daemon_reasons(Mock(view=view))
 
     assert any(f"Deployments are scaled to 0: {name} on" in reason.message for reason in reasons)
+    pinned = view.with_directives({(host, name): Directive(is_pinned=True) for host in hosts})
+    messages = [reason.message for reason in readiness.starting_daemon_reasons(Mock(view=pinned))]
+    assert any("kubectl scale" in message for message in messages) == name.startswith("osd.")
