@@ -188,16 +188,17 @@ class Daemons:
                 yield section, "mds_cache_memory_limit", str(cache)
 
     def _gets_wanted_memory(self, daemon_id: str) -> bool:
-        """Return whether the MDS has the manifest's memory settings after the next step.
+        """Return whether the MDS has the manifest's memory settings, or starts with them now.
 
         A running MDS follows a new cache size at once, and could outgrow its former memory limit.
+        So it gets the size only after its restart, which may be refused.
         """
-        if any(mds.id == daemon_id and not mds.change.keeps_version for mds in self.plan.to_set_up):
+        _, daemon = self.existing.get(daemon_id, (None, None))
+        if daemon and daemon.config_hash in {"", self._entry(daemon_id)["record"]}:
             return True
-        if daemon_id not in self.existing:
-            return False
-        _, daemon = self.existing[daemon_id]
-        return daemon.config_hash in {"", self._entry(daemon_id)["record"]}
+        return not (daemon and daemon.running) and any(
+            mds.id == daemon_id and not mds.change.keeps_version for mds in self.plan.to_set_up
+        )
 
     def differing_settings(self) -> Iterator[tuple[str, str, str]]:
         """Yield the `settings` that have another value in Ceph's config database."""

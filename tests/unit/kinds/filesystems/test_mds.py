@@ -66,13 +66,28 @@ def test_skipping_the_host_of_the_failed_mds_does_not_allow_the_next_restart():
 
 
 @pytest.mark.parametrize(
-    "standbys",
-    [[mds_on_host("b", "files-b")], [mds_on_host("b", "files-b", active="failed")], []],
-    ids=["restarts first", "has failed", "is new"],
+    ("standbys", "resized"),
+    [
+        pytest.param([mds_on_host("b", "files-b")], [], id="its restart may be refused"),
+        pytest.param([mds_on_host("b", "files-b", active="failed")], ["mds.files-b"], id="failed"),
+        pytest.param([], ["mds.files-b"], id="is new"),
+    ],
 )
-def test_the_cache_of_an_mds_grows_only_together_with_its_memory_limit(standbys):
+def test_the_cache_of_an_mds_grows_only_together_with_its_memory_limit(standbys, resized):
     plan = plan_filesystem(
         facts_with_filesystem(mds_on_host("a", "files-a"), *standbys),
         **metadata_server_fields(resources={"limits": {"memory": "64Gi"}}),
     )
+    assert [setting["section"] for setting in plan.roles["mds"].get("mds_settings", ())] == resized
+
+
+def test_an_mds_gets_its_cache_size_after_its_restart():
+    fields = metadata_server_fields(resources={"limits": {"memory": "64Gi"}})
+    active = mds_on_host("a", "files-a")
+    first = plan_filesystem(facts_with_filesystem(active, mds_on_host("b", "files-b")), **fields)
+    (entry,) = first.hosts["store-b"]["mds_daemons"]
+    restarted = mds_on_host("b", "files-b", record=entry["record"])
+
+    plan = plan_filesystem(facts_with_filesystem(active, restarted), **fields)
+
     assert [setting["section"] for setting in plan.roles["mds"]["mds_settings"]] == ["mds.files-b"]
