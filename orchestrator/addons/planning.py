@@ -467,6 +467,15 @@ def _removals(groups: Sequence[Group], objects: Objects, view: View) -> Iterator
                 yield Change(action=Action.REMOVE, subject=subject, host=host.name, reason=why)
 
 
+def _follows_daemons(changes: Sequence[Change]) -> bool:
+    """Return whether these changes lead the probe or haproxy to where daemons listen already."""
+    if any(change.action is not Action.UPDATE for change in changes):
+        return False
+    return all(change.subject.name == monitoring.PROBE for change in changes) or any(
+        delta.name.startswith("gateway_") for change in changes for delta in change.differs
+    )
+
+
 def _step(work: Sequence[AddonChange], layout: Layout, facts: Facts) -> AddonStep:
     """Build the step that runs the role `addons`, with the variables for each host."""
     hosts: dict[HostName, dict[str, Any]] = {}
@@ -478,13 +487,10 @@ def _step(work: Sequence[AddonChange], layout: Layout, facts: Facts) -> AddonSte
         else:
             variables.setdefault("addons_removed", []).append(change.subject.name)
     were_missing = [addon for change, addon in work if addon and change.action is not Action.UPDATE]
-    is_probe_update = all(
-        (change.action, change.subject.name) == (Action.UPDATE, monitoring.PROBE)
-        for change, _ in work
-    )
+    changes = tuple(change for change, _ in work)
     return AddonStep(
-        phase=Phase.PROBE_TARGETS if is_probe_update else Phase.ADDONS,
-        changes=tuple(change for change, _ in work),
+        phase=Phase.PROBE_TARGETS if _follows_daemons(changes) else Phase.ADDONS,
+        changes=changes,
         fsid=layout.fsid,
         mons=layout.mons,
         admin_host=layout.admin_host or HostName(""),

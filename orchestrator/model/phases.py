@@ -20,7 +20,7 @@ class Phase(IntEnum):
     SETTINGS = auto()
     MGRS = auto()
     OSDS = auto()
-    PROBE_TARGETS = auto()  # the probe must follow each RGW to its new port, or it raises an alert
+    PROBE_TARGETS = auto()  # haproxy and the probe follow an RGW's new port before the next stops
     RESOURCES_BEFORE_RESTARTS = auto()  # a rolling restart of OSDs may take hours
     OSD_RESTARTS = auto()
     OSD_CLEANUP = auto()

@@ -72,6 +72,15 @@ def test_no_request_fails_while_another_program_has_the_new_port(admin, s3_login
 
 
 @pytest.mark.long
+def test_no_request_fails_while_the_gateways_change_their_port(admin, s3_login):
+    for port in (8081, 8080):
+        admin.edit_spec("store", gateway={"port": port})
+        with background_writes(s3_login) as (_, errors):
+            output = admin("run")
+        assert (errors, "not confirmed" in output) == ([], False), output
+
+
+@pytest.mark.long
 def test_no_request_fails_in_a_restart(admin, s3_login):
     with background_writes(s3_login) as (_, errors):
         admin("restart rgw.objects")

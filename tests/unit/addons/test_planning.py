@@ -20,6 +20,7 @@ from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Certificate, DaemonType, FoundAddon, HeldPort, Host, System
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Layout
 from orchestrator.model.stored_requests.retirements import HostGoal, HostRequest
 from orchestrator.planning import gate
@@ -588,6 +589,7 @@ def test_haproxy_follows_only_the_gateway_that_has_the_new_port(is_other_reachab
     plan = plan_addons(make_objects(port=9100), cluster_facts)
 
     assert backends_of(plan) == {"192.0.2.1:9100", "192.0.2.2:8080"}
+    assert plan.steps[0].phase < Phase.RESOURCES_BEFORE_RESTARTS  # or no RGW would be left
 
 
 @pytest.mark.parametrize("has_https", [False, True])
