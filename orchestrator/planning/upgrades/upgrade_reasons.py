@@ -64,6 +64,9 @@ def waiting_reasons(plan: Plan, facts: Facts) -> Iterator[Reason]:
         return  # the plan already has Ceph's reason for each waiting OSD
     causes = wording.join_limited(list(_causes(upgrade, facts)))
     text = f"the upgrade to Ceph {upgrade.target} waits for {causes}"
+    # A waiting run shows only the blockers that time can end, so this one must name the others.
+    holds = (why for why in plan.blocked if why.code == "RestartWaits" and not why.transient)
+    text += next((f" ({why.message})" for why in holds), "")
     yield Reason(code="UpgradeWaits", message=text, transient=True)
 
 

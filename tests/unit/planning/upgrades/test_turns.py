@@ -18,8 +18,8 @@ from orchestrator.console import documents, plans
 from orchestrator.model.daemons.upgrade import PAUSE_ANNOTATION
 from orchestrator.model.facts import DaemonType, StopAnswer
 from orchestrator.model.names import ClusterKey
-from orchestrator.model.plan import Action
-from orchestrator.planning.upgrades import target
+from orchestrator.model.plan import Action, Plan, Reason
+from orchestrator.planning.upgrades import target, upgrade_reasons
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 from tests.unit.kinds.filesystems import test_filesystem_planning as filesystems
@@ -184,6 +184,16 @@ def test_nothing_follows_a_daemon_that_is_not_back(upgrade_facts, done, listed):
     }
     plan = plan_upgrade(with_upgraded(upgrade_facts, "mon", done, versions=versions))
     assert (upgraded_names(plan.changes), blocker_codes(plan)) == ([], ["UpgradeWaits"])
+
+
+def test_the_wait_names_what_holds_the_next_daemon(upgrade_facts):
+    seen = with_upgraded(upgrade_facts, "mon")
+    hold = Reason(code="RestartWaits", message="the change of mgr.b waits for mgr.a to serve")
+    plan = Plan(upgrade=plan_upgrade(seen).upgrade, blocked=(hold,))
+
+    (wait,) = upgrade_reasons.waiting_reasons(plan, seen)
+
+    assert wait.message.endswith(f"({hold.message})")
 
 
 def test_an_old_mon_on_an_unreachable_host_holds_back_the_mgrs(upgrade_facts):
