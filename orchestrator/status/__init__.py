@@ -63,7 +63,7 @@ from orchestrator.model.plan import (
 )
 from orchestrator.model.spec import CephCluster
 from orchestrator.status import condition_times
-from orchestrator.status.condition_times import CREATED, LONGEST_TEXT, Cause, Condition
+from orchestrator.status.condition_times import CREATED, Cause, Condition, shortened
 
 WRITER_VERSION = "orchestratorVersion"
 """The field with the version of the orchestrator that has written the phase and UpToDate."""
@@ -129,9 +129,7 @@ _ALARMS = {
 def running_step_condition(step: Step, *, deleting: bool = False) -> Condition:
     """Return the condition to report while a step runs."""
     return (
-        deleting_condition()
-        if deleting
-        else _progressing_condition(_step_message(step)[:LONGEST_TEXT])
+        deleting_condition() if deleting else _progressing_condition(shortened(_step_message(step)))
     )
 
 
@@ -161,7 +159,7 @@ def deleting_condition(blocker: str = "") -> Condition:
         type="Deleting",
         status=True,
         reason="ClusterDeleting",
-        message=f"{DELETING}: {blocker}"[:LONGEST_TEXT] if blocker else DELETING,
+        message=shortened(f"{DELETING}: {blocker}") if blocker else DELETING,
         phase="Deleting",
         state="Deleting",
         cause=Cause.DELETING,
@@ -205,7 +203,7 @@ def end_of_pass_condition(
     up_to_date_messages = outages
     if condition.cause is not Cause.AS_DESCRIBED:
         up_to_date_messages = [*outages, condition.remaining_problem or condition.message]
-    return replace(condition, remaining_problem="; ".join(up_to_date_messages)[:LONGEST_TEXT])
+    return replace(condition, remaining_problem=shortened("; ".join(up_to_date_messages)))
 
 
 def with_last_failure(condition: Condition, previous: Mapping[str, Any]) -> Condition:
@@ -218,7 +216,7 @@ def with_last_failure(condition: Condition, previous: Mapping[str, Any]) -> Cond
         message = message.partition(_LAST_FAILURE)[2]  # an earlier refresh may have added it
     if not message or condition.cause is not Cause.CHANGES_PENDING:
         return condition
-    return replace(condition, message=f"{condition.message}{_LAST_FAILURE}{message}"[:LONGEST_TEXT])
+    return replace(condition, message=shortened(f"{condition.message}{_LAST_FAILURE}{message}"))
 
 
 def _with_alarm(condition: Condition, plan: Plan, code: str, cause: Cause) -> Condition:
@@ -227,9 +225,9 @@ def _with_alarm(condition: Condition, plan: Plan, code: str, cause: Cause) -> Co
     if not alarms:
         return condition
     if condition.cause is Cause.AS_DESCRIBED:
-        return replace(condition, cause=cause, remaining_problem="; ".join(alarms)[:LONGEST_TEXT])
+        return replace(condition, cause=cause, remaining_problem=shortened("; ".join(alarms)))
     text = "; ".join((*alarms, condition.remaining_problem or condition.message))
-    return replace(condition, remaining_problem=text[:LONGEST_TEXT])
+    return replace(condition, remaining_problem=shortened(text))
 
 
 def _pass_condition(plan: Plan, outcome: Outcome | None, *, deleting: bool) -> Condition:
@@ -252,7 +250,7 @@ def _pass_condition(plan: Plan, outcome: Outcome | None, *, deleting: bool) -> C
         )
         text = "; ".join(map(format_reason, worst_first))
         if all(reason.is_harmless for reason in plan.blocked):
-            return _progressing_condition(text[:LONGEST_TEXT], Cause.WAITING)
+            return _progressing_condition(shortened(text), Cause.WAITING)
         has_failed = any(reason.code in _FAILED_IN_THIS_RUN for reason in plan.blocked)
         return _error_condition(text, Cause.RUN_FAILED if has_failed else Cause.BLOCKED)
     refused = "; ".join(_unused_disk_messages(plan.devices))
@@ -332,7 +330,7 @@ def _error_condition(text: str, cause: Cause) -> Condition:
         type="Progressing",
         status=False,
         reason="ClusterProgressing",
-        message=text[:LONGEST_TEXT],
+        message=shortened(text),
         phase="Progressing",
         state="Error",
         cause=cause,
@@ -434,7 +432,7 @@ def after_health_check(
     """
     before = previous.get("ceph") or {}
     ceph = (
-        _failed_check_status(why[:LONGEST_TEXT], before, now)
+        _failed_check_status(shortened(why), before, now)
         if why
         else _ceph_status(cluster, before, now)
     )
@@ -492,13 +490,13 @@ def _ceph_status(
     details = _health_details(values["checks"])
     # Ceph's message has only the number of full OSDs, so add which ones they are.
     if "OSD_FULL" in details and (full := full_osds.describe(cluster)):
-        details["OSD_FULL"]["message"] = f"{details['OSD_FULL']['message']}: {full}"[:LONGEST_TEXT]
+        details["OSD_FULL"]["message"] = shortened(f"{details['OSD_FULL']['message']}: {full}")
     return {**_health(health[:LONGEST_NAME], previous, now), "details": details, **readable}
 
 
 def _unreadable_health_message(cluster: Cluster) -> str:
     why = f" ({'; '.join(cluster.errors)})" if cluster.errors and not cluster.status else ""
-    return f"the output of `ceph status` has no readable health.status{why}"[:LONGEST_TEXT]
+    return shortened(f"the output of `ceph status` has no readable health.status{why}")
 
 
 def _search(name: str, raw: Mapping[str, Any]) -> Any:  # noqa: ANN401 - whatever Ceph printed
@@ -531,7 +529,7 @@ def _health_details(checks: object) -> dict[str, dict[str, str]]:
     return {
         str(code)[:LONGEST_NAME]: {
             "severity": str(check.get("severity", ""))[:LONGEST_NAME],
-            "message": str(mapping_at(check, "summary").get("message", ""))[:LONGEST_TEXT],
+            "message": shortened(str(mapping_at(check, "summary").get("message", ""))),
         }
         for code, check in list(mapping_at(checks).items())[:MOST_CHECKS]
         if isinstance(check, Mapping) and not check.get("muted")

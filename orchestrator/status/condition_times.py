@@ -250,7 +250,7 @@ def deletion_condition(*, blocked: bool, reason: str, text: str) -> Condition:
         type=DELETION_IS_BLOCKED,
         status=blocked,
         reason=reason,
-        message=text[:LONGEST_TEXT],
+        message=shortened(text),
         phase="Deleting",
         state="Deleting",
         cause=Cause.DELETING,
@@ -276,7 +276,7 @@ def condition_entry(condition_type: str, status: str, reason: str, message: str)
         "type": condition_type,
         "status": status,
         "reason": str(reason),
-        "message": message[:LONGEST_TEXT],
+        "message": shortened(message),
     }
 
 
@@ -304,3 +304,8 @@ def add_or_keep_timestamps(
         if all(old.get(name) == value for name, value in entry.items()):
             return dict(old)
     return _with_timestamps(entry, old_conditions, now)
+
+
+def shortened(text: str) -> str:
+    """Return the text, or its beginning with a mark if it is too long for a status."""
+    return text if len(text) <= LONGEST_TEXT else f"{text[: LONGEST_TEXT - 1]}…"

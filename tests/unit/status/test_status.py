@@ -525,3 +525,8 @@ def test_an_answer_of_the_mons_does_not_end_a_shutdown():
     checked = status.after_health_check(running.cluster, before, NOW)
 
     assert condition_of_type(checked, "Ready")["status"] == "False"
+
+
+def test_a_message_that_is_cut_off_says_so():
+    message = status.for_invalid_manifest("word " * 1000, {}, NOW)["message"]
+    assert (len(message), message[-1]) == (2000, "…")
