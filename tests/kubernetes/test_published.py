@@ -6,6 +6,7 @@ example's healthy cluster. LABEL on the gateways' Deployment makes an edit wait.
 
 import base64
 import json
+import re
 from collections.abc import Iterator
 from typing import Any
 
@@ -154,6 +155,20 @@ def test_a_store_is_not_ready_while_its_pods_have_an_unusable_certificate(ceph_s
     ceph_site.kubectl("delete", *pods, timeout=served.TIMEOUT_SECONDS)
     served.wait_until_ready(ceph_site, STORE)
     assert_date_is_served(ceph_site, RENEWED_CERTIFICATE)
+
+
+def test_a_flag_that_ceph_cannot_parse_leaves_the_gateways_in_their_zone(ceph_site: Site):
+    patch_gateway(ceph_site, rgwCommandFlags={"rgw_max_chunk_size": "4 MB"})
+    wait_until(lambda: "4 MB" in str(ceph_site.get(DEPLOYMENT)["spec"]), 400, "it has the flag")
+    ceph_site.kubectl("rollout", "status", DEPLOYMENT, timeout=served.TIMEOUT_SECONDS)
+
+    address = ceph_site.get("service/rook-ceph-rgw-objects")["spec"]["clusterIP"]
+    fetch = f"import urllib.request as r; print(r.urlopen('http://{address}').headers)"
+    headers = ceph_site.toolbox("python3", "-c", fetch)
+    assert re.search(r"x-amz-request-id: \S+-objects\s", headers), headers
+    patch_gateway(ceph_site, rgwCommandFlags=None)
+    wait_until(lambda: "4 MB" not in str(ceph_site.get(DEPLOYMENT)["spec"]), 400, "it is undone")
+    served.wait_until_ready(ceph_site, STORE)
 
 
 def test_the_old_ports_answer_while_the_pods_of_an_edit_fail(ceph_site: Site):

@@ -20,7 +20,7 @@ from . import rgw_additions
 from . import scheduling as kubernetes_scheduling
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
+    from collections.abc import Iterator, Mapping, Sequence
 
     from ..cluster import Cluster
 
@@ -29,6 +29,24 @@ if TYPE_CHECKING:
 CERTIFICATE_AND_KEY = "cert"
 """The name of a Secret entry that can hold a certificate plus its private key, as in Rook."""
 
+_OWN_OPTIONS = (
+    rgw_frontends.OPTION,
+    "rgw_realm",
+    "rgw_zone",
+    "rgw_dns_name",
+    "rgw_enable_apis",
+    "rgw_crypt_s3_kms_backend",
+    "rgw_crypt_sse_s3_",
+    "rgw_crypt_vault_",
+    "rgw_enable_ops_log",
+    "rgw_keystone_api_version",
+    "rgw_ops_log_file_path",
+    "rgw_run_sync_thread",
+)
+"""The prefixes of the flags that come before the user's.
+
+Ceph ignores all flags after one that it cannot parse, and would then serve the zone `default`.
+"""
 _DATA_VOLUME = "ceph-daemon-data"
 _MIME_VOLUME = "mime-types"
 _TLS_VOLUME = "rook-ceph-rgw-cert"
@@ -138,13 +156,27 @@ def _container(
             "--host=$(POD_NAME)",
             *(
                 arguments.in_pod(f"--{name.replace('_', '-')}={value}")
-                for name, value in settings.items()
+                for name, value in sorted(settings.items(), key=lambda pair: _rank(pair[0]))
             ),
         ],
         **_host_ports(cluster, gateway, ports),
         "resources": kubernetes_pod.resources(cluster, "rgw"),
         **_probes(cluster, gateway, ports),
     }
+
+
+def _rank(option: str) -> int:
+    ranks = (rank for rank, prefix in enumerate(_OWN_OPTIONS) if option.startswith(prefix))
+    return next(ranks, len(_OWN_OPTIONS))
+
+
+def in_order_of_names(flags: Sequence[str]) -> list[str]:
+    """Sort the options after the frontends by name, so that a new order restarts no gateway."""
+    names = [flag.partition("=")[0].removeprefix("--").replace("-", "_") for flag in flags]
+    if rgw_frontends.OPTION not in names:
+        return list(flags)
+    start = names.index(rgw_frontends.OPTION) + 1
+    return [*flags[:start], *(flag for _, flag in sorted(zip(names[start:], flags[start:])))]
 
 
 def _host_ports(cluster: Cluster, gateway: Mapping[str, Any], ports: Mapping[str, int]) -> Object:

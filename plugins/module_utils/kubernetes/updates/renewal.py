@@ -18,6 +18,7 @@ from .. import identity as kubernetes_identity
 from ..pods import osd as kubernetes_osd
 from ..pods import pod as kubernetes_pod
 from ..pods import programs as kubernetes_programs
+from ..pods import rgw as kubernetes_rgw
 from . import drift as kubernetes_drift
 from . import quantities as kubernetes_quantities
 
@@ -123,7 +124,7 @@ def _container(container: Mapping[str, Any]) -> Object:
         for variable in container.get("env") or ()
         if variable["name"] != kubernetes_programs.VARIABLE
     ]
-    arguments = container.get("args") or []
+    arguments = kubernetes_rgw.in_order_of_names(container.get("args") or [])
     # An earlier operator release called ceph-bluestore-tool directly, with the same arguments.
     is_growth_container = container["name"] == kubernetes_osd.GROWTH
     return {

@@ -19,7 +19,13 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
     rgw as kubernetes_rgw,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
+    renewal,
+)
 
+from orchestrator.kinds.object_stores.rgw import options
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.model.names import ObjectKey
 from tests import awkward
 
 CLUSTER = kubernetes_cluster.Cluster(
@@ -167,3 +173,35 @@ def test_types_of_objects_are_told_by_their_names():
     """RGW gets a mime.types file, which maps file extensions to content types."""
     text = kubernetes_rgw.mime_types(CLUSTER.for_daemon(rgw_description()))["data"]["mime.types"]
     assert any(line.startswith("text/html ") and "html" in line for line in text.splitlines())
+
+
+def test_a_flag_that_ceph_cannot_parse_hides_none_of_our_own():
+    details = {"KMS_PROVIDER": "vault", "VAULT_ADDR": "https://v", "VAULT_SECRET_ENGINE": "transit"}
+    vault = {"connectionDetails": details, "tokenSecretName": "token"}
+    spec = {
+        "gateway": {"port": 80, "opsLogSidecar": {}, "disableMultisiteSyncTraffic": True},
+        "hosting": {"dnsNames": ("s3.example.com",)},
+        "protocols": {"enableAPIs": ("s3",)},
+        "security": {"kms": vault, "s3": vault},
+    }
+    key = ObjectKey("CephObjectStore", "rook-ceph", "my-store")
+    own = options.command_line_options(key, ObjectStoreSpec.model_validate(spec))
+    daemon = rgw_description({"debug_rgw": "x", "rgw_max_chunk_size": "4 MB", **own})
+
+    flags = rgw_pod_spec(daemon)["containers"][0]["args"]
+
+    assert "rgw_crypt_sse_s3_backend" in own
+    assert flags[-2:] == ["--debug-rgw=x", "--rgw-max-chunk-size=4 MB"]
+
+
+def test_gateways_with_the_flags_in_the_order_of_their_names_do_not_restart(monkeypatch):
+    daemon = rgw_description({"debug_rgw": "5", "rgw_zone": "z", "rgw_zonegroup": "g"})
+    wanted = rgw_deployment(daemon)
+    with monkeypatch.context() as earlier_release:
+        earlier_release.setattr(kubernetes_rgw, "_rank", lambda _option: 0)
+        live = rgw_deployment(daemon)
+    flags = live["spec"]["template"]["spec"]["containers"][0]["args"]
+
+    assert live != wanted
+    assert kubernetes_rgw.in_order_of_names(flags) == flags  # so the hash of an adoption holds
+    assert renewal.pod_hash(live) == renewal.pod_hash(wanted)
