@@ -48,6 +48,7 @@ def _of_store(child: Child[Any], cluster: Cluster) -> Iterator[str]:
 
 
 _OTHER_POOLS: Mapping[str, Callable[[Child[Any], Cluster], Iterator[str]]] = {
+    "CephBlockPool": lambda child, _cluster: iter([child.spec.name]),  # one of Ceph's own pools
     "CephBlockPoolRadosNamespace": lambda child, _cluster: iter([child.spec.block_pool_name]),
     "CephFilesystem": lambda child, cluster: _of_filesystem(child.key.name, cluster),
     "CephFilesystemSubVolumeGroup": lambda child, cluster: _of_filesystem(

@@ -117,6 +117,14 @@ def test_a_resource_needs_the_pools_of_others_too(kind_name, spec):
     assert [pool.name for pool in used_pools.of_resource(kind_name, child, cluster)] == ["data"]
 
 
+def test_a_block_pool_needs_the_pool_of_ceph_that_it_configures():
+    child = replace(make_pool("builtin"), spec=BlockPoolSpec.model_validate({"name": ".nfs"}))
+    cluster = pool_facts(Pool(id=1, name=".nfs")).cluster
+    assert [pool.name for pool in used_pools.of_resource("CephBlockPool", child, cluster)] == [
+        ".nfs"
+    ]
+
+
 def test_a_paused_pool_is_not_ready():
     facts = pool_facts(Pool(id=7, name="images", owner="CephBlockPool=images"))
     facts = replace(facts, cluster=replace(facts.cluster, osd_flags={"": ("noout", "pausewr")}))
