@@ -6,13 +6,16 @@ The loop itself is in `watching`.
 import os
 import sys
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
-from typing import NoReturn
+from typing import Any, NoReturn
 
 import click
 
+from orchestrator import status
 from orchestrator.ansible.passwords import Passwords
 from orchestrator.cli.common import ending, passwords, reading, texts
 from orchestrator.cli.common.options import Target
@@ -23,11 +26,13 @@ from orchestrator.console.progress import ProgressView
 from orchestrator.model import manifest
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest import SpecError
+from orchestrator.model.names import ClusterKey
 from orchestrator.model.objects import Children
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.model.spec import CephCluster
 from orchestrator.reconcile import one_round
 from orchestrator.reconcile.one_round import Result
+from orchestrator.stores import StoreError, files
 from orchestrator.workstation import on_hosts
 from orchestrator.workstation.watching import backups
 from orchestrator.workstation.watching.loop import Callbacks, Conclusion, UnusableError, Watch
@@ -121,6 +126,7 @@ def watch(
             conclude=_summarize_run,
             back_up=partial(_back_up_and_report, metrics),
             back_up_without_run=partial(_back_up_without_run, metrics),
+            mark_unusable=_mark_unusable,
             print_line=_message_printer(output),
         ),
     )
@@ -146,6 +152,14 @@ def _files_to_watch(sources: Sources) -> tuple[Path, ...]:
 def _summarize_run(workstation: on_hosts.Workstation, result: Result) -> Conclusion:
     code, messages = ending.exit_code_and_messages(workstation, result)
     return Conclusion(text="\n".join(messages), converged=code == ending.CONVERGED)
+
+
+def _mark_unusable(key: ClusterKey, why: str) -> None:
+    def marked(before: dict[str, Any]) -> dict[str, Any]:
+        return status.for_invalid_manifest(why, before, datetime.now(UTC))
+
+    with suppress(StoreError):  # the service's journal has the mistake too
+        files.StatusFile(reading.state_directory()).change(key, marked)
 
 
 def _back_up_and_report(

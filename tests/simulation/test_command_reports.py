@@ -173,3 +173,34 @@ def test_the_advice_for_a_stopped_reboot_names_its_options(life, if_needed, opti
     listed = operations.find_open(workstation.cluster.spec, mon_playbooks.gather_facts(workstation))
     (advice,) = (operation.resume for operation in listed if operation.kind == "reboot")
     assert advice == f"orchestrator host reboot --all --before FILE{option}"
+
+
+def test_the_status_has_the_backup_that_followed_the_run(life, monkeypatch):
+    workstation = life.workstation()
+    key, dependencies = workstation.cluster.key, workstation.dependencies
+    result = converge(key, dependencies, limit_of(life))
+    note = {"backup/last": {"made": "2026-01-01T12:00:00Z"}}
+    later = replace(result.facts, cluster=replace(result.facts.cluster, intents=note))
+    saved = Outcome(ok=True, run="2", playbook="", changed=1)
+    monkeypatch.setattr(watch.backups.destination, "read", lambda _environment: mock.MagicMock())
+    monkeypatch.setattr(mon_playbooks, "run", lambda *_: saved)
+    monkeypatch.setattr(watch.one_round, "get_or_gather_facts", lambda *_: (later, None))
+
+    assert not watch.backups.after_run(workstation, result)
+
+    assert dependencies.statuses.get(key)["overview"]["lastBackup"] == "2026-01-01T12:00:00Z"
+
+
+def test_a_run_ends_the_status_of_an_unusable_manifest(life, monkeypatch):
+    workstation = life.workstation()
+    key, dependencies = workstation.cluster.key, workstation.dependencies
+    monkeypatch.setattr(files, "StatusFile", lambda _home: dependencies.statuses)
+
+    def up_to_date():
+        conditions = dependencies.statuses.get(key)["conditions"]
+        return next(each["reason"] for each in conditions if each["type"] == "UpToDate")
+
+    watch._mark_unusable(key, "pool.yaml: spec.replicated.size must be an integer")
+    assert up_to_date() == "ManifestInvalid"
+    converge(key, dependencies, limit_of(life))
+    assert up_to_date() == "AsDescribed"

@@ -162,13 +162,17 @@ def with_counts(
     return _with_daemon_rows(status, counts)
 
 
+def with_last_backup(status: Status, cluster: Cluster) -> dict[str, Any]:
+    backup = cluster.requests.last_backup
+    if FIELD not in status or not (backup and backup.made):
+        return dict(status)
+    return {**status, FIELD: {**status[FIELD], "lastBackup": backup.made}}
+
+
 def after_health_check(status: Status, cluster: Cluster, stamp: str) -> dict[str, Any]:
     """Update what the mons alone can tell: the last backup, the backfill, mons, mgrs and OSDs."""
     if FIELD in status:
-        overview = dict(status[FIELD])
-        backup = cluster.requests.last_backup
-        if backup and backup.made:
-            overview["lastBackup"] = backup.made
+        overview = with_last_backup(status, cluster)[FIELD]
         rate = pace.average_recovery_rate(cluster, status)
         status = {**status, FIELD: _with_backfill_progress(overview, cluster, rate)}
     counts = {kind: _count(by_id, stamp) for kind, by_id in serving_by_maps(cluster).items()}

@@ -14,6 +14,7 @@ from pathlib import Path
 
 from orchestrator.ansible.inventories import InventoryError
 from orchestrator.model.manifest import SpecError
+from orchestrator.model.names import ClusterKey
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning.mons import failover_notices
 from orchestrator.reconcile.one_round import Result
@@ -51,6 +52,7 @@ class Callbacks:
     - `list_manifest_files`: the files can change if the manifest is a folder
     - `back_up`: is called after each run, and returns a warning or ""
     - `back_up_without_run`: takes its place while the manifest cannot be used
+    - `mark_unusable`: writes into the stored status why no run can begin
     - `random_fraction`: returns a random number for the jitter
     """
 
@@ -62,6 +64,7 @@ class Callbacks:
     print_line: Callable[[str], None]
     back_up: Callable[[Workstation, Result], str] = lambda _station, _result: ""
     back_up_without_run: Callable[[Workstation], str] = lambda _station: ""
+    mark_unusable: Callable[[ClusterKey, str], None] = lambda _key, _why: None
     pause: Callable[[float], None] = time.sleep
     clock: Callable[[], float] = time.monotonic
     random_fraction: Callable[[], float] = random.random
@@ -138,11 +141,14 @@ class Watch:
                 warning = self.callbacks.back_up(workstation, result)
         except UnusableError as error:
             self._report_error_once(f"{error}; waiting for a change")
+            self.callbacks.mark_unusable(self._last_usable.key, str(error).removeprefix("Error: "))
             self._back_up_without_run()
             return self.pace.interval
         except (InventoryError, SpecError, StoreError) as error:
             self._failures += 1
             self._report_error_once(f"Error: {error}")
+            if not isinstance(error, StoreError):  # another run may have the lock
+                self.callbacks.mark_unusable(self._last_usable.key, str(error))
         else:
             self._last_error = ""
             self._handle_result(workstation, result)

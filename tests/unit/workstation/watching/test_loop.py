@@ -53,6 +53,7 @@ class Scene:
     mon_counts: list = field(default_factory=list)
     printed: list = field(default_factory=list)
     start_times: list = field(default_factory=list)
+    marked: list = field(default_factory=list)
     back_up_without_run: object = lambda _station: ""
 
     def read(self):
@@ -97,6 +98,7 @@ class Scene:
                 ),
                 print_line=self.printed.append,
                 back_up_without_run=self.back_up_without_run,
+                mark_unusable=lambda key, why: self.marked.append((key.name, why)),
                 pause=self.pause,
                 clock=lambda: self.time,
                 random_fraction=lambda: 0.5,
@@ -381,3 +383,5 @@ def test_backups_go_on_while_the_manifest_cannot_be_used(make_scene, manifest):
     assert watcher.printed[1].endswith("waiting for a change")
     assert watcher.printed[2:] == ["Warning: BackupFailed", "converged"]
     assert watcher.mon_counts == [1, 3]
+    ((name, why),) = set(watcher.marked)
+    assert (name, watcher.printed[1]) == ("test", f"Error: {why}; waiting for a change")
