@@ -64,8 +64,12 @@ def report_outage(
     A failure is replaced if its resource was edited since, as no pass can check the edit. Otherwise
     tenants' resources keep their status: there may be thousands, and an OBC stays bound.
     """
-    for resource in edited_while_unready(managed, resources):
-        if resource.has_failed and is_reconciled(resource):
+    edited = {resource.child.uid for resource in edited_while_unready(managed, resources)}
+    for resource in resources:
+        # A shutdown may last for weeks. Only a mistake in the spec is sure to outlast it.
+        is_moot = why == CLUSTER_SHUT_DOWN and not resource.problems
+        is_outdated = is_moot or resource.child.uid in edited
+        if is_outdated and resource.has_failed and is_reconciled(resource):
             writer.write_status(resource, why)
     for resource in resources:
         if resource.kind.cluster_namespace or cluster_view(resource.raw).do_not_reconcile:

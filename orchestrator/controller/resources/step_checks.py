@@ -114,7 +114,7 @@ def check(work: ObjectWork, running: Planned) -> None:
 def _under_way(plan: ObjectPlan, last_failure: str = "") -> ObjectPlan:
     """Describe a resource that the step changes. Only the step's end tells whether it failed."""
     if last_failure:  # its cause must not vanish during each new try
-        text = TRIED_AGAIN + last_failure
+        text = TRIED_AGAIN + last_failure.removeprefix(TRIED_AGAIN)
         return ObjectPlan(blocked=(Reason(code="ObjectNotReady", message=text),))
     waits = tuple(reason for reason in plan.blocked if reason.is_harmless)
     return _with_first_reason(replace(plan, blocked=waits), UNDER_WAY)

@@ -139,6 +139,7 @@ INVALID = {"spec": {"mon": {"count": "many"}}}
     ("cluster", "resource", "expected"),
     [
         (SHUT_DOWN, pool_with_status("Ready"), [outages.CLUSTER_SHUT_DOWN]),
+        (SHUT_DOWN, pool_with_status("Failure", "closed by hand"), [outages.CLUSTER_SHUT_DOWN]),
         (NO_ANSWER, pool_with_status("Ready"), [outages.UNANSWERED]),
         (NO_ANSWER, pool_with_status("Ready", observed=0), [outages.UNANSWERED] * 2),
         (

@@ -108,3 +108,9 @@ def test_checks_go_on_after_an_error_and_end_with_the_step(error):
         assert called_twice.wait(30)
 
     assert not callers[0].is_alive()
+
+
+def test_a_try_that_follows_one_that_was_cut_off_is_named_once():
+    message = f"{TRIED_AGAIN}no image"
+    plan = step_checks._under_way(CHANGES, last_failure=message)
+    assert [reason.message for reason in plan.blocked] == [message]
