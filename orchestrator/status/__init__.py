@@ -103,7 +103,7 @@ MESSAGES: Mapping[type[Step], str] = {
     OsdStep: "Configuring Ceph OSDs",
     CreationStep: "Configuring the Ceph cluster",
     AbsentStep: "Removing Ceph daemons",
-    DecommissionStep: "Taking OSDs or hosts out of service",
+    DecommissionStep: "Taking OSDs or hosts out of service, or back",
     WipeStep: "Wiping the devices of destroyed OSDs",
     HostStep: "Configuring the services of the hosts",
     CleanupStep: "Deleting the CephCluster",
