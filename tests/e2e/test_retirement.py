@@ -115,6 +115,8 @@ def test_a_gentle_drain_tells_its_consequences_and_leaves_nothing_behind(site: S
     eventually(lambda: site.ceph("balancer status")["active"], 120, pause=2)
     assert "intents/move" not in site.ssh("ceph-1", "ceph config-key ls")
     assert_succeeded(run_orchestrator(site, f"osd cancel {osd} --yes"))
+    # Until the OSDs report their new PGs, the next test would take the old states for clean.
+    eventually(lambda: site.ceph(f"pg ls-by-osd {osd}").get("pg_stats"), 120, pause=2)
 
 
 def test_a_host_whose_loss_is_survived_reboots(site: Site) -> None:
