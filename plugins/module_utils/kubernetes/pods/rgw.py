@@ -176,7 +176,7 @@ def in_order_of_names(flags: Sequence[str]) -> list[str]:
     if rgw_frontends.OPTION not in names:
         return list(flags)
     start = names.index(rgw_frontends.OPTION) + 1
-    return [*flags[:start], *(flag for _, flag in sorted(zip(names[start:], flags[start:])))]
+    return [*flags[:start], *(flag for __, flag in sorted(zip(names[start:], flags[start:])))]
 
 
 def _host_ports(cluster: Cluster, gateway: Mapping[str, Any], ports: Mapping[str, int]) -> Object:
