@@ -43,6 +43,8 @@ def filesystem_and_store(ceph_site: Site):
         "patch", served.FILESYSTEM_AND_STORE[1], "--type=merge", "--patch", json.dumps(patch)
     )
     served.wait_until_ready(ceph_site, *served.FILESYSTEM_AND_STORE)
+    # A store is ready while its former pod still terminates, and `daemons` lists that one too.
+    wait_until(lambda: len(ceph_site.names("pods", "app=rook-ceph-rgw")) == 2, 120, "two are left")
     yield
     served.delete_filesystem_and_store(ceph_site)
     ceph_site.kubectl("delete", "secret/s3")
