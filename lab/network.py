@@ -32,7 +32,28 @@ def subnet(lab: Lab) -> IPv4Network | None:
 
 def ensure(lab: Lab, *, ipv6: bool = False) -> IPv4Network:
     """Return the lab's IPv4 subnet. Make the network if it is missing, with IPv6 if asked."""
-    return subnet(lab) or _create(lab, ipv6=ipv6)
+    net = subnet(lab) or _create(lab, ipv6=ipv6)
+    for one in (str(net), *[subnet6(lab)] * ipv6):
+        keep_local(one)
+    return net
+
+
+def keep_local(destination: str) -> None:
+    """Keep packets for a lab's subnet on this machine while all of its hosts are off.
+
+    podman removes the bridge with the last host. They would then follow the default route, where
+    a stranger's machine may have the same address.
+    """
+    proc.run(["ip", "route", "replace", *_last_route(destination)])
+
+
+def release(destination: str) -> None:
+    """Remove the route of `keep_local`, if there is one."""
+    proc.attempt(["ip", "route", "delete", *_last_route(destination)])
+
+
+def _last_route(destination: str) -> tuple[str, ...]:
+    return ("unreachable", destination, "metric", "4096")  # the bridge's own route wins
 
 
 def remove(lab: Lab) -> None:
@@ -41,6 +62,8 @@ def remove(lab: Lab) -> None:
     if found is None:
         return
     podman.run("network", "rm", "--force", lab.id)
+    for one in found["subnets"]:
+        release(one["subnet"])
     bridge = found["network_interface"]
     if (INTERFACES / bridge).exists():  # podman leaves it when it has lost track of a host
         proc.run(["ip", "link", "delete", bridge])

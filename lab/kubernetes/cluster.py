@@ -66,6 +66,7 @@ def up(cluster: Cluster, count: int | None, options: Options, *pod_images: str) 
     lab = cluster.lab
     lab.remember(options)
     net = network.ensure(lab)
+    network.keep_local(str(addresses.inner(net)))
     plane = cluster.plane(net)
     plane.write()
     names = nodes.wanted(cluster.nodes, count or DEFAULT_NODES)
@@ -96,6 +97,8 @@ def down(cluster: Cluster) -> None:
     cluster.plane().down()
     volumes.release(lab)
     hosts.remove_all(lab)
+    if net := network.subnet(lab):
+        network.release(str(addresses.inner(net)))
     network.remove(lab)
     disks.detach_all(lab)
     shutil.rmtree(lab.dir)

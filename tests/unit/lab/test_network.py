@@ -41,7 +41,8 @@ def test_a_full_range_is_an_error_that_says_so():
 @pytest.mark.parametrize(("left", "deletes"), [(True, 1), (False, 0)])
 def test_a_bridge_that_podman_leaves_is_deleted(monkeypatch, tmp_path, left, deletes):
     deleted = []
-    monkeypatch.setattr(network, "_inspect", lambda _lab: {"network_interface": "podman7"})
+    inspected = {"network_interface": "podman7", "subnets": []}
+    monkeypatch.setattr(network, "_inspect", lambda _lab: inspected)
     monkeypatch.setattr(network, "INTERFACES", tmp_path)
     monkeypatch.setattr(network.podman, "run", lambda *_words: "")
     monkeypatch.setattr(network.proc, "run", deleted.append)
@@ -51,3 +52,24 @@ def test_a_bridge_that_podman_leaves_is_deleted(monkeypatch, tmp_path, left, del
     network.remove(Lab.at("/x"))
 
     assert deleted == [["ip", "link", "delete", "podman7"]] * deletes
+
+
+@pytest.mark.parametrize("ipv6", [False, True])
+def test_packets_for_a_lab_stay_on_this_machine_until_it_is_removed(monkeypatch, tmp_path, ipv6):
+    lab, commands = Lab.at("/x"), []
+    subnets = ["10.224.7.0/24", *[network.subnet6(lab)] * ipv6]
+    inspected = {"network_interface": "podman7", "subnets": [{"subnet": one} for one in subnets]}
+    monkeypatch.setattr(network, "_inspect", lambda _lab: inspected)
+    monkeypatch.setattr(network, "INTERFACES", tmp_path)
+    monkeypatch.setattr(network.podman, "run", lambda *_words: "")
+    monkeypatch.setattr(network.proc, "run", commands.append)
+    monkeypatch.setattr(network.proc, "attempt", commands.append)
+
+    network.ensure(lab, ipv6=ipv6)
+    network.remove(lab)
+
+    assert [" ".join(command) for command in commands] == [
+        f"ip route {verb} unreachable {one} metric 4096"
+        for verb in ("replace", "delete")
+        for one in subnets
+    ]
