@@ -218,7 +218,10 @@ def _identify_new_cluster(
         return Unknown(reasons=others)
     unreachable = tuple(host for host in mon_hosts if not host.reachable)
     if unreachable:
-        return Unknown(reasons=tuple(_unreachable_host_reason(host) for host in unreachable))
+        exists = bool(stored and stored.established)
+        return Unknown(
+            reasons=tuple(_unreachable_host_reason(host, exists=exists) for host in unreachable)
+        )
     existing_osd = next(_osds_of(facts, sources[0].fsid), "") if sources else ""
     # In Kubernetes, the advice to restore the Secret applies even if OSDs exist.
     is_stored_in_secret = facts.platform.has_secrets
@@ -245,15 +248,20 @@ def _osds_of(facts: Facts, fsid: Fsid) -> Iterator[str]:
         yield from (f"{name} on {host.name}" for name in (*daemons, *disks))
 
 
-def _unreachable_host_reason(host: Host) -> Reason:
+def _unreachable_host_reason(host: Host, *, exists: bool) -> Reason:
+    """Say that a host may hold a mon. `exists` is True if the cluster is known to have existed."""
+    cluster, consequence = (
+        ("the cluster", "nothing is changed until a host with a mon answers")
+        if exists
+        else ("an existing cluster", "no new cluster is begun before every mon host has answered")
+    )
     # If the error already names a remedy, advice about inventory groups would only mislead.
     is_clear = _is_declared_mon_host(host) or host.error_has_remedy
     return Reason(
         code="ClusterStateUnknown",
         host=host.name,
-        message=f"cluster state unknown: this host may hold a mon of an existing cluster, and it "
-        f"did not tell ({host.error or 'unreachable'}); no new cluster is begun before every mon "
-        f"host has answered{'' if is_clear else GROUPS_ADVICE}",
+        message=f"cluster state unknown: this host may hold a mon of {cluster}, and it did not "
+        f"tell ({host.error or 'unreachable'}); {consequence}{'' if is_clear else GROUPS_ADVICE}",
     )
 
 

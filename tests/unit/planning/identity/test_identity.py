@@ -84,6 +84,19 @@ def test_no_cluster_is_created_while_a_host_does_not_answer(error):
     assert f"({error})" in first_reason_message(cluster_facts)
 
 
+@pytest.mark.parametrize(
+    ("established", "consequence"),
+    [(False, "no new cluster is begun"), (True, "nothing is changed until a host with a mon")],
+)
+def test_a_known_cluster_without_power_is_not_called_new(established, consequence):
+    cluster_facts = replace(
+        facts.with_changes(EMPTY_HOSTS, facts.unreachable_host("store-a")),
+        identity=replace(facts.healthy_cluster().identity, established=established),
+    )
+
+    assert consequence in first_reason_message(cluster_facts)
+
+
 def test_a_new_workstation_recognises_a_cluster_by_its_mon_data():
     cluster_facts = facts.with_changes(
         EMPTY_HOSTS, host_with_daemons("store-a", facts.mon("a", active="inactive"))
