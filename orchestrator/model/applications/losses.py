@@ -47,15 +47,15 @@ def recorded(cluster: Cluster | None) -> Mapping[str, Sequence[Loss]]:
 
 
 def notices(pending: Sequence[Loss], earlier: Iterable[Loss] = ()) -> tuple[Reason, ...]:
-    """Return notices for the things that must still be recreated, and for those that were.
+    """Return notices for the things that must still be recreated, and for the earlier losses.
 
     Losses with the same cost and time share one notice.
     """
     missing = {_record_name(loss) for loss in pending}
-    recreated = (loss for loss in earlier if _record_name(loss) not in missing)
+    others = (loss for loss in earlier if _record_name(loss) not in missing)
     texts = [
         *map(_pending_loss_message, _group_by_cost_and_time(pending)),
-        *map(_recreated_message, _group_by_cost_and_time(recreated)),
+        *map(_recorded_message, _group_by_cost_and_time(others)),
     ]
     return tuple(Reason(code=CODE, message=text) for text in texts)
 
@@ -78,12 +78,14 @@ def _pending_loss_message(losses: Sequence[Loss]) -> str:
     )
 
 
-def _recreated_message(losses: Sequence[Loss]) -> str:
+def _recorded_message(losses: Sequence[Loss]) -> str:
+    """Describe recorded losses. A record does not prove that the recreation has succeeded."""
     names = ", ".join(loss.subject for loss in losses)
-    verb, pronoun = ("were", "each") if len(losses) > 1 else ("was", "it")
+    verb, pronoun = ("were", "them") if len(losses) > 1 else ("was", "it")
     return (
-        f"{names} {verb} gone from Ceph at {losses[0].written}, so {pronoun} is new and empty: "
-        f"{losses[0].cost}. This note stays for {DAYS} days, or until `orchestrator dismiss {CODE}`"
+        f"{names} {verb} gone from Ceph at {losses[0].written}, so whatever replaces {pronoun} "
+        f"starts new and empty: {losses[0].cost}. This note stays for {DAYS} days, or until "
+        f"`orchestrator dismiss {CODE}`"
     )
 
 

@@ -27,8 +27,9 @@ LOSS = replace(losses.mark(CREATION).loss, owner="CephBlockPool/images")
 STEP = all_resources.merge_into_step([ObjectPlan(changes=(replace(CREATION, loss=LOSS),))], LAYOUT)
 BEFORE = "pool images is gone from Ceph. It is made again, new and empty: what it held is lost"
 AFTER = (
-    "pool images was gone from Ceph at 2026-01-01T11:00:00Z, so it is new and empty: what it held "
-    "is lost. This note stays for 7 days, or until `orchestrator dismiss NewAndEmpty`"
+    "pool images was gone from Ceph at 2026-01-01T11:00:00Z, so whatever replaces it starts new "
+    "and empty: what it held is lost. This note stays for 7 days, or until "
+    "`orchestrator dismiss NewAndEmpty`"
 )
 
 
