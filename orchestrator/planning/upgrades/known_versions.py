@@ -140,8 +140,8 @@ READ_AFFINITY = Fault((20, 2, 0), (20, 2, 1), "filesystems can lose data")
 """This bug needs `csi.readAffinity`, so we ignore that setting with these versions."""
 
 BAD_FOR_GATEWAYS = (
-    Fault((19, 2, 6), (19, 2, 7), "rejects presigned S3 uploads with an unsigned Content-Type"),
-    Fault((20, 2, 4), (20, 2, 5), "rejects presigned S3 uploads with an unsigned Content-Type"),
+    Fault((19, 2, 6), (19, 2, 7), "rejects S3 requests with an unsigned Content-Type"),
+    Fault((20, 2, 4), (20, 2, 5), "rejects S3 requests with an unsigned Content-Type"),
 )
 """These bugs lose no data, so we warn only when an upgrade would bring them to gateways."""
 

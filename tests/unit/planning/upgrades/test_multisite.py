@@ -101,6 +101,6 @@ def test_a_fault_of_gateways_is_named_only_before_they_get_it(site):
         notices = plan_upgrade(with_upgraded(site, *done)).notices
         return [note.message for note in notices if note.code == "VersionNotAdvised"]
 
-    fault = "Ceph 20.2.4 rejects presigned S3 uploads with an unsigned Content-Type"
+    fault = "Ceph 20.2.4 rejects S3 requests with an unsigned Content-Type"
     assert advice() == [f"{fault}; use 20.2.5 or later"]
     assert advice(*CORE_TYPES, "rgw") == []
