@@ -36,8 +36,8 @@ _CONNECTION_LOST = Explanation(
 )
 """In a task with `no_log`, Ansible hides even why the host is unreachable."""
 _MODULE_DIED = Explanation(
-    "a module of Ansible ended without a result: it crashed, or was killed",
-    "check the host's free memory and disk space, and run again",
+    "a module of Ansible ended without a result: it crashed, was killed, or its host went down",
+    "if the host has stayed up, check its free memory and disk space; then run again",
 )
 _MODULE_DID_NOT_ANSWER = ("Module result deserialization failed", "MODULE FAILURE")
 _SHELL_ERRORS = (": not found", ": command not found", "is not in the sudoers file.")

@@ -389,7 +389,7 @@ def test_a_killed_module_is_told_in_plain_words_and_without_its_output():
     message = failure_message(
         {"msg": "Module result deserialization failed: No start of", "module_stdout": "s3cret"}
     )
-    assert "it crashed, or was killed; remedy:" in message
+    assert "it crashed, was killed, or its host went down; remedy:" in message
     assert "s3cret" not in message
 
 
