@@ -13,6 +13,7 @@ import json
 import re
 import socket
 import sys
+import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, suppress
 from http import HTTPStatus
@@ -28,6 +29,9 @@ _MDS_URL = "mds:"
 """The URL of an MDS. It has no address, because an MDS chooses another port at each start."""
 _BANNER = b"ceph v"
 """Ceph's daemons begin each connection with these bytes, in both versions of the protocol."""
+_SECONDS_WITHOUT_MGR = 60.0
+_last_mds_answers: dict[str, tuple[float, bool]] = {}
+"""For the series of each MDS, when it was last probed and whether it answered."""
 
 
 def read_mds_addresses(mgr_url: str) -> dict[str, str] | None:
@@ -79,7 +83,7 @@ def server_answers(url: str) -> bool:
 
 
 def probe_targets(urls: dict[str, str], mgr_urls: list[str]) -> dict[str, bool]:
-    """Probe the URL of each series. MDSs are left out if no mgr says where they are."""
+    """Probe the URL of each series. An MDS needs a mgr that says where it is."""
     mds_series = [series for series, url in urls.items() if url.startswith(_MDS_URL)]
     with ThreadPoolExecutor(_MOST_THREADS) as threads:
         mgr_answers = threads.map(read_mds_addresses, mgr_urls if mds_series else ())
@@ -93,7 +97,23 @@ def probe_targets(urls: dict[str, str], mgr_urls: list[str]) -> dict[str, bool]:
             for series in mds_series:
                 name = urls[series].removeprefix(_MDS_URL)
                 results[series] = threads.submit(mds_answers, addresses.get(name, ""))
-    return {series: result.result() for series, result in sorted(results.items())}
+    answers = {series: result.result() for series, result in results.items()}
+    return dict(sorted({**recent_mds_answers(mds_series, answers), **answers}.items()))
+
+
+def recent_mds_answers(mds_series: list[str], answers: dict[str, bool]) -> dict[str, bool]:
+    """Remember the new answers of these MDSs, and return the latest one of each, unless it is old.
+
+    No mgr serves metrics during a failover, or just after a change of its options. Without its
+    series, an alert would count as resolved.
+    """
+    now = time.monotonic()
+    _last_mds_answers.update({each: (now, answers[each]) for each in mds_series if each in answers})
+    return {
+        series: answered
+        for series, (when, answered) in _last_mds_answers.copy().items()
+        if series in mds_series and now - when < _SECONDS_WITHOUT_MGR
+    }
 
 
 def metrics_page(targets_file: Path, folder: Path) -> str:

@@ -106,3 +106,17 @@ def test_without_an_active_mgr_mdss_are_unknown_and_reports_are_served(
     (tmp_path / "service.prom").write_text("last_pass 7\n")
     mds = Target(service="mds.x", daemon="mds.a")
     assert scrape([mds], [f"http://{start_server(STANDBY_MGR)}"]) == "last_pass 7\n"
+
+
+def test_a_short_gap_of_the_mgrs_metrics_resolves_no_alert_of_an_mds(start_server, scrape):
+    address = start_server(b"ceph v2\n")
+    metadata = f'ceph_mds_metadata{{ceph_daemon="mds.a",public_addr="{address}/7"}} 1.0\n'
+    active_mgr = start_server(STANDBY_MGR + f"ceph_health_status 0.0\n{metadata}".encode())
+    alive, dead = (Target(service="mds.x", daemon=f"mds.{name}") for name in "ab")
+    no_mgr = [f"http://127.0.0.1:{unused_port()}"]
+
+    page = scrape([alive, dead], [f"http://{active_mgr}"])
+
+    assert page == f"{alive.series} 1\n{dead.series} 0\n"
+    assert scrape([alive, dead], no_mgr) == page
+    assert scrape([alive], no_mgr) == f"{alive.series} 1\n"  # the other one has been removed
