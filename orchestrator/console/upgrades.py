@@ -27,7 +27,7 @@ def progress_lines(upgrade: Upgrade) -> Iterator[str]:
     yield f"upgrade from Ceph {' and '.join(upgrade.sources)} to {upgrade.target}"
     for part in upgrade.parts:
         if part.type is upgrade.current:
-            state = "now"
+            state = "waits" if upgrade.blockers else "now"
         elif part.left:
             state = "later"
         else:

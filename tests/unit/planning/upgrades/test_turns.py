@@ -299,6 +299,8 @@ def test_both_kinds_of_pause_hold_from_the_named_daemons_on(upgrade_facts, befor
     ):
         assert blocker_codes(plan) == (["UpgradePaused"] if paused else [])
         assert bool(upgraded_names(plan.changes)) is not paused
+        stage = f"  {'waits' if paused else 'now  '}  mgr  0 of 2"
+        assert stage in plans.plan_text(ClusterKey("a", "b"), plan)
 
 
 @pytest.mark.parametrize("missing_answer", [{"intents": None}, {"versions": {}}, {"status": {}}])
