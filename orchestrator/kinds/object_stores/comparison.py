@@ -255,10 +255,11 @@ class ComparedStore:
         )
 
     def _api_notices(self) -> Iterator[Reason]:
-        apis = options.given_options(self.spec).get("rgw_enable_apis", "")
-        if apis and "s3" not in apis and "swift" not in apis:
-            text = f"object store {self.name} serves neither S3 nor Swift with rgw_enable_apis "
-            text += f"= {apis}, which replaces Ceph's list; add s3 if clients use this store"
+        apis = options.overriding_apis(self.spec)
+        if apis and not {"s3", "s3website"} & set(apis):  # an RGW with websites also serves S3
+            lost = "no S3" if "swift" in apis else "neither S3 nor Swift"
+            text = f"object store {self.name} serves {lost} with rgw_enable_apis = "
+            text += f"{', '.join(apis)}, which replaces Ceph's list; add s3 if clients need it"
             yield Reason(code="NoObjectApi", message=text)
 
     @property

@@ -205,8 +205,11 @@ def test_the_last_daemon_is_named_if_its_host_is_away(kind, off, other, warnings
     assert [f"{kind}.s.a" in note.message for note in notes] == [True] * warnings
 
 
-@pytest.mark.parametrize(("apis", "warns"), [("admin", True), ("s3, admin", False)])
-def test_gateways_that_would_serve_no_objects_get_a_note(apis, warns):
+@pytest.mark.parametrize(
+    ("apis", "warns"),
+    [("admin", True), ("swift", True), ("swift_auth,s3select", True), ("s3, admin", False)],
+)
+def test_gateways_that_would_serve_no_s3_get_a_note(apis, warns):
     gateway = {"port": 80, "instances": 2, "rgwConfig": {"rgw_enable_apis": apis}}
     plan = plan_resource("rgw", facts_with_daemons("rgw", {}, {}), gateway=gateway)
     assert ("NoObjectApi" in [note.code for note in plan.notices]) is warns
