@@ -416,7 +416,7 @@ spec:
                       type: integer
                       format: int32
                       nullable: true
-                      description: The number of RGWs. The default is 1.
+                      description: The number of RGWs. As with Rook, 0 gives one. The default is 1.
                     labels:
                       type: object
                       additionalProperties:

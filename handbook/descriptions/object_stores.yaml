@@ -24,7 +24,7 @@ kinds.object_stores.spec.Gateway:
   disableMultisiteSyncTraffic: Asks that these RGWs do not replicate to other zones.
   externalRgwEndpoints: The RGWs of a store in an external cluster.
   hostNetwork: Whether RGWs use the network of their node. Without it the CephCluster decides.
-  instances: The number of RGWs.
+  instances: The number of RGWs. As with Rook, 0 gives one.
   labels: Labels for the pods.
   opsLogSidecar: A container that prints the log of requests.
   placement: Where RGWs may run. Affinities, tolerations and spread constraints have the same fields as in a pod.
