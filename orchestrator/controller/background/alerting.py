@@ -24,6 +24,7 @@ from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.alerting import Alerting
 from orchestrator.stores.kubernetes.clusters import is_being_deleted, uid_of
 from orchestrator.stores.kubernetes.connection import Connection
+from orchestrator.stores.kubernetes.identities import is_surplus
 
 PAUSE_SECONDS = 20.0
 """The time between updates.
@@ -73,6 +74,8 @@ class AlertingLoop:
         # `raw` is the CephCluster as the API server last sent it.
         raw = managed.source.latest
         if not raw or is_being_deleted(raw) or cluster_view(raw).do_not_reconcile:
+            return
+        if is_surplus(self.connection, managed.key.namespace, managed.uid):
             return
         cluster = parse_object(raw, source=f"CephCluster {managed.key}").cluster
         facts = managed.dependencies.cache.facts.get(managed.key)

@@ -61,6 +61,7 @@ from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes import objects
 from orchestrator.stores.kubernetes.clusters import key_of, uid_of
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER
+from orchestrator.stores.kubernetes.identities import is_surplus
 from orchestrator.stores.kubernetes.objects import ChildResource
 
 WRITE_RETRY_SECONDS = 30.0
@@ -94,6 +95,8 @@ class ObjectPasses:
         Returns the seconds until the next reconcile pass, or None after a failure. Raises
         CanceledError, StoreError or OSError. Any other exception is a bug.
         """
+        if is_surplus(self.objects.connection, managed.key.namespace, managed.uid):
+            return WAITING_SECONDS  # the resources belong to the other CephCluster
         writer, began = (
             ObjectWriter(objects=self.objects, write_event=self.write_event),
             time.monotonic(),

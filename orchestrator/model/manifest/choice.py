@@ -83,6 +83,6 @@ def several_clusters_reason(other_names: Sequence[str]) -> Reason:
     names = ", ".join(other_names)
     return Reason(
         code="SeveralClusters",
-        message=f"the namespace has other CephClusters too: {names}; it has room for one, so none "
-        "is reconciled and what runs is left as it is, until the others are deleted",
+        message=f"the namespace has other CephClusters too: {names}; it has room for one, so mons, "
+        "mgrs and OSDs are left as they are, until the others are deleted",
     )

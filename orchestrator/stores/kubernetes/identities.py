@@ -113,6 +113,14 @@ def owns_ceph_cluster(connection: Connection, namespace: str, uid: str) -> bool:
     return not owners or uid in owners
 
 
+def is_surplus(connection: Connection, namespace: str, uid: str) -> bool:
+    """Return whether this CephCluster is one too many in `namespace`, and so must touch nothing."""
+    has_others = any(
+        clusters.uid_of(raw) != uid for raw in connection.list(CEPH_CLUSTER, namespace)
+    )
+    return has_others and not owns_ceph_cluster(connection, namespace, uid)
+
+
 def owns_daemons(connection: Connection, namespace: str, uid: str) -> bool:
     """Return whether Kubernetes would delete Deployments with the CephCluster of this uid."""
     return any(uid in _owners(deployment) for deployment in connection.list(DEPLOYMENT, namespace))

@@ -257,6 +257,12 @@ def test_an_edit_ends_an_old_failure_also_during_an_outage(cluster, why):
     assert states_written_by_a_pass(cluster, pool, {pool.child.uid: 0}) == [why]
 
 
+@pytest.mark.parametrize("cluster", [SHUT_DOWN, NO_ANSWER, INVALID, DELETED, {}])
+def test_a_second_cluster_in_the_namespace_leaves_the_resources_alone(cluster):
+    pool = pool_with_status("Ready", observed=0)
+    assert states_written_by_a_pass(cluster, pool, is_surplus=True) == []
+
+
 def test_during_health_err_a_deletion_names_that_and_not_an_earlier_blocker():
     pool = pool_with_status("Deleting", "it has images")
     pool.raw["metadata"] |= {"deletionTimestamp": "now", "finalizers": [BLOCK_POOL.finalizer]}
@@ -295,7 +301,7 @@ def test_only_work_that_a_next_step_will_try_goes_without_a_status(is_admitted, 
     assert [pool.child.key.name for pool in written] == reported
 
 
-def states_written_by_a_pass(cluster, resource, unready_generations=()):
+def states_written_by_a_pass(cluster, resource, unready_generations=(), *, is_surplus=False):
     spec = {"cephVersion": {"image": "quay.io/ceph/ceph:v20"}, "dataDirHostPath": "/var/lib/rook"}
     raw = {"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster", "spec": spec, **cluster}
     raw["metadata"] = {"namespace": "rook-ceph", "name": "c", "uid": "1", **raw.get("metadata", {})}
@@ -305,7 +311,10 @@ def states_written_by_a_pass(cluster, resource, unready_generations=()):
     store.read_admin_resources.return_value = [resource]
     managed.source.as_planned, managed.statuses.get.return_value = dict, raw.get("status", {})
 
-    with mock.patch.object(Removals, "indirect_deletions") as deletions:
+    with (
+        mock.patch.object(Removals, "indirect_deletions") as deletions,
+        mock.patch.object(object_passes, "is_surplus", return_value=is_surplus),
+    ):
         deletions.deleted_on_purpose = deletions.adopt = list
         object_passes.ObjectPasses(objects=store, write_event=mock.Mock()).run(managed)
 

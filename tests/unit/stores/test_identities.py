@@ -10,7 +10,7 @@ import pytest
 
 from orchestrator.model.facts import StoredIdentity
 from orchestrator.model.names import ClusterKey, Fsid
-from orchestrator.stores.kubernetes.identities import IdentityObjects
+from orchestrator.stores.kubernetes.identities import IdentityObjects, is_surplus
 
 KEY = ClusterKey("rook-ceph", "store")
 OUR_FSID = Fsid("0a1b2c3d-1111-4222-8333-444455556666")
@@ -28,6 +28,9 @@ class Objects:
 
     def get(self, kind, _namespace, _name):
         return self.found.get(kind.name)
+
+    def list(self, kind, _namespace):
+        return self.found.get(f"{kind.name}s", [])
 
 
 @pytest.mark.parametrize(
@@ -55,3 +58,13 @@ def test_a_new_cluster_never_gets_the_fsid_of_a_lost_one():
     assert identities.begin(KEY, None) != FOREIGN_FSID
     assert identities.begin(KEY, OUR_FSID) == OUR_FSID
     assert IdentityObjects(Objects(Secret=SECRET)).begin(KEY, None) == OUR_FSID
+
+
+@pytest.mark.parametrize(
+    ("uids", "owner", "surplus"),
+    [("a", "", ""), ("a", "b", ""), ("ab", "a", "b"), ("abc", "b", "ac"), ("ab", "", "ab")],
+)
+def test_of_several_clusters_only_the_owner_of_the_mons_is_not_surplus(uids, owner, surplus):
+    secret = {"metadata": {"ownerReferences": [{"uid": owner}]}} if owner else None
+    api = Objects(CephClusters=[{"metadata": {"uid": uid}} for uid in uids], Secret=secret)
+    assert "".join(uid for uid in uids if is_surplus(api, "rook-ceph", uid)) == surplus
