@@ -35,11 +35,24 @@ _NOBODY_UID = 65534
 
 
 def probe_targets(deployments: Sequence[Raw], services: Sequence[Raw]) -> Iterator[Target]:
-    """Yield a target for each Deployment of an MDS, an NFS server or the RGWs of a store."""
-    for deployment in deployments:
-        labels = mapping_at(deployment, "spec", "template", "metadata", "labels")
+    """Yield a target for each Deployment of an MDS, an NFS server or the RGWs of a store.
+
+    A Service whose Deployment is gone stays a target, because its clients get no answer.
+    """
+    pods = [mapping_at(each, "spec", "template", "metadata", "labels") for each in deployments]
+    watched = [
+        labels
+        for labels, deployment in zip(pods, deployments, strict=True)
+        if not _is_starting_or_leaving(deployment)
+    ]
+    watched += (
+        mapping_at(service, "spec", "selector")
+        for service in services
+        if not any(_selects(service, labels) for labels in pods)
+    )
+    for labels in watched:
         daemon_type = text_at(labels, "app").removeprefix("rook-ceph-")
-        if daemon_type not in _RESOURCE_LABELS or _is_starting_or_leaving(deployment):
+        if daemon_type not in _RESOURCE_LABELS or not text_at(labels, "ceph_daemon_id"):
             continue
         urls = (_url(service) for service in services if _selects(service, labels))
         yield Target(

@@ -28,7 +28,7 @@ def make_service(cluster_ip, selector=PODS):
         ([make_service("10.0.0.1")], "nfs://10.0.0.1:2049"),
         ([make_service("fd00::1")], "nfs://[fd00::1]:2049"),
         ([make_service("None")], "nfs://nfs-a.ns.svc:2049"),
-        ([make_service("10.0.0.2", {**PODS, "ceph_daemon_id": "files-b"})], ""),
+        ([make_service("10.0.0.2", {**PODS, "app": "another"})], ""),
     ],
 )
 def test_a_server_is_probed_at_its_service(services, url):
@@ -48,3 +48,12 @@ def test_a_server_is_probed_at_its_service(services, url):
 def test_only_the_first_start_and_the_deletion_are_not_watched(workload, count):
     """A Deployment is no target during its first rollout, or while it is being deleted."""
     assert len(list(alerting_objects.probe_targets([workload], []))) == count
+
+
+def test_a_service_stays_watched_when_its_deployment_is_gone():
+    services = [make_service("10.0.0.1"), make_service("10.0.0.2", selector={})]
+    lost = Target(service="nfs.files", daemon="nfs.files-a", url="nfs://10.0.0.1:2049")
+    starting = make_deployment(reason="ReplicaSetUpdated")
+
+    assert list(alerting_objects.probe_targets([], services)) == [lost]
+    assert list(alerting_objects.probe_targets([starting], services)) == []
