@@ -97,6 +97,11 @@ class ClusterView:
     labels: tuple[tuple[str, str], ...]
     annotations: tuple[tuple[str, str], ...]
 
+    @property
+    def is_paused_by_label(self) -> bool:
+        """Whether a label holds the cluster back, and no shutdown does."""
+        return self.do_not_reconcile and SHUT_DOWN not in dict(self.annotations)
+
 
 def cluster_view(raw: Raw) -> ClusterView:
     """Return the fields of a CephCluster that are compared to detect a user's edit.

@@ -47,7 +47,6 @@ from orchestrator.model.plan import ObjectStep, Plan, Reason, Step
 from orchestrator.model.spec import CephCluster
 from orchestrator.reconcile.converge import PAUSE_SECONDS
 from orchestrator.reconcile.one_round import Result
-from orchestrator.shared.well_known import SHUT_DOWN
 from orchestrator.stores import BusyError, StoreError, files
 from orchestrator.stores.kubernetes import children
 from orchestrator.stores.kubernetes.clusters import annotate, image_refusal, key_of, new_image
@@ -164,8 +163,7 @@ class KubernetesWorkstation(Workstation):
 
     def _is_paused(self) -> bool:
         """Return whether the CephCluster has the label. The planner reports a shutdown itself."""
-        view = cluster_view(self.managed.source.read() or {})
-        return view.do_not_reconcile and SHUT_DOWN not in dict(view.annotations)
+        return cluster_view(self.managed.source.read() or {}).is_paused_by_label
 
     @contextmanager
     def _without_paused_resources(self) -> Iterator[list[ChildResource]]:

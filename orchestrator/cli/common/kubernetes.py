@@ -130,7 +130,7 @@ def status_rows(target: Target, key: ClusterKey) -> list[tuple[str, str]]:
     try:
         api = connection.connect(target.kubeconfig)
         raw = api.get(connection.CEPH_CLUSTER, key.namespace, key.name)
-        if raw and object_changes.cluster_view(raw).do_not_reconcile:
+        if raw and object_changes.cluster_view(raw).is_paused_by_label:
             rows.append(("paused", f"the CephCluster {object_changes.PAUSED_BY_LABEL}"))
         if names := [*children.not_ready(api, key.namespace)]:
             rows.append(("not ready", f"{join_limited(names)}; `kubectl describe` says why"))
