@@ -43,9 +43,12 @@ def status(target: options.Target, output: str, wait_seconds: float) -> NoReturn
     read_status = _status_from_kubernetes if kubernetes.is_targeted(target) else _status_from_hosts
     key, cluster_status, healthy = read_status(target, wait_seconds)
     if not cluster_status:
-        where = "in Kubernetes yet" if kubernetes.is_targeted(target) else "here"
-        text = f"Error: nothing is known about {key} {where}; run `orchestrator run`, or give -i"
-        ending.print_to_stderr(text)
+        remedy = (
+            "in Kubernetes yet; check the operator's pod and its log, or run `orchestrator run`"
+            if kubernetes.is_targeted(target)
+            else "here; run `orchestrator run`, or give -i"
+        )
+        ending.print_to_stderr(f"Error: nothing is known about {key} {remedy}")
         sys.exit(ending.FAILED)
     if output == "table":
         rows = kubernetes.status_rows(target, key) if kubernetes.is_targeted(target) else []
