@@ -36,7 +36,7 @@ class Events:
         An Event with a `topic` reports a lasting state, which every pass finds again. A new text
         replaces the former one. The same text is written again only after `REPEAT_INTERVAL`.
         """
-        text = message[:LONGEST_MESSAGE]
+        text = message if len(message) <= LONGEST_MESSAGE else f"{message[: LONGEST_MESSAGE - 1]}…"
         key = key_of(raw)
         involved_object = reference(raw)
         digest = _digest(involved_object["uid"], kind, reason, topic or text)
