@@ -43,7 +43,7 @@ metadata:
   labels:
     app: rook-ceph-operator
 spec:
-  # With a second replica one works, and the other one waits and takes over within seconds.
+  # With a second replica one works, and the other one waits and takes over within about 30 seconds.
   replicas: 1
   # Rook's operator does not know the Lease: it must have ended before this one starts.
   strategy:

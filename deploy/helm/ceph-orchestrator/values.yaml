@@ -7,7 +7,7 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# With 2, one works, and the other one waits and takes over within seconds.
+# With 2, one works, and the other one waits and takes over within about 30 seconds.
 replicas: 1
 
 # Settings, with the names of Rook's operator. docs/operator.md explains them.
