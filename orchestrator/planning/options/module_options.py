@@ -25,7 +25,12 @@ LOWEST_PORT = 1024
 """The lowest port that a mgr may use, because it runs as the unprivileged user `ceph`."""
 
 BALANCER_MODE = "upmap"
-PREFIXES_WITHOUT_RESTART = ("mgr/dashboard/PROMETHEUS_API_", "mgr/balancer/", "mgr/crash/")
+PREFIXES_WITHOUT_RESTART = (
+    "mgr/dashboard/PROMETHEUS_API_",
+    "mgr/dashboard/ALERTMANAGER_API_",
+    "mgr/balancer/",
+    "mgr/crash/",
+)
 """Options that a mgr module reads at every use. Changing them needs no restart."""
 
 
