@@ -118,7 +118,12 @@ def _oldest_major_version(facts: Facts) -> int:
 
 def url(name: str, cluster: CephCluster, facts: Facts) -> str:
     """Return the URL of this program on the first reachable host that runs it, or ""."""
-    hosts = sorted(_prometheus_hosts(cluster, facts), key=lambda host: not host.reachable)
+    hosts = _prometheus_hosts(cluster, facts)
+    if any(_validation_errors(cluster, facts)):  # a refused edit leaves the programs where they are
+        hosts = [
+            host for host in facts.hosts.values() if name in (addon.name for addon in host.addons)
+        ]
+    hosts.sort(key=lambda host: not host.reachable)
     return addresses.url("http", addresses.host_address(hosts[0]), PORTS[name]) if hosts else ""
 
 
@@ -150,18 +155,17 @@ def targets(cluster: CephCluster, facts: Facts, job: str = "ceph") -> list[dict[
 def _metrics_ports(mgrs: Sequence[str], cluster: CephCluster, facts: Facts) -> list[int]:
     """Return the ports on which these mgrs serve metrics. There are none if the module is off.
 
-    Ceph's database has the port of each further mgr on a host. The manifest may override any port.
+    Ceph's database decides, because an edit of a port may wait. Without it, the manifest does.
     """
     if not mgrs or PROMETHEUS not in module_options.enabled_web_modules(cluster.spec):
         return []
-    options = (
-        {(row.who, row.name): row.value for row in facts.cluster.config} if facts.cluster else {}
-    )
-    options |= {
-        (row.section, row.name): row.value for row in config.settings_from_spec(cluster.spec)
-    }
+    if facts.cluster and "config" not in facts.cluster.failed_queries:
+        options = {(row.who, row.name): row.value for row in facts.cluster.config}
+    else:
+        settings = config.settings_from_spec(cluster.spec)
+        options = {(row.section, row.name): row.value for row in settings}
     endpoints = (module_options.web_endpoint(PROMETHEUS, options, mgr) for mgr in mgrs)
-    return sorted({web.port if web else cluster.spec.monitoring.port for web in endpoints})
+    return sorted({web.port if web else module_options.PROMETHEUS_PORT for web in endpoints})
 
 
 def _scraped_addresses(cluster: CephCluster, facts: Facts) -> dict[str, str]:
