@@ -17,7 +17,7 @@ _EXAMPLES_OF_A_CODE = 3
 
 def plan_text(key: ClusterKey, plan: Plan, *, verbose: bool = False) -> str:
     """Format the whole plan as text. The output is deterministic, so you can diff it."""
-    upgrade_lines = ("", *upgrades.progress_lines(plan.upgrade)) if plan.upgrade else ()
+    upgrade_lines = ("", *upgrades.progress_lines(plan)) if plan.upgrade else ()
     steps = [*_step_lines(plan, verbose=verbose), *forecasts.lines(plan.forecast)]
     reasons = list(_reason_lines(plan, verbose=verbose))
     # If the plan takes over daemons that another tool has set up, show the notices before the

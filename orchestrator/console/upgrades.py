@@ -6,7 +6,7 @@ Each stage shows its progress, and how long it took in the previous upgrade.
 from collections.abc import Iterator
 
 from orchestrator.model.daemons.daemon_types import DaemonType
-from orchestrator.model.daemons.upgrade import Duration, Part, Upgrade
+from orchestrator.model.daemons.upgrade import Duration, Part
 from orchestrator.model.plan import Plan
 from orchestrator.shared import wording
 
@@ -23,11 +23,14 @@ METHODS = {
 }
 
 
-def progress_lines(upgrade: Upgrade) -> Iterator[str]:
+def progress_lines(plan: Plan) -> Iterator[str]:
+    if not (upgrade := plan.upgrade):
+        return
+    waits = upgrade.blockers or (plan.blocked and not plan.steps)
     yield f"upgrade from Ceph {' and '.join(upgrade.sources)} to {upgrade.target}"
     for part in upgrade.parts:
         if part.type is upgrade.current:
-            state = "waits" if upgrade.blockers else "now"
+            state = "waits" if waits else "now"
         elif part.left:
             state = "later"
         else:

@@ -53,7 +53,7 @@ def status(target: options.Target, output: str) -> NoReturn:
     running = releases.count_daemons_by_version(cluster, "overall")
     if output == "text":
         if plan.upgrade:
-            lines = [*upgrades.progress_lines(plan.upgrade)]
+            lines = [*upgrades.progress_lines(plan)]
         elif cluster is None and plan.blocked:  # without a blocker, it is yet to be created
             lines = ["Ceph does not answer, so it is not known whether an upgrade is in progress"]
         elif plan.blocked and len(running) > 1:
