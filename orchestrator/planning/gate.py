@@ -89,6 +89,14 @@ class Gate:
             (why for why in self._restart_blockers(name) if why.code != "MonOutOfQuorum"), None
         )
 
+    def blockers_of_mgr_modules(self) -> dict[str, Reason]:
+        """Return why each mgr must not restart itself now, as all do when a module is switched.
+
+        It would start from the installed packages. In a pod it keeps its image.
+        """
+        mgrs = () if self.view.platform.has_one_image else self.view.daemons(DaemonType.MGR)
+        return {mgr.name: why for _, mgr in mgrs if (why := self._upgrade_order_blocker(mgr.name))}
+
     def blocker_of_all(self, names: Sequence[str]) -> Reason | None:
         """Return the first daemon's blocker if none of these daemons can restart, or else None.
 
@@ -504,6 +512,8 @@ def _blockers_of_step(step: Step, gate: Gate) -> dict[str, Reason]:
     is_rescue = isinstance(step, MonStep) and step.restarts
     find_blocker = gate.blocker_of_rescue if is_rescue else gate.blocker
     blockers = {name: why for name in step.stops if (why := find_blocker(name))}
+    if any(waiting_edits.restarts_mgrs(gate.view, change) for change in step.changes):
+        blockers |= gate.blockers_of_mgr_modules()
     # `ends` names the daemon that a change stops permanently.
     removed_daemons = [change.ends for change in step.changes if change.ends]
     if removal_blocker := gate.blocker_of_removal(removed_daemons):

@@ -62,7 +62,7 @@ def blocker(view: View, change: Change) -> Reason | None:
             or view.terms.outside_limit(_hosts(view).get(change.stops, change.host))
             or view.terms.outside_hours()
         )
-    if _restarts_mgrs(view, change):
+    if restarts_mgrs(view, change):
         limits = (view.terms.outside_limit(host.name) for host, _ in view.daemons(DaemonType.MGR))
         return (
             view.terms.lacks_approval(signature)
@@ -102,7 +102,7 @@ def _restarts_running_mon(view: View, change: Change) -> bool:
     )
 
 
-def _restarts_mgrs(view: View, change: Change) -> bool:
+def restarts_mgrs(view: View, change: Change) -> bool:
     """Return whether all mgrs restart for it, although it names none of them."""
     if view.cluster is None or not view.cluster.mgr.available:
         return False
@@ -348,7 +348,7 @@ def _costs(plan: Plan, view: View, changes: Sequence[Change]) -> Iterator[str]:
         yield f"restarts {pluralize(len(restarted), 'daemon')}"
     if any(change.action is Action.ROTATE for change in changes):
         yield "rotates keys"
-    if any(_restarts_mgrs(view, change) for change in changes):
+    if any(restarts_mgrs(view, change) for change in changes):
         yield "restarts all mgrs"
     if any(_moves(view, change) for change in changes):
         forecast = plan.forecast or (view.cluster.forecast if view.cluster else None)

@@ -9,6 +9,7 @@ import pytest
 
 from orchestrator.addons import alerts
 from orchestrator.console import upgrades
+from orchestrator.model.subjects import Noun
 from orchestrator.planning import operations
 from orchestrator.planning.upgrades import target
 from orchestrator.reconcile.converge import WaitLimit
@@ -22,6 +23,9 @@ PAUSED = "pause_before_osds upgrade run"
 class Upgrading(Simulation):
     def pause_before_osds(self, _number):
         self._store("upgrade/pause", {"before": "osd"})
+
+    def pause_before_mgrs(self, _number):
+        self._store("upgrade/pause", {"before": "mgr"})
 
     def name_patch(self, number):
         self.spec["cephVersion"] = {"image": f"example.test/ceph:v20.2.{number}"}
@@ -127,7 +131,7 @@ def test_the_totals_name_the_hosts_that_they_leave_out(after, events, hosts):
     _, plan, _ = after(f"{PAUSED} {events}")
 
     assert plan.upgrade.unreachable_hosts == hosts
-    assert ("not counted" in "".join(upgrades.progress_lines(plan.upgrade))) == bool(hosts)
+    assert ("not counted" in "".join(upgrades.progress_lines(plan))) == bool(hosts)
 
 
 @pytest.mark.parametrize(
@@ -174,3 +178,30 @@ def test_a_run_does_not_wait_for_an_edit_that_a_halted_upgrade_holds(then):
 
     assert any(reason.awaits_upgrade for reason in plan.blocked)
     assert pauses == []
+
+
+@pytest.mark.parametrize(
+    "edit",
+    [
+        {"monitoring": {"port": 9284}},
+        {"monitoring": {"metricsDisabled": True}},
+        {"dashboard": {"enabled": True, "ssl": False, "port": 7001}},
+    ],
+)
+def test_an_edit_of_a_mgr_module_waits_for_the_turn_of_the_mgrs(after, edit):
+    life, _, _ = after("pause_before_mgrs upgrade run")
+    life.spec |= edit
+
+    plan, _ = life.workstation().plan()
+
+    assert Noun.MGR_MODULE not in {change.subject.noun for change in plan.changes}
+    assert Noun.MGR_MODULE in {change.subject.noun for change in plan.postponed}
+    life.play(parse_events("resume_upgrade run"))
+    assert life.workstation().plan()[0].converged
+
+
+@pytest.mark.parametrize("events", ["", "maintenance:1 resume_upgrade run"])
+def test_a_stage_that_cannot_go_on_says_that_it_waits(after, events):
+    _, plan, _ = after(f"{PAUSED} {events}")
+
+    assert any(line.startswith("  waits  osd") for line in upgrades.progress_lines(plan))
