@@ -163,6 +163,7 @@ def _cannot_wait(view: View) -> frozenset[str]:
         for daemon_id, serves in serving.items()
         if not serves
     }
+    idle -= {daemon.name for _, daemon in view.daemons(DaemonType.RGW) if daemon.ready_pods}
     return frozenset(idle | _expiring_gateways(view))
 
 
