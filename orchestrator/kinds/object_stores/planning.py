@@ -167,7 +167,7 @@ def waiting_text(subject: str, store: Child[ObjectStoreSpec], facts: Facts) -> s
 def stalled_daemons(wanted: Objects, view: View) -> Iterator[str]:
     """Yield the running gateways that we leave untouched because their store is blocked."""
     for store in _compare_stores(wanted, view):
-        if store.blocked:
+        if store.blocked or any(store.secrets.certificate_errors()):
             # `running_seconds` is negative for a gateway that does not run.
             yield from (
                 daemon.name for _, daemon in store.gateways.existing if daemon.running_seconds >= 0

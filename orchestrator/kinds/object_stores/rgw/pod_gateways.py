@@ -90,7 +90,8 @@ class PodGateways:
         plan = in_pods.plan(wanted, self.view, self._no_pod_yet_reason)
         plan = replace(plan, blocked=(*plan.blocked, *self._postponed_service_repair()))
         changed_options = [*(name for _, name, _ in self.settings), *self._dropped_options()]
-        if plan.to_set_up or not changed_options:
+        # New options come with the Deployment, so they wait as long as its change does.
+        if plan.to_set_up or plan.later_changes or not changed_options:
             return plan
         return self._with_option_update(plan, changed_options)
 

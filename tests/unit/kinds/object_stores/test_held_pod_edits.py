@@ -1,0 +1,76 @@
+"""In Kubernetes, an edit of a store that is held back stays so, and holds up nothing else."""
+
+from dataclasses import replace
+from datetime import UTC, datetime
+
+import pytest
+
+from orchestrator.kinds.object_stores import planning
+from orchestrator.model import terms
+from orchestrator.model.facts import Certificate
+from orchestrator.model.objects import Objects
+from orchestrator.model.plan import Reason
+from orchestrator.model.view import View
+from orchestrator.reconcile import planner
+from tests.fakes.clusters import make_ceph_cluster
+from tests.unit.kinds.object_stores.test_pod_gateways import (
+    GATEWAY_ID,
+    GATEWAY_OPTIONS,
+    POD_STORE_POOLS,
+    USER,
+    make_pod_store,
+    node_facts,
+    running_gateway_pods,
+    spec_with_gateway,
+)
+
+GATEWAYS = f"rgw.{GATEWAY_ID}"
+TLS = "tls"
+
+
+def facts_with_pods(spec, **fields):
+    pods = replace(running_gateway_pods(spec), served_ports={"http": 80}, **fields)
+    return node_facts(*POD_STORE_POOLS, daemons=[pods], config=GATEWAY_OPTIONS, users=[USER])
+
+
+def plan_edit(edit, facts, annotations=(), refused_stops=()):
+    cluster = replace(make_ceph_cluster(), annotations=dict(annotations))
+    memory = planner.Memory(mode=planner.Resources(()), now=datetime(2027, 1, 8, 12, tzinfo=UTC))
+    memory.refused_stops.update(refused_stops)
+    objects = Objects(cluster=cluster, children=(make_pod_store(spec_with_gateway(**edit)),))
+    return planner.plan(objects, facts, memory)
+
+
+@pytest.mark.parametrize(("ready_pods", "runs"), [(1, False), (0, True)])
+def test_an_edit_needs_approval_while_any_pod_serves(ready_pods, runs):
+    facts = facts_with_pods(spec_with_gateway(), ready_pods=ready_pods, not_serving="not ready")
+
+    plan = plan_edit({"port": 81}, facts, {terms.REQUIRE_APPROVAL: "true"})
+
+    assert (GATEWAYS in [str(change.subject) for change in plan.changes]) is runs
+
+
+def test_new_options_wait_with_a_pod_that_could_not_start():
+    facts = facts_with_pods(spec_with_gateway(), ready_pods=2)
+    no_room = {GATEWAYS: Reason(code="RestartWaits", message="no room")}
+    edit = {"port": 81, "rgwConfig": {"rgw_max_chunk_size": "8388608"}}
+
+    plan = plan_edit(edit, facts, refused_stops=no_room)
+
+    assert plan.postponed == plan_edit({"port": 81}, facts, refused_stops=no_room).postponed
+    assert [str(change.subject) for change in plan.postponed] == [GATEWAYS]
+
+
+@pytest.mark.parametrize(("problem", "stalled"), [("has expired", [GATEWAYS]), ("", [])])
+def test_an_upgrade_goes_on_without_a_store_whose_certificate_is_refused(problem, stalled):
+    spec = spec_with_gateway(securePort=443, sslCertificateRef=TLS)
+    facts = facts_with_pods(spec, ready_pods=2, served_secret=TLS)
+    secrets = {
+        "certificates": {TLS: Certificate(problem=problem)},
+        "secrets": {TLS: {"tls.crt": "1", "tls.key": "2"}},
+    }
+    hosts = {name: replace(host, **secrets) for name, host in facts.hosts.items()}
+    facts = replace(facts, hosts=hosts, cluster=replace(facts.cluster, intents={}))
+    objects = Objects(cluster=make_ceph_cluster(), children=(make_pod_store(spec),))
+
+    assert list(planning.stalled_daemons(objects, View.of(facts))) == stalled
