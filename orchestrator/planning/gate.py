@@ -192,6 +192,8 @@ class Gate:
         if name not in self._pinned_to_version or name not in self._serving:
             return None
         why = "a restart would give it another version of Ceph before its turn in the upgrade"
+        if self.view.platform.has_one_image:  # a pod that is only deleted keeps its image
+            why = "its turn in the upgrade has not come"
         return _transient_reason(code="RestartWaits", message=why, awaits_upgrade=True)
 
     @cached_property

@@ -157,7 +157,7 @@ def _blockers(host: Host, daemon: Daemon, view: View) -> Iterator[str]:
         yield "it is not taken over"
     # A restart would upgrade a pinned daemon too early.
     if directive.is_pinned or directive.upgrade_to:
-        yield "it would get another version of Ceph; the upgrade restarts it in its turn"
+        yield "it waits for the upgrade, which restarts it in its turn"
     elif _comes_back_with_another_version(host, daemon):
         yield (
             f"it would get another version of Ceph ({host.ceph_version} instead of "
