@@ -37,5 +37,5 @@ def require_waiting(plan_id: str, waiting: Collection[str]) -> None:
         others = f"{' and '.join(sorted(waiting))} does" if waiting else "no plan does"
         raise BlockedError(
             f"refused: {plan_id} does not wait for approval, and {others}. The manifests or the "
-            "cluster may have changed, so read `orchestrator plan` again\nnothing was changed"
+            "cluster may have changed, so read what waits again\nnothing was changed"
         )
