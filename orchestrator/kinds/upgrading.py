@@ -5,6 +5,7 @@ from functools import partial
 from orchestrator.kinds.filesystems import planning as filesystems
 from orchestrator.kinds.object_stores import planning as stores
 from orchestrator.kinds.object_stores.rgw import options
+from orchestrator.model.daemons.upgrade import CORE
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Objects
 from orchestrator.model.view import View
@@ -27,7 +28,7 @@ def mark_daemons(wanted: Objects, facts: Facts) -> View:
     )
     upgrade_view = plan_upgrade()
     # `CORE` has the mons, mgrs and OSDs, which are upgraded first.
-    if upgrade_view.upgrade is None or upgrade_view.upgrade.current in directives.CORE:
+    if upgrade_view.upgrade is None or upgrade_view.upgrade.current in CORE:
         return upgrade_view
     # Plan again, and skip the daemons of blocked resources (`stalled_daemons`). The upgrade need
     # not wait for them: MDS, gateways, NFS servers and mirror daemons all work with older versions

@@ -39,6 +39,7 @@ from orchestrator.controller.tokens import CanceledError, Token
 from orchestrator.kinds.all_resources import secret_names
 from orchestrator.kinds.states import Phase
 from orchestrator.model import operator_settings
+from orchestrator.model.daemons.upgrade import CORE, UpgradeBlocker
 from orchestrator.model.manifest import parse_object
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.objects import Children
@@ -153,7 +154,12 @@ class KubernetesWorkstation(Workstation):
         plan = left_out.with_resources_named(plan, absent)
         if self._is_paused():
             return left_out.as_paused(plan), gathering
-        return replace(plan, notices=(*plan.notices, *self._health_wait(plan))), gathering
+        waits = tuple(self._health_wait(plan))
+        if waits and plan.upgrade and plan.upgrade.current not in CORE:
+            hold = UpgradeBlocker(code=waits[0].code, message=waits[0].message)
+            upgrade = replace(plan.upgrade, blockers=(*plan.upgrade.blockers, hold))
+            return replace(plan, upgrade=upgrade, blocked=(*plan.blocked, *waits)), gathering
+        return replace(plan, notices=(*plan.notices, *waits)), gathering
 
     def dry_run(self) -> tuple[tuple[Step, Outcome], ...]:
         if self._is_paused():

@@ -7,6 +7,9 @@ from orchestrator.model.daemons.daemon_types import DaemonType
 ORDER = tuple(DaemonType)
 """The order in which the types of Ceph daemons must be upgraded."""
 
+CORE = (DaemonType.MON, DaemonType.MGR, DaemonType.OSD)
+"""The daemons of the CephCluster itself. Those of its resources follow them."""
+
 PAUSE_ANNOTATION = "ceph-orchestrator/pause-upgrade"
 PAUSE_VALUES = ("true", "false", *map(str, ORDER))
 """The valid values of the annotation `pause-upgrade`.

@@ -7,11 +7,12 @@ OSDs would have to wait for that. If an admin has set the flag, we never unset i
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
+from orchestrator.model.daemons.upgrade import CORE
 from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.plan import Action, Change, ConfigStep, Reason, Step
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.view import View
-from orchestrator.planning.upgrades import directives, known_versions, releases, target
+from orchestrator.planning.upgrades import known_versions, releases, target
 
 FLAG = "noautoscale"
 _PG_TARGET_OPTION = "mon_target_pg_per_osd"
@@ -95,8 +96,7 @@ def notices(view: View) -> Iterator[Reason]:
 
 def _upgrades_mon_mgr_or_osd(step: Step) -> bool:
     return any(
-        change.action is Action.UPGRADE and change.subject.noun in directives.CORE
-        for change in step.changes
+        change.action is Action.UPGRADE and change.subject.noun in CORE for change in step.changes
     )
 
 

@@ -16,7 +16,7 @@ from types import MappingProxyType
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.directive import Directive
-from orchestrator.model.daemons.upgrade import ORDER, Part, Upgrade, UpgradeBlocker
+from orchestrator.model.daemons.upgrade import CORE, ORDER, Part, Upgrade, UpgradeBlocker
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
@@ -30,7 +30,6 @@ from orchestrator.planning.upgrades import (
 )
 from orchestrator.planning.upgrades.releases import Version
 
-CORE = (DaemonType.MON, DaemonType.MGR, DaemonType.OSD)
 _CODES_IGNORED_FOR_REPAIRS = frozenset({"OutsideRestartHours", "RolloutLimited"})
 
 

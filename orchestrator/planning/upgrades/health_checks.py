@@ -21,6 +21,7 @@ _MDS_MAP_CHECKS = frozenset({"MDS_ALL_DOWN", "MDS_INSUFFICIENT_STANDBY", "MDS_UP
 """The checks named `MDS_*` that the mons derive from the map. All others come from an MDS."""
 
 REMEDY = "repair that, accept it with `ceph health mute CODE`, or set spec.skipUpgradeChecks"
+REMEDY_WITHOUT_SKIPPING = "repair that, or accept it with `ceph health mute CODE`"
 
 
 def reason_not_to_start(spec: CephClusterSpec, cluster: Cluster) -> str:

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping
 
 from orchestrator.model import descriptions, terms
 from orchestrator.model.daemons.upgrade import (
+    CORE,
     ORDER,
     PAUSE_ANNOTATION,
     Part,
@@ -112,8 +113,11 @@ def safety_blockers(
     if not begun and (why := health_checks.reason_not_to_start(spec, cluster)):
         text = f"the cluster is not upgraded while {why}; {health_checks.REMEDY}"
         yield UpgradeBlocker(code="UpgradeRefused", message=text)
+    # The operator changes no daemon of a resource during HEALTH_ERR, whatever the manifest accepts.
+    can_skip = part.type in CORE or not facts.platform.has_api_server
+    remedy = health_checks.REMEDY if can_skip else health_checks.REMEDY_WITHOUT_SKIPPING
     for check in health_checks.checks_blocking_restart(spec, cluster, part.type):
-        text = f"the upgrade waits while Ceph reports {check}; {health_checks.REMEDY}"
+        text = f"the upgrade waits while Ceph reports {check}; {remedy}"
         if cause := passing_causes.health_check_cause(check, facts):
             text = f"the upgrade waits while {cause}, and Ceph reports {check}"
         yield UpgradeBlocker(code="UpgradeUnhealthy", message=text)

@@ -6,9 +6,11 @@ from unittest.mock import Mock
 import pytest
 
 from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.daemons.upgrade import Upgrade
+from orchestrator.model.facts import DaemonType
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
-from orchestrator.model.plan import Plan, Reason
+from orchestrator.model.plan import ObjectStep, Plan, Reason
 from orchestrator.model.spec.base import Section
 from orchestrator.shared.well_known import DO_NOT_RECONCILE
 from orchestrator.workstation import on_nodes
@@ -93,3 +95,19 @@ def test_the_plan_of_a_paused_cluster_has_no_steps(monkeypatch):
     assert (plan.steps, plan.notices, station.dry_run()) == ((), (), ())
     assert [reason.code for reason in plan.blocked] == ["NotReconciled"]
     assert [change.subject for change in plan.postponed] == ["images"]
+
+
+@pytest.mark.parametrize(("stage", "waits"), [(DaemonType.OSD, False), (DaemonType.RGW, True)])
+def test_health_err_holds_the_stages_of_the_resources(monkeypatch, stage, waits):
+    station = station_with(monkeypatch, {}, [])
+    errors = {"OSD_SCRUB_ERRORS": {"severity": "HEALTH_ERR"}}
+    station.managed.statuses.get.return_value = {"ceph": {"details": errors}}
+    upgrade = Upgrade(sources=("18.2.7",), target="20.2.5", parts=(), current=stage)
+    planned = Plan(steps=(Mock(spec=ObjectStep),), upgrade=upgrade)
+    monkeypatch.setattr(Workstation, "plan", lambda _: (planned, None))
+
+    plan, _ = station.plan()
+
+    assert bool(plan.upgrade.blockers) is waits
+    (reason,) = plan.blocked if waits else plan.notices
+    assert "OSD_SCRUB_ERRORS" in reason.message

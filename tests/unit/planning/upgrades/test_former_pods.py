@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.model.daemons.upgrade import ORDER
+from orchestrator.model.daemons.upgrade import CORE, ORDER
 from orchestrator.model.facts import DaemonType
 from orchestrator.planning.upgrades import directives, former_pods
 from tests.fakes import facts
@@ -58,10 +58,7 @@ def test_a_former_pod_alone_is_no_work_for_the_planners():
 def test_the_next_daemon_waits_for_a_former_pod(kind, state, skips_checks, waits):
     following = replace(facts.gateway_pods("next"), type=kind, version=OLD)
     seen = facts.with_extra_daemons(facts_with_gateways(OLD, state), following)
-    upgraded = {
-        str(core): {f"ceph version {NEW}": len(list(seen.daemons(core)))}
-        for core in directives.CORE
-    }
+    upgraded = {str(core): {f"ceph version {NEW}": len(list(seen.daemons(core)))} for core in CORE}
     versions = {**seen.cluster.versions, **upgraded}
     seen = facts.with_changes(seen, cluster=replace(seen.cluster, versions=versions))
     spec = facts.make_spec(skipUpgradeChecks=skips_checks)
