@@ -17,9 +17,11 @@ def dependents(view: View, cluster: Cluster, host: HostName) -> Iterator[str]:
     The cluster may have changed since the maintenance began, so this is checked again.
     """
     evaluator = LossEvaluator(view, cluster)
-    # Simulate the loss of the host's CRUSH bucket, from the pools' CRUSH rules alone.
-    host_buckets = [domain for domain in evaluator.representatives("host") if host in domain.hosts]
-    outcome = evaluator.estimate_from_rules(host_buckets)
+    # Other hosts in maintenance may go off at any moment too.
+    gone = {host, *(request.host for request in decommissioning.maintenances(view))}
+    # Simulate the loss of the hosts' CRUSH buckets, from the pools' CRUSH rules alone.
+    buckets = [domain for domain in evaluator.representatives("host") if gone & {*domain.hosts}]
+    outcome = evaluator.estimate_from_rules(buckets)
     if not outcome.has_quorum:
         yield "the quorum needs it"
     if pools := join_limited(outcome.damage.may_stop):

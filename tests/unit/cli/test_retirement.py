@@ -217,6 +217,10 @@ def without_mon_b(state):
     return with_ceph_state(state, quorum_names=("a", "c"))
 
 
+def with_store_a_in_maintenance(state):
+    return host_requests.maintenance(state, "store-a", force=True).predict_facts(state)
+
+
 def with_only_haproxy(state):
     proxy = FoundAddon(name="haproxy.rgw.s3", active="active", ports=(80,))
     return facts.with_changes(state, replace(state.hosts["store-c"], addons=(proxy,)))
@@ -227,6 +231,7 @@ def with_only_haproxy(state):
     ("change", "need"),
     [
         (without_mon_b, "the quorum needs it"),
+        (with_store_a_in_maintenance, "the quorum needs it"),
         (with_only_haproxy, "no other host serves the clients of haproxy.rgw.s3.store-c"),
     ],
 )
