@@ -11,6 +11,7 @@ from orchestrator.addons import alerts
 from orchestrator.console import upgrades
 from orchestrator.model.subjects import Noun
 from orchestrator.planning import operations
+from orchestrator.planning.decommissioning.request_change import RefusedError
 from orchestrator.planning.upgrades import target
 from orchestrator.reconcile.converge import WaitLimit
 from tests.fakes import stores
@@ -205,3 +206,9 @@ def test_a_stage_that_cannot_go_on_says_that_it_waits(after, events):
     _, plan, _ = after(f"{PAUSED} {events}")
 
     assert any(line.startswith("  waits  osd") for line in upgrades.progress_lines(plan))
+
+
+def test_a_reboot_that_would_upgrade_is_refused_before_it_is_stored(after):
+    life, _, _ = after(PAUSED)
+    with pytest.raises(RefusedError, match="orchestrator upgrade resume"):
+        life._rebooting("store-2").propose()

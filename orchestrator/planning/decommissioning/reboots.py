@@ -252,7 +252,8 @@ def version_change_reasons(host: Host) -> Iterator[str]:
         if daemon.version and installed and releases.parse_version(daemon.version) != installed:
             yield (
                 f"{daemon.name} runs Ceph {daemon.version}, and would come back with "
-                f"{host.ceph_version}; use --cancel, and let `orchestrator run` upgrade in order"
+                f"{host.ceph_version}; first let `orchestrator run` upgrade in order, after "
+                "`orchestrator upgrade resume` if the upgrade is paused"
             )
 
 

@@ -121,6 +121,10 @@ class Reboot:
         if not rounds:
             self._print("no host asks for a reboot")
             return rounds
+        if not reboots.reboot_requests(facts):
+            for name in rounds[0]:
+                if why := next(reboots.version_change_reasons(facts.hosts[name]), ""):
+                    raise RefusedError(why)
         self._print(escaping.lines(reboots.plan_lines(facts, rounds)))
         if not reboots.has_begun(facts, rounds[0][0]):
             why = _first_reason(self._restart_blockers(rounds[0]))
@@ -266,7 +270,7 @@ class Reboot:
             if not host.reachable:
                 yield f"{host.name} is unreachable"
             if why := next(iter(reboots.version_change_reasons(host)), None):
-                raise BlockedError(f"stopped: {why}")
+                raise BlockedError(f"stopped: {why}. Before that, use --cancel")
             yield reboots.foreign_request_reason(facts, host.name)
         yield from self._restart_blockers(group)
         outcome = self._apply_changes(reboots.maintenance(facts, group, force=force))
