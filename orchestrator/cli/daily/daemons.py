@@ -15,6 +15,7 @@ from orchestrator.cli.common import ending, options
 from orchestrator.console import escaping
 from orchestrator.console.output import echo
 from orchestrator.shared.daemon_types import TYPES
+from orchestrator.shared.wording import join_limited
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
@@ -115,10 +116,13 @@ def gather_facts(workstation: on_hosts.Workstation) -> Facts:
     return facts
 
 
-def named(rows: Sequence[Listed], name: str) -> list[Listed]:
+def named(rows: Sequence[Listed], name: str, unseen_hosts: Sequence[str] = ()) -> list[Listed]:
     """Return the daemon with this name, or all daemons of a service such as `rgw.objects`."""
     matches = [row for row in rows if row.name == name]
     matches = matches or [row for row in rows if row.belongs_to(name) and name not in TYPES]
+    if not matches and unseen_hosts:
+        hosts = join_limited(unseen_hosts)
+        raise click.ClickException(f"no reachable host has a daemon {name} (unreachable: {hosts})")
     if not matches:
         similar_names = difflib.get_close_matches(name, [row.name for row in rows], cutoff=0.3)
         hint = f", such as {', '.join(sorted(similar_names))}" if similar_names else ""

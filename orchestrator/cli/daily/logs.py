@@ -79,7 +79,9 @@ def logs(  # noqa: PLR0913 - one for each option
     workstation = daemons.quiet_workstation(target)
     facts = daemons.gather_facts(workstation)
     # A row describes one daemon or auxiliary process. NAME may match several, but must mean one.
-    rows = daemons.named([*roster.rows(facts), *roster.auxiliary_processes(facts)], daemon)
+    # With a quorum, the rows have the daemons of unreachable hosts too.
+    unseen = [name for name, host in facts.hosts.items() if not (host.reachable or facts.cluster)]
+    rows = daemons.named([*roster.rows(facts), *roster.auxiliary_processes(facts)], daemon, unseen)
     row = rows[0]
     if any(other.name != row.name for other in rows):
         raise click.UsageError(f"name one of {', '.join(match.name for match in rows)}")

@@ -7,7 +7,7 @@ import pytest
 from click.testing import CliRunner
 
 from orchestrator.cli import cli
-from orchestrator.cli.daily import logs, zones
+from orchestrator.cli.daily import daemons, logs, zones
 from orchestrator.model.disks import smart
 from orchestrator.shared.certificates import certificates
 from orchestrator.workstation.init import checks
@@ -129,3 +129,12 @@ def test_radosgw_admin_guesses_no_store():
     for stores, words in ((["a", "b"], "--rgw-zone=b"), ([], "no object store")):
         with pytest.raises(click.UsageError, match=words):
             zones.of_only_store(stores, facts.healthy_cluster())
+
+
+@pytest.mark.parametrize(
+    ("unseen_hosts", "text"),
+    [((), "there is no daemon osd.0"), (("a",), r"no reachable host .* \(unreachable: a\)")],
+)
+def test_a_daemon_is_denied_only_if_all_hosts_were_seen(unseen_hosts, text):
+    with pytest.raises(click.ClickException, match=text):
+        daemons.named([], "osd.0", unseen_hosts)
