@@ -24,7 +24,7 @@ def describe(child: Child[NfsSpec], _wanted: Objects, facts: Facts) -> Access:
         if daemon.serves
     ]
     if not serving:
-        return Access(problem="none of its servers runs; `orchestrator plan` says why")
+        return Access(problem="none of its servers serves; `orchestrator plan` says why")
     service, requested = f"nfs.{child.key.name}", addon_requests.address(child.annotations)
     reachable = [
         (host, daemon, virtual_ip)

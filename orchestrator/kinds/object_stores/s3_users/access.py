@@ -38,9 +38,10 @@ def account_access(child: accounts.Account, wanted: Objects, facts: Facts) -> Ac
 
 
 def _access(name: str, store: str, wanted: Objects, facts: Facts) -> Access:
-    store_resources = (child for child in wanted.of(planning.KIND) if child.key.name == store)
-    endpoint = next((store_endpoint(child, facts) for child in store_resources), "")
-    if not endpoint:
+    resource = next((child for child in wanted.of(planning.KIND) if child.key.name == store), None)
+    if resource is None:
+        return Access(problem=f"the manifests have no {planning.KIND} {store}; give its file too")
+    if not (endpoint := store_endpoint(resource, facts)):
         return not_served(store)
     example = f"aws --endpoint-url {quote(endpoint)} s3 ls"
     realm = foreign_gateways.realm_input(store, facts)

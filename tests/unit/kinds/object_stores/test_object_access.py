@@ -141,3 +141,13 @@ def test_a_claim_gets_a_gateway_that_answers(stored_host, state_on_b, state_on_c
 
     assert result.variables.get("BUCKET_HOST") == printed_host
     assert bool(result.problem) == (printed_host is None)
+
+
+def test_a_store_that_the_manifests_lack_is_not_called_down():
+    cluster_facts = store_facts(*STORE_POOLS, b=[running_gateway("objects.b", MINIMAL_STORE_SPEC)])
+    cluster = replace(cluster_facts.cluster, made=USER_MARKERS)
+    wanted = Objects(cluster=make_ceph_cluster(), children=(user_alice(),))
+
+    found = access.user_access(user_alice(), wanted, replace(cluster_facts, cluster=cluster))
+
+    assert "the manifests have no CephObjectStore objects" in found.problem
