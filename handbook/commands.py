@@ -38,12 +38,14 @@ EXIT_CODES = """
 | code | meaning |
 |---|---|
 | 0 | `run`, `delete`: done. `plan`: nothing to do |
-| 1 | a run failed; or nothing is known, as no host was reachable or there was no run yet |
+| 1 | a run failed; or the answer is not known, as when there was no run yet |
 | 2 | a mistake in the options, the manifest or the inventory; no host was touched |
 | 3 | blocked: this cannot be done now, or Kubernetes refused it; the message has the reason |
 | 3, 4 | `audit`: [a warning, or a critical finding](audit.md#for-cron-and-ci) |
 | 10 | `plan`, `run --check`: changes are pending |
 | 128 + signal | interrupted |
+
+If no host is reachable, `plan` ends with 3, while `status` and `daemons` say so and end with 0.
 
 With code 2 the message names every mistake at once, with file, line, field, value and remedy.
 With `--allow-partial`, work that is [done except on dead hosts](large-clusters.md) exits with 0.
