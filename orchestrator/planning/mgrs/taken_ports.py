@@ -1,6 +1,7 @@
 """Keeps the dashboard and the mgr's metrics from moving to a port that is taken, or to one port.
 
-Ceph would accept the option, and the module would then serve nothing.
+Ceph would accept the option, and the module would then serve nothing. For the same reason, the
+dashboard does not move to HTTPS with a certificate that cannot be used.
 """
 
 from dataclasses import replace
@@ -11,7 +12,9 @@ from orchestrator.model.formats.numbers import is_whole
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning.mgrs import modules
+from orchestrator.model.view import View
+from orchestrator.planning.context import Context
+from orchestrator.planning.mgrs import dashboard, modules
 from orchestrator.planning.options import module_options, option_values
 from orchestrator.planning.options.module_options import DASHBOARD, PROMETHEUS
 
@@ -28,7 +31,9 @@ def without_taken_ports(objects: Objects, facts: Facts) -> tuple[Objects, tuple[
     spec, cluster = objects.cluster.spec, facts.cluster
     if cluster is None or {"config", "mgr_modules"} & {*cluster.failed_queries}:
         return objects, ()
-    reasons: list[Reason] = []
+    reasons = _blockers_of_https(spec, facts, cluster)
+    if reasons:
+        spec = _with_current_state(spec, DASHBOARD, cluster)
     for module, (_, port) in module_options.ports(spec).items():
         if port == _current_port(module, cluster):
             reasons += _conflicts_in_effect(module, port, facts, cluster)
@@ -39,6 +44,19 @@ def without_taken_ports(objects: Objects, facts: Facts) -> tuple[Objects, tuple[
     if not reasons:
         return objects, ()
     return replace(objects, cluster=replace(objects.cluster, spec=spec)), tuple(reasons)
+
+
+def _blockers_of_https(spec: CephClusterSpec, facts: Facts, cluster: Cluster) -> list[Reason]:
+    """Return why a dashboard that serves HTTP cannot get the manifest's certificate."""
+    reachable = [host for host in facts.hosts.values() if host.reachable]
+    if DASHBOARD not in cluster.mgr_modules.enabled or _has_https(cluster) or not reachable:
+        return []
+    # The admin host is not chosen yet. Any host that has seen the Secrets can stand in for it.
+    witness = max(reachable, key=lambda host: len(host.secrets))
+    context = Context(
+        spec=spec, view=View.of(facts), fsid=cluster.fsid, mons=(), admin_host=witness.name
+    )
+    return list(dashboard.certificate_blockers(context))
 
 
 def _conflicts_in_effect(module: str, port: int, facts: Facts, cluster: Cluster) -> list[Reason]:

@@ -12,6 +12,7 @@ import pytest
 from orchestrator.ansible.kubernetes import manifest_secrets
 from orchestrator.model import certificates, terms
 from orchestrator.model.facts import Dashboard, Mgr, MgrModules, Setting
+from orchestrator.model.facts.host import Certificate, UnreadableSecret
 from orchestrator.model.manifest.checks import mgr_rules
 from orchestrator.model.plan import CreationStep, MgrStep, OsdStep, SecretKey
 from orchestrator.planning.mgrs import dashboard
@@ -299,3 +300,30 @@ def test_a_stored_certificate_that_no_restart_will_load_blocks(
 
     assert [reason.code for reason in dashboard.blockers(context)] == codes
     assert certificates.expiries(context.view, "web") == {"web": certificates.read(served).expires}
+
+
+@pytest.mark.parametrize(
+    "secrets",
+    [
+        {},
+        {"unreadable_secrets": {"web": UnreadableSecret(problem="its lookup fails")}},
+        {
+            "certificates": {"web": Certificate(problem="has expired")},
+            "secrets": {"web": {"cert": digest("c")}},
+        },
+    ],
+)
+def test_the_dashboard_stays_on_http_until_its_certificate_can_be_used(secrets):
+    options = {"mgr/dashboard/ssl": "false", "mgr/dashboard/server_port": "7000"}
+    state = dashboard_facts(
+        replace(CONFIGURED_DASHBOARD, certificate=False),
+        services={"dashboard": "http://10.0.0.1:7000/"},
+        config=tuple(Setting(section="mgr", name=name, value=options[name]) for name in options),
+    )
+    state = facts.with_changes(state, *(replace(host, **secrets) for host in state.hosts.values()))
+    spec = facts.make_spec(dashboard={**SSL_DASHBOARD, "sslCertificateRef": "web"})
+
+    plan = plan_for(spec, state)
+
+    assert not [change for change in plan.changes if "dashboard" in str(change.subject)]
+    assert sum("web" in reason.message for reason in plan.blocked) == 1
