@@ -5,6 +5,7 @@ Ceph itself accepts a pool even if there are too few failure domains for its rep
 
 from collections import Counter
 from collections.abc import Iterator
+from dataclasses import replace
 
 from orchestrator.kinds.pools import crush_roots
 from orchestrator.kinds.pools.spec import PoolSpec, Replicated
@@ -30,6 +31,18 @@ def check_pool(name: str, spec: PoolSpec, cluster: Cluster) -> tuple[Reasons, Re
         impossible += part_impossible
         undersized += part_undersized
     return tuple(dict.fromkeys(impossible)), tuple(dict.fromkeys(undersized))
+
+
+def outage_blockers(name: str, spec: PoolSpec, cluster: Cluster) -> Iterator[Reason]:
+    """Yield a reason if the OSDs that are up now are too few for the pool's `min_size`."""
+    only_up = replace(cluster, osds=tuple(osd for osd in cluster.osds if osd.up))
+    impossible, _ = check_pool(name, spec, only_up)
+    if impossible:
+        text = (
+            f"pool {name} would stop with a higher min_size, because too few of its failure "
+            "domains have an OSD that is up; the edit waits until they are back"
+        )
+        yield Reason(code="PoolImpossible", message=text, transient=True)
 
 
 def _split_by_device_class(spec: PoolSpec) -> Iterator[PoolSpec]:

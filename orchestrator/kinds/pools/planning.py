@@ -263,7 +263,10 @@ class _ComparedPool:
             # Settings that left the manifest, keep their value, and are no longer managed by us.
             *wanted.dropped_settings.releases(Subject(Noun.POOL, wanted.name).part),
         )
-        if not (self.rule or changes.raises_min_size(wanted.spec, existing, cluster)):
+        if changes.raises_min_size(wanted.spec, existing, cluster):
+            outages = feasible.outage_blockers(wanted.name, wanted.spec, cluster)
+            self.blocked = self.blocked or tuple(outages)
+        elif not self.rule:
             self.notices = (*self.blocked, *self.notices)
             self.blocked = ()
         # Refuse the change if the forecast does not show enough room for the moved data.

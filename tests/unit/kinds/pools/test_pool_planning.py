@@ -403,3 +403,22 @@ def test_an_edit_that_would_stop_the_pool_is_refused(spec, hosts, is_refused):
     plan = plan_pool(spec, pool_facts(IMAGES_POOL, hosts=hosts))
     assert [reason.code for reason in plan.blocked] == ["PoolImpossible"] * is_refused
     assert bool(plan.changes) != is_refused
+
+
+@pytest.mark.parametrize(
+    ("spec", "waits"),
+    [
+        ({"parameters": {"min_size": "3"}}, True),
+        ({"replicated": {"size": 5}}, True),
+        ({"quotas": {"maxObjects": 5}}, False),
+    ],
+)
+def test_a_higher_min_size_waits_for_a_host_that_is_down(spec, waits):
+    state = pool_facts(IMAGES_POOL, hosts="abc")
+    first, *others = state.cluster.osds
+    cluster = replace(state.cluster, osds=(replace(first, up=False), *others))
+
+    plan = plan_pool(spec, replace(state, cluster=cluster))
+
+    assert [(why.code, why.transient) for why in plan.blocked] == [("PoolImpossible", True)] * waits
+    assert bool(plan.changes) != waits
