@@ -119,9 +119,11 @@ def advertised_on_hosts(store: Store, facts: Facts) -> str:
     That is the case if gateways exist, but none has the port and DNS name that the URL relies on.
     """
     existing = list(gateways.existing_gateways(store.key.name, facts))
+    # A gateway that has failed to start with an edit has its ports only in ceph.conf.
+    serving = [pair for pair in existing if answers(pair[1]) or listens(*pair)]
     checks = [
         _is_advertised_endpoint_served(store.spec, ports_on_host(host, gateway, store), gateway)
-        for host, gateway in existing
+        for host, gateway in serving or existing
     ]
     return addresses.advertised_url(store.spec) if any(checks) or not checks else ""
 

@@ -151,3 +151,20 @@ def test_a_store_that_the_manifests_lack_is_not_called_down():
     found = access.user_access(user_alice(), wanted, replace(cluster_facts, cluster=cluster))
 
     assert "the manifests have no CephObjectStore objects" in found.problem
+
+
+def test_https_is_not_advertised_for_a_gateway_that_failed_to_start_with_it():
+    spec = {
+        **MINIMAL_STORE_SPEC,
+        "gateway": {"port": 80, "securePort": 443, "sslCertificateRef": "tls", "instances": 2},
+        "hosting": {
+            "advertiseEndpoint": {"dnsName": "s3.example.com", "port": 443, "useTls": True}
+        },
+    }
+    failed, serving = running_gateway("objects.a", active="failed"), running_gateway("objects.b")
+    state = store_facts(*STORE_POOLS, a=[failed], b=[serving])
+    host = state.hosts["store-a"]
+    sections = {"client.rgw.objects.a": {"rgw_frontends": "beast port=80 ssl_port=443"}}
+    state = facts.with_changes(state, replace(host, conf=replace(host.conf, sections=sections)))
+
+    assert access.store_endpoint(make_store("objects", spec), state) == "http://store-b:80"
