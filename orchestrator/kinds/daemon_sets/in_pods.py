@@ -19,6 +19,7 @@ from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.view import View
 from orchestrator.planning import start_blockers, waiting_edits
 from orchestrator.planning.daemons import postponed_edits
+from orchestrator.planning.upgrades import version_checks
 
 
 def plan(wanted: DaemonSet, view: View, starting: Reason | None = None) -> SetPlan:
@@ -58,9 +59,11 @@ def plan(wanted: DaemonSet, view: View, starting: Reason | None = None) -> SetPl
         for daemon_change in change_by_id.values()
         if daemon_change.change.action is Action.CREATE
     ]
-    ordered = rollout.plan(wanted, members, creations, removals)
+    refusal = version_checks.image_refusal(view) if creations else None
+    ordered = rollout.plan(wanted, members, [] if refusal else creations, removals)
     outages = _suspended_outages(wanted, view, members)
-    return replace(ordered, blocked=(*ordered.blocked, *outages, *postponed_removals))
+    blocked = (*([refusal] if refusal else ()), *ordered.blocked, *outages, *postponed_removals)
+    return replace(ordered, blocked=blocked)
 
 
 def _suspended_outages(

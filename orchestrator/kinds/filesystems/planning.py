@@ -27,7 +27,7 @@ from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, assign_to
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.view import View
-from orchestrator.planning.upgrades import health_checks
+from orchestrator.planning.upgrades import health_checks, version_checks
 from orchestrator.planning.upgrades.directives import core_daemons_differ_from_image
 from orchestrator.planning.upgrades.mds_ranks import RankChange
 from orchestrator.shared.kube_names import LABEL_LIMIT
@@ -329,6 +329,8 @@ class _ComparedFilesystem:
             ]
             if absent:
                 text += f"; until then, these are missing: {join_limited(absent)}"
+            if refusal := version_checks.image_refusal(self.mds.view):
+                text = f"the MDS of filesystem {self.name} are left as they are: {refusal.message}"
             yield Reason(code="FilesystemWaits", message=text, transient=True, awaits_upgrade=True)
 
     @property

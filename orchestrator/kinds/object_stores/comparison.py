@@ -32,6 +32,7 @@ from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.view import View
+from orchestrator.planning.upgrades import version_checks
 from orchestrator.shared.stored import RGW_ROOT_POOL
 
 
@@ -152,6 +153,8 @@ class ComparedStore:
             return
         if self._platform.has_services:
             yield from port_clash_blockers(self._child, self._wanted.cluster.spec)
+            if not self.gateways.existing and (why := version_checks.image_refusal(self._view)):
+                yield why
         yield from self.pools_plan.blocked
         yield from zone_blockers.find_store_blockers(self._child, self._wanted, self._view)
         # The layout's `as_input` is empty unless the store uses shared pools.

@@ -47,6 +47,15 @@ def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
         yield reason
 
 
+def image_refusal(facts: Facts) -> Reason | None:
+    """Return why no new pod may get the image: its release cannot work with that of the mons."""
+    image = target.image_version(facts)
+    mons = releases.count_daemons_by_version(facts.cluster, DaemonType.MON)
+    if image is None or not mons:
+        return None
+    return _refuse_downgrade(max(mons), image) or _refuse_too_large_jump(min(mons), image)
+
+
 def _refuse_new_upgrade(
     spec: CephClusterSpec, facts: Facts, cluster: Cluster, running: set[Version], wanted: Version
 ) -> Reason | None:

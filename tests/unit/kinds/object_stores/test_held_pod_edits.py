@@ -74,3 +74,19 @@ def test_an_upgrade_goes_on_without_a_store_whose_certificate_is_refused(problem
     objects = Objects(cluster=make_ceph_cluster(), children=(make_pod_store(spec),))
 
     assert list(planning.stalled_daemons(objects, View.of(facts))) == stalled
+
+
+@pytest.mark.parametrize(
+    ("mons", "image", "code"),
+    [("20.2.4", "19.2.3", "DowngradeRefused"), ("16.2.15", "20.2.4", "UpgradeTooFar")],
+)
+def test_a_new_store_gets_no_pod_from_a_refused_image(mons, image, code):
+    facts = node_facts(*POD_STORE_POOLS)
+    hosts = {name: replace(host, ceph_version=image) for name, host in facts.hosts.items()}
+    counts = {f"ceph version {mons} (x) name (stable)": 3}
+    cluster = replace(facts.cluster, versions=dict.fromkeys(("mon", "overall"), counts))
+
+    plan = plan_edit({}, replace(facts, hosts=hosts, cluster=cluster))
+
+    assert GATEWAYS not in [str(change.subject) for change in plan.changes]
+    assert code in [reason.code for reason in plan.blocked]
