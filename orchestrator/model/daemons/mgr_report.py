@@ -77,10 +77,10 @@ def after_health_check(status: Mapping[str, Any], cluster: Cluster) -> Mapping[s
     previous = status.get("mgr") or {}
     mgr = cluster.mgr
     current = {"active": mgr.active, "services": _services(cluster)}
-    if not (previous and mgr.available):
+    if not previous or "mgr" in cluster.failed_queries:
         return status
-    if all(previous.get(key, {}) == value for key, value in current.items()):
-        return status
+    if not mgr.available or all(previous.get(key, {}) == current[key] for key in current):
+        return {**status, "mgr": {**previous, "available": mgr.available}}
     fresh = {**current, "available": True, "standbys": sorted(mgr.standbys)}
     return {**status, "mgr": {name: value for name, value in fresh.items() if value}}
 

@@ -175,3 +175,12 @@ def test_a_certificates_date_stays_if_the_mons_cease_to_answer(failed_queries, i
     earlier = {"overview": {"certificates": [{"secret": "web", "expires": "2030-01-01T00:00:00Z"}]}}
     found = replace(HEALTHY, cluster=replace(HEALTHY.cluster, unanswered=failed_queries))
     assert ("certificates" in overview.with_counts(earlier, found, {}, "")["overview"]) is is_kept
+
+
+def test_the_health_check_notices_that_the_last_mgr_has_gone_and_is_back():
+    without_mgr = replace(HEALTHY.cluster, mgr=replace(HEALTHY.cluster.mgr, available=False))
+
+    gone = status.after_health_check(without_mgr, stored_status(HEALTHY), datetime.now(UTC))
+    back = status.after_health_check(HEALTHY.cluster, gone, datetime.now(UTC))
+
+    assert (gone["mgr"]["available"], back["mgr"]["available"]) == (False, True)
