@@ -74,11 +74,13 @@ class PodShell:
         if all(problems):
             raise shells.UnreachableError(f"the log of {daemon.name} cannot be read: {problems[0]}")
         labels = _labels(pods[0])
+        # One container is named for all pods, so those that serve decide.
+        shown = max(pods, key=lambda pod: (not self._node_problem(pod), is_running(pod)))
         return self._kubectl(
             "logs",
             f"--ignore-errors={any(problems)}",
             f"--selector=app={labels['app']},ceph_daemon_id={labels['ceph_daemon_id']}",
-            f"--container={_container(pods[0])}",
+            f"--container={_container(shown)}",
             f"--since={since}s",
             f"--tail={tail}",
             f"--follow={follow}",
@@ -137,7 +139,9 @@ class PodShell:
             elif began:
                 state = "running"
             else:
-                state = text_at(status, "state", "waiting", "reason") or row.state
+                state = text_at(status, "state", "waiting", "reason")
+                # The row's state may be that of another pod, such as an evicted one's successor.
+                state = state or (_state_without_process(pod) if len(pods) > 1 else row.state)
             is_ready = state == "running" and kube_objects.is_pod_ready(pod)
             # Ceph's view covers all pods of one name. With several, each pod's readiness counts,
             # but it proves nothing while Ceph does not answer.
@@ -147,6 +151,7 @@ class PodShell:
                 host=node,
                 state=state,
                 serves=pod_serves if len(pods) > 1 else row.serves,
+                detail=row.detail if began or not row.serves else "",
                 version=version,
                 ports=_ports(pod),
                 memory_bytes=self._memory.get(pod["metadata"]["uid"]) or None,
@@ -244,6 +249,12 @@ def _main_status(pod: Raw) -> Raw:
     name = pod["spec"]["containers"][0]["name"]
     listed = pod["status"].get("containerStatuses", ())
     return next((status for status in listed if status["name"] == name), {})
+
+
+def _state_without_process(pod: Raw) -> str:
+    """Return a word such as `Evicted` or `Pending`."""
+    reason, phase = text_at(pod, "status", "reason"), text_at(pod, "status", "phase")
+    return reason or ("stopped" if phase == "Running" else phase)
 
 
 def _container(pod: Raw) -> str:

@@ -115,3 +115,24 @@ def test_a_former_pod_is_not_listed_with_the_new_version(
     rows = shell.add_details([replace(OSD, version="20.2.4")])
 
     assert {row.host: row.version for row in rows} == {old_node: version, None: "20.2.4"}
+
+
+def test_an_evicted_or_pending_pod_is_not_taken_for_the_one_that_serves(shell_with_pods_on):
+    shell = shell_with_pods_on("up", "up", "up")
+    evicted, pending, _ = shell._daemon_pods
+    unfinished = [{"name": "chown", "ready": False}]
+    evicted["status"] = {
+        "phase": "Failed",
+        "reason": "Evicted",
+        "initContainerStatuses": unfinished,
+    }
+    pending["status"] = {"phase": "Pending"}
+
+    rows = shell.add_details([replace(OSD, state="running", serves=True, detail="in")])
+
+    assert [(row.state, row.detail) for row in rows] == [
+        ("Evicted", ""),
+        ("Pending", ""),
+        ("running", "in"),
+    ]
+    assert "--container=osd" in shell.log(OSD, since=0, tail=1, follow=False)
