@@ -119,7 +119,7 @@ def _power_off_advice(host: HostName, state: _State) -> str:
     if blocker:
         return f"keep it on for now: {blocker}"
     # In Kubernetes, the facts do not say which node has the pods of resources.
-    needs_drain = state.view.platform.places_daemons and not state.view.hosts[host].cordon
+    needs_drain = state.view.platform.places_daemons
     return f"it may be switched off{' after `kubectl drain`' if needs_drain else ''}"
 
 
