@@ -168,11 +168,9 @@ class ServiceReconciler:
         version = self._api.newest(kubernetes_cluster.BUDGET)
         wanted = kubernetes_budgets.budgets(self._cluster, version, drain_settings)
         mons_in_maintenance = drain_settings.get("mons_away") or ()
-        mon_budget = self._api.get(kubernetes_cluster.BUDGET, kubernetes_budgets.OF_MONS)
-        kinds = {"mon"} if mon_budget else set()  # the mons' own step creates their budget
         for budget in (
             *wanted,
-            *kubernetes_desired.budgets(self._cluster, kinds, version, mons_in_maintenance),
+            *kubernetes_desired.budgets(self._cluster, {"mon"}, version, mons_in_maintenance),
         ):
             self._ensure_object(budget)
         self._delete_osd_budgets({budget["metadata"]["name"] for budget in wanted})

@@ -423,16 +423,21 @@ def of_osds(api: kubernetes_api.Api) -> dict[str, int]:
 
 def test_budgets_of_osds_follow_a_drain(raw: dict[str, Any], api: kubernetes_api.Api) -> None:
     budgets(raw, draining="", most=1)
-    assert of_osds(api) == {"rook-ceph-osd": 1}
+    of_mons = {"rook-ceph-mon-pdb": 1}  # it must not wait for a step of the mons
+    assert of_osds(api) == {**of_mons, "rook-ceph-osd": 1}
     assert budgets(raw, draining="", most=1) == []
     drained = {"draining": "node-a", "most": 0, "domains": ["node-b", "node-c"], "noout": True}
     budgets(raw, **drained)
-    assert of_osds(api) == {"rook-ceph-osd-host-node-b": 0, "rook-ceph-osd-host-node-c": 0}
+    assert of_osds(api) == {
+        **of_mons,
+        "rook-ceph-osd-host-node-b": 0,
+        "rook-ceph-osd-host-node-c": 0,
+    }
     drain_state = (api.get("ConfigMap", "rook-ceph-pdbstatemap") or {})["data"]
     assert (drain_state["draining-failure-domain"], drain_state["set-no-out"]) == ("node-a", "true")
     assert budgets(raw, **drained) == []
     budgets(raw, draining="", most=2)
-    assert of_osds(api) == {"rook-ceph-osd": 2}
+    assert of_osds(api) == {**of_mons, "rook-ceph-osd": 2}
     budgets(raw, "absent")
     assert of_osds(api) == {}
     assert api.get("ConfigMap", "rook-ceph-pdbstatemap") is None

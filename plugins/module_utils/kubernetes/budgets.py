@@ -159,14 +159,16 @@ def report_state(
     """Report the state of the OSDs' PodDisruptionBudgets.
 
     `live` is the ConfigMap that tracks node drains. `budgets` has the existing budgets by name.
-    If `of_mons` is true, also check that the mons' budget excludes the mons in maintenance.
+    If `of_mons` is true, also check that the mons' budget exists and fits the maintenances.
     """
     state = (live or {}).get("data") or {}
     names = [name for name in str(state.get(_BUDGET_NAMES_KEY) or "").split(",") if name]
     complaints = kubernetes_drift.describe_missing_or_edited(
         kubernetes_cluster.BUDGET, names, budgets
     )
-    if of_mons and OF_MONS in budgets and _mons_excluded_by(budgets[OF_MONS]) != mons_away(live):
+    if of_mons and OF_MONS not in budgets:
+        complaints.append(f"{kubernetes_cluster.BUDGET} {OF_MONS}: missing")
+    elif of_mons and _mons_excluded_by(budgets[OF_MONS]) != mons_away(live):
         complaints.append(f"{kubernetes_cluster.BUDGET} {OF_MONS} misses a change of maintenance")
     # Only a ConfigMap that we wrote has our annotation with the hash of the settings.
     is_written_by_us = bool(kubernetes_cluster.record(live))

@@ -149,8 +149,9 @@ def test_a_mon_in_maintenance_may_go_and_uses_up_its_part_of_the_budget(count, m
     state = kubernetes_budgets.drain_config_map(cluster, drain, "r", None, NOON)
 
     def drift(budget):
-        live = {kubernetes_budgets.OF_MONS: budget}
+        live = {kubernetes_budgets.OF_MONS: budget} if budget else {}
         return kubernetes_budgets.report_state(state, live, 0, of_mons=True)["drifted"]
 
     assert len(drift(without_drain)) == 1
     assert drift(in_maintenance) == []
+    assert drift(None) == ["PodDisruptionBudget rook-ceph-mon-pdb: missing"]
