@@ -63,10 +63,18 @@ def open_operations(cluster: CephCluster, facts: Facts, now: datetime) -> list[L
     return [
         {"kind": str(operation.kind), "subject": operation.subject, "progress": operation.progress}
         for operation in unfinished
-        # `resume` is the command that continues the operation. It is empty if there is none.
-        if operation.resume or operation.kind == HostGoal.MAINTENANCE
+        if operation.resume or _waits_for_a_person(operation)
         if not (operation.kind in _WITHIN_RESTART_HOURS and hours.next_hours)
     ]
+
+
+def _waits_for_a_person(operation: operations.Operation) -> bool:
+    """Return whether an operation should end, although no command continues it.
+
+    An upgrade may need another image. Mixed versions that nobody has asked for are no upgrade.
+    """
+    is_upgrade = operation.kind == "upgrade" and operation.owner != "nobody"
+    return is_upgrade or operation.kind == HostGoal.MAINTENANCE
 
 
 def gauge_text(name: str, samples: Iterable[tuple[Labels, float]]) -> str:

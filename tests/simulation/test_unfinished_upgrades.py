@@ -212,3 +212,12 @@ def test_a_reboot_that_would_upgrade_is_refused_before_it_is_stored(after):
     life, _, _ = after(PAUSED)
     with pytest.raises(RefusedError, match="orchestrator upgrade resume"):
         life._rebooting("store-2").propose()
+
+
+@pytest.mark.parametrize("events", ["", "name_patch:4", "name_release:19"])
+def test_a_half_done_upgrade_is_watched_whatever_the_image_is(after, events):
+    life, _, facts = after(f"{PAUSED} {events}")
+
+    (labels,) = alerts.open_operations(life.workstation().cluster, facts, stores.NOW)
+
+    assert labels["kind"] == "upgrade"
