@@ -184,6 +184,7 @@ def _proposal_for_current_daemons(
                 *group.validation_errors,
                 *_outages(view, group),
                 *_waits_for_peers(view, group),
+                *_held_proxies(view, group),
             )
         ),
         notices=tuple(notice for group in groups for notice in _notices(group)),
@@ -221,8 +222,29 @@ def _is_usable(view: View, host: Host) -> bool:
 
 def _may_change(view: View, addon: Addon) -> bool:
     installed = _installed(addon)
-    is_watching = addon.only_watches and addon.host.reachable and installed and installed.running
-    return bool(is_watching) or _is_usable(view, addon.host)
+    is_running = addon.host.reachable and installed is not None and installed.running
+    is_harmless = is_running and (addon.only_watches or _only_follows_gateways(addon))
+    return is_harmless or _is_usable(view, addon.host)
+
+
+def _only_follows_gateways(addon: Addon) -> bool:
+    """Return whether a haproxy must only learn the RGWs' new ports, which a reload does.
+
+    Its host may have the virtual IP even in a maintenance, while RGWs on other hosts move.
+    """
+    change = _change(addon) if addon.name.startswith("haproxy.") else None
+    names = [delta.name for delta in change.differs] if change else []
+    return bool(names) and all(name.startswith("gateway_") for name in names)
+
+
+def _held_proxies(view: View, group: Group) -> Iterator[Reason]:
+    """Say so if a haproxy serves with outdated settings, because its host is to be left alone."""
+    for addon in group.addons:
+        installed = _installed(addon)
+        is_serving = addon.name.startswith("haproxy.") and installed and installed.running
+        if is_serving and addon.host.reachable and _change(addon) and not _may_change(view, addon):
+            cause = f"{addon.host.name} may not be changed now"
+            yield postponed_edits.reason(f"{addon.name} on {addon.host.name}", cause)
 
 
 def _with_port_conflicts(group: Group, reserved: Mapping[HostName, Sequence[HeldPort]]) -> Group:

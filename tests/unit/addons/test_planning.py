@@ -719,3 +719,22 @@ def test_a_host_that_has_missed_a_new_address_needs_no_approval():
 
     assert planned.approvals == ()
     assert "keepalived.rgw.s3" in [change.subject.name for change in planned.changes]
+
+
+@pytest.mark.parametrize(("edit", "follows"), [("gateway_port", True), ("port", False)])
+def test_a_proxy_in_maintenance_follows_the_rgws_or_says_that_it_waits(edit, follows):
+    state = converged_facts(make_objects())
+    host = state.hosts["store-b"]
+    addons = (
+        replace(addon, record="older", described={**addon.described, edit: 1234})
+        if addon.name.startswith("haproxy.")
+        else addon
+        for addon in host.addons
+    )
+    state = facts.with_changes(state, replace(host, addons=tuple(addons)))
+    state = decommissioning.with_requests(state, [MAINTENANCE_OF_B])
+
+    planned = plan_addons(make_objects(), state)
+
+    assert [change.host for change in planned.changes] == ["store-b"] * follows
+    assert any("haproxy.rgw.s3 on store-b" in why.message for why in planned.blocked) is not follows
