@@ -273,9 +273,8 @@ def compute_plan(
     `start_checks` asks Kubernetes whether the next pods of daemons will start.
     """
     plan = _plan(cluster, dependencies, facts)
-    if queries := plan.package_queries:
-        outcome = dependencies.ansible.apply(variables.for_package_queries(queries), check=True)
-        facts = dependencies.cache.facts[cluster.key] = answers.with_offers(facts, queries, outcome)
+    if plan.package_queries:
+        facts = dependencies.cache.facts[cluster.key] = _with_offers(dependencies, facts, plan)
         plan = _plan(cluster, dependencies, facts)
     if plan.needs_ok_to_stop and (all_steps or _are_restarts_next(plan)):
         facts, plan = _replan_after_ok_to_stop(cluster, dependencies, facts, plan)
@@ -295,6 +294,13 @@ def compute_plan(
     return start_checks.plan_with_answers(
         facts, plan, plan_again, dependencies.ask_start_blockers, all_steps=all_steps
     )
+
+
+def _with_offers(dependencies: Dependencies, facts: Facts, plan: Plan) -> Facts:
+    """Return the facts with the hosts' answers to the plan's questions about packages."""
+    queries = plan.package_queries
+    outcome = dependencies.ansible.apply(variables.for_package_queries(queries), check=True)
+    return answers.with_offers(facts, queries, outcome)
 
 
 def _are_restarts_next(plan: Plan) -> bool:
@@ -346,6 +352,9 @@ def plan_for_predicted_facts(
 ) -> Plan:
     """Compute the plan for facts that are expected after a change, as a preview."""
     plan = planner.plan(_objects(cluster, dependencies), facts, dependencies.memory)
+    if plan.package_queries:  # such as for a host whose maintenance ends
+        facts = _with_offers(dependencies, facts, plan)
+        plan = planner.plan(_objects(cluster, dependencies), facts, dependencies.memory)
     if consequences.needs_forecast(plan, facts, all_steps=True):
         facts = with_forecast(
             facts, plan.map_edits, ask(dependencies, consequences.forecast_request(plan))
