@@ -8,7 +8,7 @@ import math
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from orchestrator.model.facts import NO_RESTARTS, DaemonType, Restarts
+from orchestrator.model.facts import NO_RESTARTS, Cluster, DaemonType, Restarts
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Reason
 from orchestrator.planning import gate, ok_to_stop
@@ -82,7 +82,11 @@ def plan_round(
     remaining = [osd for osd in order if osd not in batch.osds]
     down = [osd.id for osd in (cluster.osds if cluster else ()) if osd.in_ and not osd.up]
     cause = passing_causes.not_serving_cause(DaemonType.OSD, context.view)
-    reason = _progress_reason(restarts, batch, remaining, _remedy(restarts, policy, down, cause))
+    remedy = _remedy(restarts, policy, down, cause)
+    if remedy == OVERRIDE_ADVICE and (pools := _pools_without_spare(cluster)):
+        remedy = f"these pools have a min_size that is their size: {pools}. Lower it, "
+        remedy += OVERRIDE_ADVICE.removeprefix("wait, ")
+    reason = _progress_reason(restarts, batch, remaining, remedy)
     next_restarts = replace(
         restarts,
         waiting=tuple(remaining),
@@ -168,6 +172,12 @@ def _progress_reason(
     if batch.refusals:
         text += f"; {remedy}"
     return Reason(code="NotOkToStop", message=text, transient=True)
+
+
+def _pools_without_spare(cluster: Cluster | None) -> str:
+    """Name the pools that stop with any of their OSDs, so that waiting cannot help."""
+    pools = (cluster.pools if cluster else None) or ()
+    return join_limited([pool.name for pool in pools if 1 < pool.size <= pool.min_size])
 
 
 def _remedy(

@@ -15,7 +15,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.model.facts import DaemonType, Osd, Restarts, StopAnswer
+from orchestrator.model.facts import DaemonType, Osd, Pool, Restarts, StopAnswer
 from orchestrator.planning.osds import osds
 from tests.fakes import facts
 from tests.fakes.osds import (
@@ -369,3 +369,13 @@ def test_an_osd_on_a_dead_host_is_not_counted_and_must_come_back_first():
     assert [reason.message for reason in osd_plan.blocked if reason.code == "NotOkToStop"] == [
         "OSDs still to restart: 1; osd.0: PGs would stop; first bring back osd.2"
     ]
+
+
+def test_a_pool_without_a_spare_replica_is_named_and_no_wait_is_advised():
+    refused = StopAnswer(osd=0, ok=False, reason="pg 11.3 would become inactive")
+    pool = Pool(id=11, name="images", size=3, min_size=3)
+    state = with_outdated_osds("store-a", ok_to_stop=(refused,), pools=(pool,))
+
+    (reason,) = osds.plan_osds(facts.planner_context(state)).blocked
+
+    assert "their size: images. Lower it, or set spec." in reason.message
