@@ -68,7 +68,9 @@ def _classify_result(result: Result) -> PassResult:
         text = "; ".join(map(format_reason, result.plan.blocked))
         is_transient = all(reason.transient for reason in result.plan.blocked)
         pause = TRANSIENT_SECONDS if is_transient else BLOCKED_SECONDS
-        is_harmless = all(reason.is_harmless for reason in result.plan.blocked)
+        is_harmless = all(
+            why.is_harmless or why.code == "UpgradePaused" for why in result.plan.blocked
+        )
         return PassResult(
             ending=Ending.BLOCKED, requeue_after=pause, text="" if is_harmless else text
         )

@@ -74,3 +74,11 @@ def test_a_lasting_block_is_reported_and_checked_less_often():
     assert pass_result == PassResult(
         ending=Ending.BLOCKED, requeue_after=60.0, text="electing; no disk"
     )
+
+
+def test_a_pause_of_the_upgrade_is_no_failure():
+    paused = Reason(code="UpgradePaused", message="the upgrade is paused")
+
+    pass_result = pass_result_for(Result(plan=Plan(blocked=(paused,)), outcome=make_outcome()))
+
+    assert (pass_result.ending, pass_result.text) == (Ending.BLOCKED, "")
