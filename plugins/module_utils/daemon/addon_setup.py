@@ -145,7 +145,9 @@ class Addon:
                 for sources in self.entry["given_files"].values()
                 for source in sources
             }
-            remedy = "".join(f"; look at {name} in ceph_secrets" for name in sorted(secret_names))
+            remedy = "".join(
+                f"; it also reads {name} of ceph_secrets" for name in sorted(secret_names)
+            )
             raise HostError(
                 f"{self.name} was left as it is: {' '.join(output.split())}{remedy}"
             ) from None
