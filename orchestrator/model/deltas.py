@@ -5,7 +5,9 @@ from dataclasses import dataclass
 from typing import Self
 
 _MAX_LISTED = 6
-_LABELS = {"environment.GIVEN_SECRETS": "new certificate or credentials"}
+GIVEN_SECRETS = "environment.GIVEN_SECRETS"
+"""The setting with the hash of the Secrets that a pod reads at its start."""
+_LABELS = {GIVEN_SECRETS: "new certificate or credentials"}
 """Display names. The original names must not change: they are in JSON output and config hashes."""
 
 

@@ -128,14 +128,17 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
 def _repair_keeping_version(host: Host, daemon: Daemon, record: str) -> Repair | None:
     """Return the repair of the faults that need no new pod template, or None if there are none.
 
-    A Service is built from the manifest, so it waits while an edit of the daemon waits.
+    A Service is built from the manifest, so it waits while an edit of the daemon waits. A renewed
+    Secret is no such edit.
     """
     if not daemon.config_hash:
         return None
     faults = []
     if not daemon.keyring and daemon.lost_secrets:
         faults.append(missing_keyring(daemon.lost_secrets))
-    if daemon.config_hash.removesuffix(STALE_SUFFIX) == record:
+    _, edits = config_hashes.compare(record, daemon.hashed_settings)
+    is_only_renewed = [delta.name for delta in edits] == [deltas.GIVEN_SECRETS]
+    if is_only_renewed or daemon.config_hash.removesuffix(STALE_SUFFIX) == record:
         faults += daemon.restorable
     if daemon.scaled_down:
         faults.append("its Deployment was scaled down")

@@ -9,6 +9,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator.ansible.arguments import variables
+from orchestrator.model import deltas
 from orchestrator.model.daemons.upgrade import PAUSE_ANNOTATION
 from orchestrator.model.facts import DaemonType
 from orchestrator.planning.upgrades import directives, target
@@ -117,3 +118,19 @@ def test_an_mds_is_repaired_and_its_filesystem_stays_as_it_is(damage):
     plan = mds_pods.plan_filesystem(view)
     expected = ([(True, "")], ["mds"]) if is_repaired else ([], [])
     assert (changes_of(plan, name), list(plan.roles)) == expected
+
+
+@pytest.mark.parametrize(
+    ("edits", "is_repaired"),
+    [({deltas.GIVEN_SECRETS: "old"}, True), ({deltas.GIVEN_SECRETS: "old", "port": "81"}, False)],
+)
+def test_a_renewed_certificate_does_not_keep_a_lost_service_away(monkeypatch, edits, is_repaired):
+    monkeypatch.setattr(directives, "core_daemons_differ_from_image", lambda _facts: True)
+    gateway = in_pods.running_gateway_pods()
+    described = {**gateway.record.settings, **edits}
+    gateway = replace(gateway, record="older", described=described, **LOST_SERVICE)
+    view = in_pods.node_facts(
+        *in_pods.POD_STORE_POOLS, daemons=[gateway], config=in_pods.GATEWAY_OPTIONS
+    )
+
+    assert changes_of(in_pods.plan_pod_store(view), gateway.name) == [(True, "")] * is_repaired
