@@ -268,6 +268,9 @@ class ComparedStore:
     @property
     def notices(self) -> Iterator[Reason]:
         yield from self._api_notices()
+        if self.is_rolled_out and not any(self.secrets.certificate_errors()):
+            gateways = (gateway for _, gateway in self.gateways.existing)
+            yield from self.secrets.former_certificate_notices(gateways)
         yield from self.pools_plan.notices
         if self._ignored_fields:
             text = f"object store {self.name}: its RGWs keep their settings for "

@@ -18,7 +18,7 @@ from orchestrator.kinds.object_stores import external
 from orchestrator.kinds.object_stores.rgw import options, vault
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec, SecretValue, VolumeMount
 from orchestrator.model import certificates, unreadable_secrets
-from orchestrator.model.facts import Certificate, DaemonType, Facts
+from orchestrator.model.facts import Certificate, Daemon, DaemonType, Facts
 from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.names import pod_gateway_id
 from orchestrator.model.objects import Child
@@ -195,6 +195,19 @@ class GatewaySecrets:
                 "intents": {"intents_stored": [{StoredRequests.certificates.key(self.store): note}]}
             },
         )
+
+    def former_certificate_notices(self, gateways: Iterable[Daemon]) -> Iterator[Reason]:
+        """Say so if pods present another certificate than the Secret has.
+
+        That happens if they started between a renewal and its undo, which then restarts nothing.
+        """
+        name = self._certificate_name
+        for gateway in gateways:
+            presented = gateway.presented_certificates
+            if any(certificates.describe_if_new(name, pem, self.facts) for pem in presented):
+                text = f"a pod of {gateway.name} serves another certificate than that of the "
+                text += f"Secret {name}; `orchestrator restart {gateway.name}` loads it"
+                yield Reason(code="CertificateNotLoaded", message=text)
 
     def with_new_certificate(self, change: Change) -> Change:
         """Extend the text of a gateway's change with its new certificate, if it gets one."""

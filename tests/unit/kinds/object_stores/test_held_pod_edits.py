@@ -6,12 +6,13 @@ from datetime import UTC, datetime
 import pytest
 
 from orchestrator.kinds.object_stores import planning
-from orchestrator.model import terms
+from orchestrator.model import certificates, terms
 from orchestrator.model.facts import Certificate
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Reason
 from orchestrator.model.view import View
 from orchestrator.reconcile import planner
+from tests import pem
 from tests.fakes.clusters import make_ceph_cluster
 from tests.unit.kinds.object_stores.test_pod_gateways import (
     GATEWAY_ID,
@@ -90,3 +91,21 @@ def test_a_new_store_gets_no_pod_from_a_refused_image(mons, image, code):
 
     assert GATEWAYS not in [str(change.subject) for change in plan.changes]
     assert code in [reason.code for reason in plan.blocked]
+
+
+@pytest.mark.parametrize("is_other", [True, False])
+def test_pods_with_another_certificate_than_the_secret_get_a_note(is_other):
+    given, other = (pem.make_tls_secret(days)["tls.crt"] for days in (80, 90))
+    spec = spec_with_gateway(securePort=443, sslCertificateRef=TLS)
+    presented = {other if is_other else given: TLS}
+    facts = facts_with_pods(spec, ready_pods=2, served_secret=TLS, presented_certificates=presented)
+    secrets = {
+        "certificates": {TLS: certificates.read(given)},
+        "secrets": {TLS: {"tls.crt": "1", "tls.key": "2"}},
+    }
+    hosts = {name: replace(host, **secrets) for name, host in facts.hosts.items()}
+    facts = replace(facts, hosts=hosts, cluster=replace(facts.cluster, intents={}))
+
+    plan = plan_edit({"securePort": 443, "sslCertificateRef": TLS}, facts)
+
+    assert ("CertificateNotLoaded" in [notice.code for notice in plan.notices]) is is_other
