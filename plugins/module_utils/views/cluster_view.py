@@ -234,7 +234,7 @@ def _queries(
         client, answers.get("osd dump"), answers.get("mgr dump")
     )
     queries[STOPPED_PGS] = lambda: stopped_pgs.query(
-        client, answers.get("status"), answers.get("mgr dump")
+        client, answers.get("status"), answers.get("mgr dump"), answers.get("osd dump")
     )
     queries[REQUEST_STATES] = lambda: decommission_checks.request_states(
         client, answers.get(STORED_REQUESTS), answers.get("osd dump"), answers.get("mgr dump")

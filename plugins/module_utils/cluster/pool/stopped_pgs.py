@@ -11,10 +11,13 @@ from ...shared.gate_facts import STOPPED_PG_STATES
 if TYPE_CHECKING:
     from ...ceph.ceph_client import CephClient
 
-_POOL_OF_PG = re.compile(r"^ {0,20}(\d+)\.[0-9a-f]+ ", re.MULTILINE)
+_PG_ROW = re.compile(r"^ {0,20}(\d+)\.[0-9a-f]+ (.*)", re.MULTILINE)
+_OSD_SET = re.compile(r"\[([\w,]{0,2000})\]p")
 
 
-def query(client: CephClient, status: object, mgrs: object) -> dict[str, int] | None:
+def query(
+    client: CephClient, status: object, mgrs: object, osd_map: object
+) -> dict[str, int] | None:
     """Map the id of each pool that has stopped PGs to their number. Return None if unknown.
 
     The mgr is asked only if `ceph status` shows such PGs. Its table is a tenth of its JSON.
@@ -26,4 +29,13 @@ def query(client: CephClient, status: object, mgrs: object) -> dict[str, int] | 
     if states.isdisjoint(STOPPED_PG_STATES):
         return {}
     table = client.read_bytes("pg ls", target="mgr", states=list(STOPPED_PG_STATES))
-    return dict(Counter(_POOL_OF_PG.findall(table.decode())))
+    osds = osd_map.get("osds", ()) if isinstance(osd_map, dict) else ()
+    up = {str(osd["osd"]) for osd in osds if osd.get("up")}
+    rows = _PG_ROW.findall(table.decode())
+    return dict(Counter(pool for pool, row in rows if not _is_changing_primary(row, up)))
+
+
+def _is_changing_primary(row: str, up: set[str]) -> bool:
+    """Return whether a PG is stale only until another of its OSDs reports, as in any restart."""
+    acting = ",".join(_OSD_SET.findall(row)[-1:]).split(",")
+    return "stale+active" in row and not up.isdisjoint(acting)
