@@ -7,7 +7,10 @@ from typing import Self
 _MAX_LISTED = 6
 GIVEN_SECRETS = "environment.GIVEN_SECRETS"
 """The setting with the hash of the Secrets that a pod reads at its start."""
-_LABELS = {GIVEN_SECRETS: "new certificate or credentials"}
+_LABELS = {
+    GIVEN_SECRETS: "new certificate or credentials",
+    "minAvailable": "minAvailable (used with managePodBudgets)",
+}
 """Display names. The original names must not change: they are in JSON output and config hashes."""
 
 

@@ -17,6 +17,8 @@ from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
 from tests.fakes.facts import daemon, healthy_cluster, host, with_changes
 
+BUDGET = "minAvailable (used with managePodBudgets)"
+
 KEY = ObjectKey("CephFilesystem", "rook-ceph", "files")
 
 
@@ -48,11 +50,11 @@ def test_an_owner_is_told_with_the_settings_of_its_pods_alone():
     [
         (None, "create mds.files-a: one is wanted"),
         ({"record": mds_description()["record"]}, None),
-        ({"record": "old"}, "update mds.files-a: minAvailable 1 (earlier settings unknown)"),
+        ({"record": "old"}, f"update mds.files-a: {BUDGET} 1 (earlier settings unknown)"),
         (
             {"record": "old", "drifted": ("x was edited",)},
             (
-                "repair mds.files-a: x was edited; it restarts with new settings: minAvailable 1 "
+                f"repair mds.files-a: x was edited; it restarts with new settings: {BUDGET} 1 "
                 "(earlier settings unknown)"
             ),
         ),
