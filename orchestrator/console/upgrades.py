@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from orchestrator.model.daemons.daemon_types import DaemonType
 from orchestrator.model.daemons.upgrade import Duration, Part
-from orchestrator.model.plan import Plan
+from orchestrator.model.plan import Action, Plan
 from orchestrator.shared import wording
 
 MINUTE, HOUR = 60, 3600
@@ -26,7 +26,8 @@ METHODS = {
 def progress_lines(plan: Plan) -> Iterator[str]:
     if not (upgrade := plan.upgrade):
         return
-    waits = upgrade.blockers or (plan.blocked and not plan.steps)
+    has_turn = any(change.action is Action.UPGRADE for change in plan.changes)
+    waits = upgrade.blockers or (plan.blocked and not has_turn)
     yield f"upgrade from Ceph {' and '.join(upgrade.sources)} to {upgrade.target}"
     for part in upgrade.parts:
         if part.type is upgrade.current:
