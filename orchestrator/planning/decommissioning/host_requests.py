@@ -119,7 +119,8 @@ def maintenance(
         raise RefusedError(f"{name} is drained; use `orchestrator host return {name}` first")
     if not force and _has_last_mgr(facts, cluster, host):
         raise RefusedError(
-            f"{name} has the last mgr that runs; start another one, or raise spec.mgr.count. "
+            f"{name} has the last mgr that runs outside of a maintenance or a drain; end that, "
+            "start another one, or raise spec.mgr.count. "
             "Its mon, OSDs and MDS were not checked yet, and --force skips those checks too: "
             f"first see `orchestrator what-if --lose host/{name}`"
         )
