@@ -61,11 +61,20 @@ def open_operations(cluster: CephCluster, facts: Facts, now: datetime) -> list[L
         return []
     hours = terms.Terms(now=now, restart_hours=terms.read_hours(cluster.annotations))
     return [
-        {"kind": str(operation.kind), "subject": operation.subject, "progress": operation.progress}
+        {
+            "kind": str(operation.kind),
+            "subject": operation.subject,
+            "progress": _progress(operation),
+        }
         for operation in unfinished
         if operation.resume or _waits_for_a_person(operation)
         if not (operation.kind in _WITHIN_RESTART_HOURS and hours.next_hours)
     ]
+
+
+def _progress(operation: operations.Operation) -> str:
+    """Return the label. Whether a host may be switched off can change before the next report."""
+    return "not ended" if operation.kind == HostGoal.MAINTENANCE else operation.progress
 
 
 def _waits_for_a_person(operation: operations.Operation) -> bool:

@@ -28,6 +28,9 @@ class Upgrading(Simulation):
     def pause_before_mgrs(self, _number):
         self._store("upgrade/pause", {"before": "mgr"})
 
+    def edit_option(self, _number):
+        self.spec["cephConfig"] = {"osd": {"osd_max_scrubs": "2"}}
+
     def name_patch(self, number):
         self.spec["cephVersion"] = {"image": f"example.test/ceph:v20.2.{number}"}
 
@@ -201,7 +204,10 @@ def test_an_edit_of_a_mgr_module_waits_for_the_turn_of_the_mgrs(after, edit):
     assert life.workstation().plan()[0].converged
 
 
-@pytest.mark.parametrize("events", ["", "maintenance:1 resume_upgrade run"])
+@pytest.mark.parametrize(
+    "events",
+    ["", "maintenance:1 resume_upgrade run", "maintenance:1 resume_upgrade run edit_option"],
+)
 def test_a_stage_that_cannot_go_on_says_that_it_waits(after, events):
     _, plan, _ = after(f"{PAUSED} {events}")
 
@@ -221,3 +227,11 @@ def test_a_half_done_upgrade_is_watched_whatever_the_image_is(after, events):
     (labels,) = alerts.open_operations(life.workstation().cluster, facts, stores.NOW)
 
     assert labels["kind"] == "upgrade"
+
+
+def test_the_metric_of_a_maintenance_gives_no_advice_that_can_go_stale(after):
+    life, _, facts = after("maintenance:1")
+
+    (labels,) = alerts.open_operations(life.workstation().cluster, facts, stores.NOW)
+
+    assert (labels["kind"], labels["progress"]) == ("maintenance", "not ended")
