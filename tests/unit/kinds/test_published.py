@@ -493,3 +493,22 @@ def test_suspended_gateways_need_one_pod_behind_their_service(state, codes, susp
     )
     view = suspended(view, DaemonType.RGW, suspension, ready_pods=1, **state)
     assert [reason.code for reason in in_pods.plan_pod_store(view).blocked] == codes
+
+
+@pytest.mark.parametrize(
+    ("served_ports", "secure_port", "expected"),
+    [
+        ({"http": 80}, 443, "8443"),  # old and new pods have no HTTPS port in common
+        ({"http": 80, "https": 443}, 443, "443"),
+        ({"http": 80}, 0, "80"),
+    ],
+)
+def test_a_claim_leaves_https_only_if_the_manifest_does(served_ports, secure_port, expected):
+    https = {"securePort": secure_port, "sslCertificateRef": "web"} if secure_port else {}
+    store = in_pods.make_pod_store(in_pods.spec_with_gateway(port=80, **https))
+    pods = replace(in_pods.running_gateway_pods(), served_ports=served_ports)
+    host = f"rook-ceph-rgw-{in_pods.STORE_NAME}.rook-ceph.svc"
+
+    chosen = endpoints.choose(store, (host, "8443"), in_pods.node_facts(daemons=[pods]))
+
+    assert chosen == (host, expected)
