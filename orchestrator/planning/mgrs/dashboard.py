@@ -46,7 +46,7 @@ def plan_setup(context: Context) -> tuple[DashboardSetup | None, tuple[Change, .
     user_changes = (
         ()
         if keeps_existing_users or is_password_unreadable
-        else _admin_user_changes(current, password_digest)
+        else _admin_user_changes(context, current, password_digest)
     )
     changes = (*_certificate_changes(context, current), *user_changes)
     # Without a readable password, the setup would create `admin` with a random password.
@@ -88,8 +88,17 @@ def _certificate_changes(context: Context, current: DashboardState) -> Iterator[
             reason = f"from the Secret {secret_name}{details}; the mgrs restart in turn to load it"
             yield Change(action=Action.SET, subject=subject, reason=reason)
     elif _needs_certificate(context) and not current.certificate and not has_certificate_file:
-        reason = "spec.dashboard.ssl is on and there is none: a self-signed one is made"
-        yield Change(action=Action.CREATE, subject=subject, reason=reason)
+        if _may_have_run_before(cluster):
+            reason = "spec.dashboard.ssl is on: a self-signed one is made, unless there is one"
+            yield Change(action=Action.SET, subject=subject, reason=reason)
+        else:
+            reason = "spec.dashboard.ssl is on and there is none: a self-signed one is made"
+            yield Change(action=Action.CREATE, subject=subject, reason=reason)
+
+
+def _may_have_run_before(cluster: Cluster | None) -> bool:
+    """Return whether the dashboard is off. What it has kept from earlier use is not read then."""
+    return bool(cluster and cluster.mgr.available and NAME not in cluster.mgr_modules.enabled)
 
 
 def _needs_certificate(context: Context) -> bool:
@@ -189,7 +198,9 @@ def _cannot_load_key(context: Context, secret: str) -> bool:
     return not versions or min(versions)[0] < _FIRST_WITH_ALL_KEYS
 
 
-def _admin_user_changes(current: DashboardState, password_digest: str) -> Iterator[Change]:
+def _admin_user_changes(
+    context: Context, current: DashboardState, password_digest: str
+) -> Iterator[Change]:
     """Yield the change that creates the dashboard user `admin`, or updates its password.
 
     The argument `password_digest` is the digest of the password in the Secret. If it is empty, an
@@ -197,13 +208,18 @@ def _admin_user_changes(current: DashboardState, password_digest: str) -> Iterat
     """
     stored_digest = current.password
     if ADMIN not in current.users:
-        reason = (
-            f"there is none; it gets the password of the Secret {PASSWORD.name}"
+        password = (
+            f"the password of the Secret {PASSWORD.name}"
             if password_digest
-            else "there is none; it gets a random password"
+            else "a random password"
         )
         subject = Subject(Noun.PART, f"dashboard user {ADMIN}")
-        yield Change(action=Action.CREATE, subject=subject, reason=reason)
+        if _may_have_run_before(context.view.cluster):
+            reason = f"it is made with {password}, unless it exists"
+            yield Change(action=Action.SET, subject=subject, reason=reason)
+        else:
+            reason = f"there is none; it gets {password}"
+            yield Change(action=Action.CREATE, subject=subject, reason=reason)
     elif password_digest and stored_digest != password_digest:
         was = redact.UNSHOWN if stored_digest else "one that others set"
         reason = f"{redact.UNSHOWN} instead of {was}"

@@ -327,3 +327,13 @@ def test_the_dashboard_stays_on_http_until_its_certificate_can_be_used(secrets):
 
     assert not [change for change in plan.changes if "dashboard" in str(change.subject)]
     assert sum("web" in reason.message for reason in plan.blocked) == 1
+
+
+def test_a_dashboard_that_is_off_is_not_said_to_lack_its_certificate_and_user():
+    state = dashboard_facts(None)
+    off = replace(state.cluster, mgr_modules=replace(MODULES_ENABLED, enabled=("prometheus",)))
+    context = facts.planner_context(replace(state, cluster=off), dashboard=SSL_DASHBOARD)
+
+    _, changes = dashboard.plan_setup(context)
+
+    assert [(change.action, "unless" in change.reason) for change in changes] == [("set", True)] * 2
