@@ -59,10 +59,12 @@ def plan(wanted: DaemonSet, view: View, starting: Reason | None = None) -> SetPl
         for daemon_change in change_by_id.values()
         if daemon_change.change.action is Action.CREATE
     ]
-    refusal = version_checks.image_refusal(view) if creations else None
+    refusal = version_checks.image_refusal(view)
     ordered = rollout.plan(wanted, members, [] if refusal else creations, removals)
-    outages = _suspended_outages(wanted, view, members)
-    blocked = (*([refusal] if refusal else ()), *ordered.blocked, *outages, *postponed_removals)
+    blocked = (*ordered.blocked, *_suspended_outages(wanted, view, members), *postponed_removals)
+    if refusal and (creations or any(why.awaits_upgrade for why in blocked)):
+        # No upgrade will come, so no daemon waits for its turn.
+        blocked = (refusal, *(why for why in blocked if not why.awaits_upgrade))
     return replace(ordered, blocked=blocked)
 
 

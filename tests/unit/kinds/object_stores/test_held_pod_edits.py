@@ -109,3 +109,14 @@ def test_pods_with_another_certificate_than_the_secret_get_a_note(is_other):
     plan = plan_edit({"securePort": 443, "sslCertificateRef": TLS}, facts)
 
     assert ("CertificateNotLoaded" in [notice.code for notice in plan.notices]) is is_other
+
+
+def test_after_a_refused_downgrade_no_rgw_is_said_to_wait_for_its_turn():
+    facts = facts_with_pods(spec_with_gateway(), ready_pods=2, version="20.2.4")
+    hosts = {name: replace(host, ceph_version="18.2.7") for name, host in facts.hosts.items()}
+    counts = {"ceph version 20.2.4 (x) name (stable)": 3}
+    cluster = replace(facts.cluster, versions=dict.fromkeys(("mon", "overall"), counts))
+
+    plan = plan_edit({"port": 81}, replace(facts, hosts=hosts, cluster=cluster))
+
+    assert [reason.code for reason in plan.blocked] == ["DowngradeRefused"]
