@@ -288,7 +288,7 @@ def _no_progress_failure(result: Result) -> Result:
         Failure(
             host=change.host or HostName("cluster"),
             task="",
-            message=f"the run succeeded, yet {change.action} {change.subject} is still needed: "
+            message=f"no task failed, yet {change.action} {change.subject} is still needed: "
             f"{change.reason}",
         )
         for change in changes

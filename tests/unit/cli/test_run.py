@@ -92,7 +92,7 @@ def test_a_failed_run_says_what_it_blocks(orchestrator_with_cluster, fake_runner
     assert result.exit_code == 1
     failed, blocked = result.stderr.splitlines()[:2]
     assert failed == (
-        "failed: store-1: the run succeeded, yet start osd.0 is still needed: ceph-osd@0 is failed"
+        "failed: store-1: no task failed, yet start osd.0 is still needed: ceph-osd@0 is failed"
     )
     assert blocked.startswith(
         "blocked: OsdNotBack: store-1: osd.0 was started with its new description and is not up"

@@ -184,7 +184,7 @@ def test_work_without_effect_ends_after_a_second_try(dependencies, machines, mon
     assert result.failed
     assert machines.runs == ["facts.yml", "site.yml", "mgr.yml", "facts.yml", "mgr.yml"]
     assert [str(failure) for failure in result.outcome.failures] == [
-        "store-2: the run succeeded, yet start mgr.b is still needed: ceph-mgr@b is failed"
+        "store-2: no task failed, yet start mgr.b is still needed: ceph-mgr@b is failed"
     ]
 
 
@@ -241,7 +241,7 @@ def test_an_option_that_osds_take_back_keeps_no_disk_unused(dependencies, machin
         *("facts.yml", "config.yml", "config.yml", "facts.yml", "config.yml", "osd.yml")
     ]
     again = "its run succeeded, and it is needed again"
-    text = "the run succeeded, yet set config osd/osd_max_scrubs is still needed: 2 instead of"
+    text = "no task failed, yet set config osd/osd_max_scrubs is still needed: 2 instead of"
     assert result.failed
     assert [str(failure) for failure in result.outcome.failures] == [f"cluster: {text} nothing"]
     assert [(reason.code, reason.message) for reason in result.plan.blocked] == [
