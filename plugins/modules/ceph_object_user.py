@@ -215,6 +215,7 @@ foreign:
 
 
 import time
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
@@ -365,6 +366,7 @@ def _ensure_user(
             "with radosgw-admin, or choose another name"
         )
     record = managed_resources.OwnerMark(client, KIND, f"{store}/{name}", pool_id or 0, check=check)
+    is_half_made = bool(user["record"] and existing) and record.read().startswith(f"{NEW_MARK}-")
     if user["record"]:
         _check_ownership(client, record, user, existing, check=check)
     pending = list(object_users.commands(user, existing))
@@ -372,6 +374,8 @@ def _ensure_user(
         # A user that we created gets a key if it has none, unless the task gives its keys.
         may_generate_key = not record.is_adopted and not user["keys"]
         pending += object_users.key_commands(name, existing) if may_generate_key else ()
+        suspect = existing if is_half_made and may_generate_key else {}
+        _run(user, _unusable_key_commands(user, suspect), command_log, check=check)
         if pending:  # if a command fails, the earlier manifest must not look applied
             record.write(UNFINISHED)
     elif user["proof"]:  # mark the user as ours only after we have created it
@@ -386,6 +390,16 @@ def _ensure_user(
     if user["record"]:
         record.write(user["record"])
         _mark_as_syncing(client, user, check=check)
+
+
+def _unusable_key_commands(
+    user: Mapping[str, Any], existing: Mapping[str, Any]
+) -> Iterable[Sequence[str]]:
+    """Look only at users that `radosgw-admin` has created. An RGW finishes what it has begun."""
+    if not existing or user["external"] or user_commands.goes_to_master(user):
+        return ()
+    query = partial(user_commands.query, user)
+    return object_users.unusable_key_commands(user["name"], existing, query)
 
 
 def _lacks_keys(user: Mapping[str, Any], existing: Mapping[str, Any] | None) -> bool:
@@ -497,7 +511,8 @@ def _run(
 
 
 def _format_command(user: Mapping[str, Any], command: Collection[str]) -> str:
-    return f"{user['store']}: {' '.join(command)}"
+    shown = (word for word in command if not word.startswith("--access-key"))
+    return f"{user['store']}: {' '.join(shown)}"
 
 
 def main() -> None:

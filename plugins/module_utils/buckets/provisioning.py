@@ -122,6 +122,8 @@ class Provisioning:
 
     def _ensure_user_has_key(self, user: User) -> User:
         if self._binding["own_user"]:
+            if not self._binding["ready"]:
+                user = self._store.replace_unusable_key(self._user_name, user)
             for command in object_users.key_commands(self._user_name, user):
                 self._store.run_change(*command)
                 user = self._store.user(self._user_name) or user

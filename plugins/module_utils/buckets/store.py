@@ -78,6 +78,15 @@ class Store:
                 return None
             raise
 
+    def replace_unusable_key(self, name: str, user: Mapping[str, Any]) -> Mapping[str, Any]:
+        """Return the user, with a new key if its creation was cut off before its key worked."""
+        if isinstance(self, ExternalStore):  # there an RGW has finished the creation
+            return user
+        commands = list(object_users.unusable_key_commands(name, user, self._run))
+        for command in commands:
+            self.run_change(*command)
+        return (self.user(name) or user) if commands else user
+
     def lifecycle_digest(self, bucket: str) -> str:
         """Return the lifecycle's digest as fact gathering reports it, or "" if it is unreadable."""
         read = partial(_read_bucket, self._location.get("zone") or self.name, bucket)

@@ -23,7 +23,7 @@ SECONDS = 120.0
 RESTORE_GROUP = ("zonegroup", "set")
 """The command that recreates a deleted zone group. Its JSON input is `ExistingSites.committed`."""
 COMMIT = ("period", "update", "--commit")
-_KEY = re.compile(r"""("(?:access|secret)_key"\s*:\s*")[^"]*""")
+_KEY = re.compile(r"""("(?:access|secret)_key"\s*:\s*"|--access-key=)(?:(?<=")[^"]*|\S*)""")
 """Matches the access keys and secret keys in the output of `radosgw-admin`."""
 
 

@@ -1,15 +1,17 @@
 """Lists the commands that create or update an object store user.
 
 `wanted` is the user as the module `ceph_object_user` gets it. `existing` is the output of
-`radosgw-admin user info`, or None if there is no such user. The functions run no command.
+`radosgw-admin user info`, or None if there is no such user. The functions change nothing.
 """
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from ...common.managed_file import HostError
+
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
+    from collections.abc import Callable, Iterator, Mapping
 
     Arguments = tuple[str, ...]
 
@@ -36,6 +38,28 @@ def key_commands(name: str, existing: Mapping[str, Any] | None) -> Iterator[Argu
             "--gen-access-key",
             "--gen-secret",
         )
+
+
+def unusable_key_commands(
+    name: str, existing: Mapping[str, Any], query: Callable[[Arguments], object]
+) -> Iterator[Arguments]:
+    """Yield the commands that replace the user's only key, if the RGWs cannot find it.
+
+    `user create` writes the user first, and the index of its key afterwards. If it is cut off in
+    between, no later change writes that index. `query` runs a command that only reads.
+    """
+    keys = existing.get("keys") or ()
+    if len(keys) != 1:
+        return
+    key_option = f"--access-key={keys[0]['access_key']}"  # it is the key's name, not its secret
+    try:
+        query(("user", "info", key_option))
+    except HostError as error:
+        if UNKNOWN not in str(error):
+            raise
+        # If this is cut off too, the next run finds a user without a key.
+        yield ("key", "rm", f"--uid={name}", "--key-type=s3", key_option)
+        yield from key_commands(name, {**existing, "keys": ()})
 
 
 def commands(wanted: Mapping[str, Any], existing: Mapping[str, Any] | None) -> Iterator[Arguments]:

@@ -58,6 +58,10 @@ def write_calls(ceph, existing_users, monkeypatch) -> list[str]:
             if name not in existing_users:
                 raise HostError("rc 22: could not fetch user info: no user info saved")
             return json.dumps(existing_users[name])
+        if command.startswith("user info --access-key="):
+            if any(user.get("lacks_index") for user in existing_users.values()):
+                raise HostError("rc 22: could not fetch user info: no user info saved")
+            return json.dumps(EXISTING_USER)
         changes.append(command)
         if "--uid=bad" in command:
             raise HostError(f"rc 5: {json.dumps({'keys': KEYS})}")
@@ -233,3 +237,24 @@ def test_a_tenant_takes_over_only_an_ordinary_user_whose_keys_it_has(
     result = run_module(ceph_object_user, users=[ALICE | {"tenant": "shop", "proof": "keys"}])
     assert bool(result.get("failed")) != is_taken_over
     assert bool(ceph.changes()) == is_taken_over
+
+
+@pytest.mark.parametrize(
+    ("record", "lacks_index"),
+    [
+        (UNFINISHED_CREATION_RECORD, True),
+        (UNFINISHED_CREATION_RECORD, False),
+        (OUTDATED_RECORD, True),
+    ],
+)
+def test_a_key_that_a_cut_off_creation_left_unusable_is_replaced(
+    run_module, ceph, existing_users, record, lacks_index
+):
+    ceph.answers["config-key get"] = record
+    existing_users["alice"] = {**EXISTING_USER, "lacks_index": lacks_index}
+
+    commands = run_module(ceph_object_user, users=[ALICE])["commands"]
+
+    of_keys = [line.split()[2] for line in commands if line.startswith("objects: key ")]
+    assert of_keys == ["rm", "create"] * (lacks_index and record == UNFINISHED_CREATION_RECORD)
+    assert "ACCESS" not in str(commands)
