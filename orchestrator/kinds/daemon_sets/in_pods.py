@@ -7,8 +7,9 @@ deployed.
 A daemon's directive is what an upgrade or a maintenance requires of it.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
+from typing import Any
 
 from orchestrator.kinds import pod_daemons
 from orchestrator.kinds.daemon_sets import rollout
@@ -19,6 +20,7 @@ from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.view import View
 from orchestrator.planning import start_blockers, waiting_edits
 from orchestrator.planning.daemons import postponed_edits
+from orchestrator.planning.daemons.daemon_repair import is_only_renewed
 from orchestrator.planning.upgrades import version_checks
 
 
@@ -31,8 +33,9 @@ def plan(wanted: DaemonSet, view: View, starting: Reason | None = None) -> SetPl
         for change in pod_daemons.plan_change(
             wanted.type, role_input, view, wanted.creation_reason
         ):
+            given = _for_repair(wanted, role_input) if change.keeps_version else role_input
             change_by_id[role_input["id"]] = DaemonChange(
-                change=change, host=ansible_host, role_input=role_input
+                change=change, host=ansible_host, role_input=given
             )
     members = [
         _member(wanted, view, (host, daemon), change_by_id.get(daemon.id), starting)
@@ -66,6 +69,15 @@ def plan(wanted: DaemonSet, view: View, starting: Reason | None = None) -> SetPl
         # No upgrade will come, so no daemon waits for its turn.
         blocked = (refusal, *(why for why in blocked if not why.awaits_upgrade))
     return replace(ordered, blocked=blocked)
+
+
+def _for_repair(wanted: DaemonSet, role_input: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Hide a renewed Secret from the module, which restores no Service of an edited daemon."""
+    for _, daemon in wanted.existing:
+        if daemon.id == role_input["id"] and is_only_renewed(daemon, role_input["record"]):
+            deployed = daemon.config_hash.removesuffix(postponed_edits.STALE_SUFFIX)
+            return {**role_input, "record": deployed}
+    return role_input
 
 
 def _suspended_outages(

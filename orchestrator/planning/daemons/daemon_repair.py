@@ -125,6 +125,12 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
     return Repair(change=change, restarts=restarts, conf_only=daemon_fault is None)
 
 
+def is_only_renewed(daemon: Daemon, record: str) -> bool:
+    """Return whether the daemon lacks nothing of `record` but the new content of a Secret."""
+    _, edits = config_hashes.compare(record, daemon.hashed_settings)
+    return [delta.name for delta in edits] == [deltas.GIVEN_SECRETS]
+
+
 def _repair_keeping_version(host: Host, daemon: Daemon, record: str) -> Repair | None:
     """Return the repair of the faults that need no new pod template, or None if there are none.
 
@@ -136,9 +142,7 @@ def _repair_keeping_version(host: Host, daemon: Daemon, record: str) -> Repair |
     faults = []
     if not daemon.keyring and daemon.lost_secrets:
         faults.append(missing_keyring(daemon.lost_secrets))
-    _, edits = config_hashes.compare(record, daemon.hashed_settings)
-    is_only_renewed = [delta.name for delta in edits] == [deltas.GIVEN_SECRETS]
-    if is_only_renewed or daemon.config_hash.removesuffix(STALE_SUFFIX) == record:
+    if is_only_renewed(daemon, record) or daemon.config_hash.removesuffix(STALE_SUFFIX) == record:
         faults += daemon.restorable
     if daemon.scaled_down:
         faults.append("its Deployment was scaled down")

@@ -133,4 +133,9 @@ def test_a_renewed_certificate_does_not_keep_a_lost_service_away(monkeypatch, ed
         *in_pods.POD_STORE_POOLS, daemons=[gateway], config=in_pods.GATEWAY_OPTIONS
     )
 
-    assert changes_of(in_pods.plan_pod_store(view), gateway.name) == [(True, "")] * is_repaired
+    plan = in_pods.plan_pod_store(view)
+
+    assert changes_of(plan, gateway.name) == [(True, "")] * is_repaired
+    # The module restores the Service only if it gets the hash that the Deployment has.
+    given = [rgw["record"] for host in plan.hosts.values() for rgw in host["rgw_daemons"]]
+    assert given == ["older"] * is_repaired
