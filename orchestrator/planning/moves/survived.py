@@ -6,7 +6,7 @@ For example, "host" means that any one host may fail without stopping client I/O
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from orchestrator.model.applications import pool_outages
+from orchestrator.model.applications import mds_outages, pool_outages
 from orchestrator.model.daemons import overview, survival
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.planning.moves.what_if import LossEvaluator, LossResult
@@ -58,10 +58,17 @@ def summary(facts: Facts, cluster: Cluster) -> dict[str, Any]:
             levels_without_quorum.append(level)
     return {
         "level": widest_survived,
-        "warning": pool_outages.describe(cluster.pools or (), cluster) or "; ".join(warnings),
+        "warning": _present_outage(cluster) or "; ".join(warnings),
         "noQuorum": levels_without_quorum,
         **({"unknown": unknown} if unknown else {}),
     }
+
+
+def _present_outage(cluster: Cluster) -> str:
+    """Say what stops clients already. No loss makes that worse, so the level does not show it."""
+    filesystems = [each.name for each in cluster.filesystems or () if mds_outages.lacks_mds(each)]
+    of_files = f"CephFS lacks an active MDS already: {join_limited(filesystems)}"
+    return pool_outages.describe(cluster.pools or (), cluster) or (of_files if filesystems else "")
 
 
 def _widest_survived_level(results_by_level: Mapping[str, Sequence[LossResult]]) -> tuple[str, str]:

@@ -358,3 +358,14 @@ def test_no_promise_rests_on_an_osd_of_a_host_that_does_not_answer(size):
     assert summary["level"] == ""
     assert summary["unknown"].endswith("unreachable hosts still run: osd.2")
     assert result_of_losing(cluster_facts, "host/store-c").survives
+
+
+@pytest.mark.parametrize(("active", "warns"), [((), True), (("files-a",), False)])
+def test_the_summary_names_a_filesystem_that_has_stopped_already(active, warns):
+    state = three_host_facts(3)
+    files = Filesystem(name="files", metadata_pool="data", ranks=1, active=active)
+    cluster = replace(state.cluster, filesystems=(files,))
+
+    warning = survived.summary(replace(state, cluster=cluster), cluster)["warning"]
+
+    assert ("lacks an active MDS already: files" in warning) is warns
