@@ -60,7 +60,7 @@ def write_calls(ceph, existing_users, monkeypatch) -> list[str]:
             return json.dumps(existing_users[name])
         if command.startswith("user info --access-key="):
             if any(user.get("lacks_index") for user in existing_users.values()):
-                raise HostError("rc 22: could not fetch user info: no user info saved")
+                raise HostError(f"{command}: rc 22: user.init failed: (22) Invalid argument")
             return json.dumps(EXISTING_USER)
         changes.append(command)
         if "--uid=bad" in command:
