@@ -66,7 +66,8 @@ def plan(wanted: DaemonSet, view: View, starting: Reason | None = None) -> SetPl
     ordered = rollout.plan(wanted, members, [] if refusal else creations, removals)
     blocked = (*ordered.blocked, *_suspended_outages(wanted, view, members), *postponed_removals)
     if refusal and (creations or any(why.awaits_upgrade for why in blocked)):
-        # No upgrade will come, so no daemon waits for its turn.
+        # No upgrade will come, so no daemon waits for its turn. Those that exist have not failed.
+        refusal = replace(refusal, transient=not creations, awaits_upgrade=True)
         blocked = (refusal, *(why for why in blocked if not why.awaits_upgrade))
     return replace(ordered, blocked=blocked)
 

@@ -119,4 +119,4 @@ def test_after_a_refused_downgrade_no_rgw_is_said_to_wait_for_its_turn():
 
     plan = plan_edit({"port": 81}, replace(facts, hosts=hosts, cluster=cluster))
 
-    assert [reason.code for reason in plan.blocked] == ["DowngradeRefused"]
+    assert [(why.code, why.transient) for why in plan.blocked] == [("DowngradeRefused", True)]
