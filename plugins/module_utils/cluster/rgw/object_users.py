@@ -55,7 +55,7 @@ def unusable_key_commands(
     try:
         query(("user", "info", key_option))
     except HostError as error:
-        if ": rc 22: " not in str(error):  # EINVAL, with a text that depends on the release
+        if "rc 22: " not in str(error):  # EINVAL, with a text that depends on the release
             raise
         # If this is cut off too, the next run finds a user without a key.
         yield ("key", "rm", f"--uid={name}", "--key-type=s3", key_option)
