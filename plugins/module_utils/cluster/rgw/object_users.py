@@ -48,7 +48,7 @@ def unusable_key_commands(
     `user create` writes the user first, and the index of its key afterwards. If it is cut off in
     between, no later change writes that index. `query` runs a command that only reads.
     """
-    keys = existing.get("keys") or ()
+    keys = existing.get("keys") or []
     if len(keys) != 1:
         return
     key_option = f"--access-key={keys[0]['access_key']}"  # it is the key's name, not its secret
