@@ -102,11 +102,17 @@ def test_the_objects_follow_the_cluster_and_leave_with_the_field(site: Site) -> 
         site.connection.patch(DEPLOYMENT, site.namespace, "s3", {"spec": {"replicas": 0}})
         eventually(lambda: probed_urls() == [f"http://{service['spec']['clusterIP']}:80"])
         site.connection.delete(DEPLOYMENT, site.namespace, "s3")
-        eventually(lambda: probed_urls() == [])
 
         # If Ceph's rules are installed under this name, the operator removes its own copy.
         create(site, PROMETHEUS_RULE, "prometheus-ceph-rules", {}, {"groups": []})
         eventually(lambda: not get(PROMETHEUS_RULE, CEPH_RULES))
+
+        # Clients still ask the Service of the deleted Deployment, so it is probed until it goes.
+        site.connection.patch(PROMETHEUS_RULE, site.namespace, OUR_RULES, {"spec": {"groups": []}})
+        eventually(lambda: get(PROMETHEUS_RULE, OUR_RULES)["spec"] == our_rules["spec"])
+        assert probed_urls() == [f"http://{service['spec']['clusterIP']}:80"]
+        site.connection.delete(SERVICE, site.namespace, "s3")
+        eventually(lambda: probed_urls() == [])
 
         site.apply(monitoring={"enabled": False})
         eventually(lambda: not any(get(*pair) for pair in OBJECTS))
