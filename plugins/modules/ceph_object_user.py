@@ -366,7 +366,6 @@ def _ensure_user(
             "with radosgw-admin, or choose another name"
         )
     record = managed_resources.OwnerMark(client, KIND, f"{store}/{name}", pool_id or 0, check=check)
-    is_half_made = bool(user["record"] and existing) and record.read().startswith(f"{NEW_MARK}-")
     if user["record"]:
         _check_ownership(client, record, user, existing, check=check)
     pending = list(object_users.commands(user, existing))
@@ -374,8 +373,8 @@ def _ensure_user(
         # A user that we created gets a key if it has none, unless the task gives its keys.
         may_generate_key = not record.is_adopted and not user["keys"]
         pending += object_users.key_commands(name, existing) if may_generate_key else ()
-        suspect = existing if is_half_made and may_generate_key else {}
-        _run(user, _unusable_key_commands(user, suspect), command_log, check=check)
+        key_repair = _unusable_key_commands(user, existing, record) if may_generate_key else ()
+        _run(user, key_repair, command_log, check=check)
         if pending:  # if a command fails, the earlier manifest must not look applied
             record.write(UNFINISHED)
     elif user["proof"]:  # mark the user as ours only after we have created it
@@ -393,10 +392,11 @@ def _ensure_user(
 
 
 def _unusable_key_commands(
-    user: Mapping[str, Any], existing: Mapping[str, Any]
+    user: Mapping[str, Any], existing: Mapping[str, Any], record: managed_resources.OwnerMark
 ) -> Iterable[Sequence[str]]:
     """Look only at users that `radosgw-admin` has created. An RGW finishes what it has begun."""
-    if not existing or user["external"] or user_commands.goes_to_master(user):
+    is_half_made = record.read().startswith(f"{NEW_MARK}-")
+    if not is_half_made or user["external"] or user_commands.goes_to_master(user):
         return ()
     query = partial(user_commands.query, user)
     return object_users.unusable_key_commands(user["name"], existing, query)

@@ -80,8 +80,6 @@ class Store:
 
     def replace_unusable_key(self, name: str, user: Mapping[str, Any]) -> Mapping[str, Any]:
         """Return the user, with a new key if its creation was cut off before its key worked."""
-        if isinstance(self, ExternalStore):  # there an RGW has finished the creation
-            return user
         commands = list(object_users.unusable_key_commands(name, user, self._run))
         for command in commands:
             self.run_change(*command)
@@ -162,6 +160,11 @@ class ExternalStore(Store):
 
     def exists(self) -> bool:
         return True
+
+    def replace_unusable_key(self, name: str, user: Mapping[str, Any]) -> Mapping[str, Any]:
+        """Return the user as it is, because an RGW finishes a creation that it has begun."""
+        del name
+        return user
 
     def endpoint(self) -> client.Endpoint:
         return external.gateway(self.name).endpoint
