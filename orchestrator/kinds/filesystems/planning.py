@@ -381,15 +381,23 @@ class _ComparedFilesystem:
                 yield Change(action=Action.SET, subject=subject.part(part), reason=reason)
 
     @property
+    def _standbys_wanted(self) -> int:
+        """How many standbys Ceph is to expect. Its warning of missing ones can hold an upgrade."""
+        if self.existing and self.mds.adopted:  # another tool set up its MDS; keep its setting
+            return self.existing.standbys_wanted
+        server = self.spec.metadata_server
+        ranks = self.ranks.present if self.ranks.is_postponed else server.active_count
+        standbys = ranks if server.active_standby else 0
+        new_mds_wait = any(change.action is Action.CREATE for change in self.mds.plan.later_changes)
+        if self.existing and new_mds_wait:
+            return min(standbys, self.existing.standbys_wanted)
+        return standbys
+
+    @property
     def module_input(self) -> dict[str, Any]:
         """The filesystem as input for the Ansible module `ceph_filesystem`."""
         server = self.spec.metadata_server
         names = [pool.name for pool in self.pools]
-        # Ceph would warn of the standbys of ranks that do not exist yet.
-        ranks = self.ranks.present if self.ranks.is_postponed else server.active_count
-        standbys = ranks if server.active_standby else 0
-        if self.existing and self.mds.adopted:  # another tool set up its MDS; keep its setting
-            standbys = self.existing.standbys_wanted
         keeps_ranks = self.ranks.must_wait or self.ranks.is_postponed
         return {
             "name": self.name,
@@ -397,7 +405,7 @@ class _ComparedFilesystem:
             "data_pools": names[1:],
             "max_mds": server.active_count,
             "standby_replay": server.active_standby and not self._is_refusing_standbys,
-            "standbys_wanted": standbys,
+            "standbys_wanted": self._standbys_wanted,
             **(SINGLE_MDS if self.mds.is_upgrade else {}),
             **({"max_mds": self.ranks.present} if keeps_ranks else {}),
             **({"confirm_max_mds": True} if self.ranks.needs_confirmation_flag else {}),

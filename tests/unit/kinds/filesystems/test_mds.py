@@ -10,8 +10,11 @@ from dataclasses import replace
 
 import pytest
 
+from orchestrator.model.daemons.directive import Directive
+from orchestrator.model.view import View
 from tests.fakes import facts
 from tests.unit.kinds.filesystems.test_filesystem_planning import (
+    FILESYSTEM_IN_CEPH,
     change_lines,
     facts_with_filesystem,
     mds_on_host,
@@ -91,3 +94,25 @@ def test_an_mds_gets_its_cache_size_after_its_restart():
     plan = plan_filesystem(facts_with_filesystem(active, restarted), **fields)
 
     assert [setting["section"] for setting in plan.roles["mds"]["mds_settings"]] == ["mds.files-b"]
+
+
+@pytest.mark.parametrize(
+    ("is_pinned", "active_count", "standbys_before", "standbys_wanted"),
+    [
+        pytest.param(False, 1, 0, 1, id="the standby is made in this step"),
+        pytest.param(True, 1, 0, 0, id="the standby waits for the upgrade"),
+        pytest.param(True, 2, 0, 0, id="a rank and both standbys wait"),
+        pytest.param(True, 1, 1, 1, id="a standby was lost"),
+    ],
+)
+def test_ceph_expects_no_further_standby_while_its_creation_waits(
+    is_pinned, active_count, standbys_before, standbys_wanted
+):
+    existing = replace(FILESYSTEM_IN_CEPH, standby_replay=False, standbys_wanted=standbys_before)
+    view = View.of(facts_with_filesystem(mds_on_host("a", "files-a"), filesystems=(existing,)))
+    view = view.with_directives({("store-a", "mds.files-a"): Directive(is_pinned=is_pinned)})
+
+    plan = plan_filesystem(view, **metadata_server_fields(activeCount=active_count))
+
+    (filesystem,) = plan.roles["filesystems"]["filesystems_wanted"]
+    assert filesystem["standbys_wanted"] == standbys_wanted
