@@ -218,9 +218,10 @@ class ServiceReconciler:
         """
         if name == kubernetes_budgets.NAME:
             self._delete_osd_budgets(names_to_keep=set())
-            # The mons' budget is deleted only if it was written for mons in maintenance.
-            if kubernetes_budgets.mons_away(self._api.get("ConfigMap", PDB_STATE)):
-                self._delete_object(kubernetes_cluster.BUDGET, kubernetes_budgets.OF_MONS)
+            for budget in (kubernetes_budgets.OF_MONS, kubernetes_budgets.OF_MGRS):
+                existing = self._api.get(kubernetes_cluster.BUDGET, budget)
+                if not kubernetes_cluster.has_do_not_reconcile(existing):
+                    self._delete_object(kubernetes_cluster.BUDGET, budget)
             self._delete_object("ConfigMap", PDB_STATE)
             return
         if name == kubernetes_monitors.NAME:

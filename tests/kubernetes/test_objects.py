@@ -439,7 +439,7 @@ def test_budgets_of_osds_follow_a_drain(raw: dict[str, Any], api: kubernetes_api
     budgets(raw, draining="", most=2)
     assert of_osds(api) == {**of_mons, "rook-ceph-osd": 2}
     budgets(raw, "absent")
-    assert of_osds(api) == of_mons  # it goes only if it was written for a maintenance
+    assert of_osds(api) == {}
     assert api.get("ConfigMap", "rook-ceph-pdbstatemap") is None
 
 

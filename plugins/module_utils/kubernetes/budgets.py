@@ -42,6 +42,7 @@ _NOOUT_KEY = "set-no-out"
 _BUDGET_NAMES_KEY = "budgets"
 _MAINTENANCE_KEY = "mons-in-maintenance"
 OF_MONS = "rook-ceph-mon-pdb"
+OF_MGRS = "rook-ceph-mgr-pdb"
 _MAX_NAME_LENGTH = 253
 
 

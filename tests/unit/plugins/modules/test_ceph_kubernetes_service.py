@@ -170,3 +170,23 @@ def test_a_deleted_node_loses_its_collector_and_a_silent_one_keeps_it(collect_cr
     assert collectors_drift("node-2", "node-3") == [f"Deployment {COLLECTOR}: its node was deleted"]
     assert collect_crashes("node-2") == [f"delete Deployment {COLLECTOR}"]
     assert collectors_drift("node-2", "node-3") == []
+
+
+@pytest.mark.parametrize(
+    ("name", "labels", "stays"),
+    [
+        ("rook-ceph-osd", {}, False),
+        ("rook-ceph-mon-pdb", {}, False),
+        ("rook-ceph-mgr-pdb", {}, False),
+        ("rook-ceph-mon-pdb", {"ceph.rook.io/do-not-reconcile": "true"}, True),
+        ("rook-ceph-mds-files", {}, True),  # it goes in a step of its filesystem
+    ],
+)
+def test_budgets_that_are_turned_off_hold_up_no_drain(run_module, server, name, labels, stays):
+    metadata = {"name": name, "labels": {"rook_cluster": "rook-ceph", **labels}}
+    server.objects["PodDisruptionBudget", name] = {"metadata": metadata, "spec": {}}
+
+    services = [{"name": "budgets", "state": "absent"}]
+    run_module(ceph_kubernetes_service, cluster=RAW, node="n", services=services)
+
+    assert (("PodDisruptionBudget", name) in server.objects) == stays
