@@ -520,3 +520,22 @@ def _step(work: Sequence[AddonChange], layout: Layout, facts: Facts) -> AddonSte
         roles={**orch_backend.mgr_restart_role(were_missing, facts), "addons": {}},
         hosts=hosts,
     )
+
+
+def is_applied(change: Change, step: AddonStep, facts: Facts) -> bool:
+    """Return whether the host has the add-on as this step wanted it, and it serves, or is gone.
+
+    A later plan cannot tell that: it may have the next change of the same add-on, or be blocked.
+    """
+    host = facts.hosts.get(change.host or HostName(""))
+    if host is None or not host.reachable:
+        return False
+    name, variables = change.subject.name, step.hosts.get(host.name, {})
+    installed = next((addon for addon in host.addons if addon.name == name), None)
+    if installed is None:
+        return name in variables.get("addons_removed", ())
+    return not (installed.drifted or installed.not_serving) and any(
+        (wanted["name"], wanted["record"]) == (name, installed.config_hash)
+        and (not wanted["unit"] or (installed.running and installed.enabled))
+        for wanted in variables.get("addons_wanted", ())
+    )

@@ -2,12 +2,13 @@
 
 A successful playbook does not prove that a change is done. A change counts as done when a plan from
 fresh facts no longer contains it. If it sets up a daemon, those facts must also show that the
-daemon serves.
+daemon serves. For an add-on, such as haproxy, it is enough that its host has what the step set up.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass
 
+from orchestrator.addons import planning as addons
 from orchestrator.ansible.results.events import Progress
 from orchestrator.console import phrases
 from orchestrator.console.tally import Tally
@@ -18,6 +19,7 @@ from orchestrator.model.daemons.daemon_types import DaemonType
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import (
     Action,
+    AddonStep,
     Change,
     ConfigStep,
     DecommissionStep,
@@ -125,8 +127,11 @@ class Checklist:
             subject = begun.change.subject
             daemons = _daemons_that_must_serve(begun, osds)
             is_followed = key in pending and _is_next_edit(pending[key], begun.change)
-            if begun.applied and is_followed and daemons == []:
-                self.total += 1
+            is_on_host = isinstance(begun.step, AddonStep) and addons.is_applied(
+                begun.change, begun.step, result.facts
+            )
+            if is_on_host or (begun.applied and is_followed and daemons == []):
+                self.total += key in pending  # its next change was counted as this one
                 yield from self._mark_done(begun, [])
                 continue
             if key in pending or subject in blocked or daemons is None:
@@ -241,7 +246,7 @@ def _was_compared(begun: _BegunChange, plan: Plan) -> bool:
 
 
 def _is_next_edit(pending: Change, applied: Change) -> bool:
-    """Return whether the same subject now differs only in other settings, as a proxy's may."""
+    """Return whether the same subject now differs only in other settings."""
     before, after = ({delta.name for delta in change.differs} for change in (applied, pending))
     return bool(before and after) and before.isdisjoint(after)
 
