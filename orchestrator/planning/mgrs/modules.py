@@ -234,8 +234,18 @@ def notices(context: Context) -> Iterator[Reason]:
                 text = f"spec.mgr.modules has {name} off, but Ceph always runs it"
                 yield Reason(code="MgrModuleAlwaysOn", message=text)
         elif is_enabled and _is_not_installed(context.view, name):
-            text = f"the mgr has no module named {name}; its package may not be installed"
-            yield Reason(code="UnknownMgrModule", message=text)
+            yield Reason(code="UnknownMgrModule", message=_why_unknown(context.view, name))
+
+
+def _why_unknown(view: View, name: str) -> str:
+    """Say why the mgrs do not offer a module. The view has the packages that this plan installs."""
+    hosts = {host.name: host for host, _ in view.daemons(DaemonType.MGR)}
+    lacking = [host.name for host in hosts.values() if name not in host.mgr_modules]
+    if len(lacking) == len(hosts):
+        return f"the mgr has no module named {name}; its package may not be installed"
+    if lacking:
+        return f"the mgr module {name} stays off until its package is also on {', '.join(lacking)}"
+    return f"the mgr module {name} stays off until the mgrs are upgraded"
 
 
 def web_server_failures(context: Context) -> Iterator[Reason]:

@@ -5,8 +5,10 @@ from dataclasses import replace
 import pytest
 
 from orchestrator import status
+from orchestrator.model.daemons.directive import Directive
 from orchestrator.model.facts import DaemonType, Mgr, MgrModules, Setting
 from orchestrator.model.plan import Plan, Service
+from orchestrator.model.view import View
 from orchestrator.planning.mgrs import modules
 from orchestrator.planning.options import module_options
 from tests.fakes import facts
@@ -232,6 +234,28 @@ def test_a_module_that_was_installed_after_the_mgrs_began_is_forced_on(name, spe
     assert (changed, codes) == (
         ([(name, True)], []) if on_all_hosts else ([], ["UnknownMgrModule"])
     )
+
+
+@pytest.mark.parametrize(
+    ("hosts_with_module", "message"),
+    [
+        (0, "the mgr has no module named dashboard; its package may not be installed"),
+        (1, "the mgr module dashboard stays off until its package is also on store-b"),
+        (2, "the mgr module dashboard stays off until the mgrs are upgraded"),
+    ],
+)
+def test_a_module_that_waits_for_an_upgrade_is_not_said_to_lack_its_package(
+    hosts_with_module, message
+):
+    cluster = facts.healthy_cluster()
+    mgrs = list(cluster.daemons(DaemonType.MGR))
+    hosts = [replace(host, mgr_modules=("dashboard",)) for host, _ in mgrs[:hosts_with_module]]
+    lists = MgrModules(available=("prometheus",), enabled=("prometheus",))
+    cluster = facts.with_changes(cluster, *hosts, cluster=facts.ceph_state(mgr_modules=lists))
+    pins = {(host.name, mgr.name): Directive(is_pinned=True) for host, mgr in mgrs}
+    context = facts.planner_context(View.of(cluster).with_directives(pins), dashboard=DASHBOARD)
+
+    assert [reason.message for reason in modules.notices(context)] == [message]
 
 
 def test_a_cluster_that_lacks_a_wanted_module_is_not_up_to_date():
