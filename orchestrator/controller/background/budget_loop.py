@@ -164,7 +164,8 @@ class BudgetLoop:
             log.info("the budgets change", why=step.changes[0].reason)
             outcome = child_runner.apply(variables.for_step(step, facts, step.fsid or Fsid("")))
             if not outcome.ok:
-                why = "; ".join(map(str, outcome.failures))
+                # The budgets belong to no node, so the name of Ansible's host would mislead.
+                why = "; ".join(failure.message for failure in outcome.failures)
                 text = f"the disruption budgets are outdated: {why}"
                 self.write_event(
                     self.managed.source.latest, WARNING, "ReconcileFailed", text, "budgets"

@@ -125,7 +125,7 @@ def test_a_failed_write_is_told_and_tried_again(scene):
     scene.failures = (Failure(host="n", task="", message="forbidden"),)
     with pytest.raises(StoreError, match="forbidden"):
         scene.loop.update_budgets()
-    assert "budgets are outdated" in scene.events[0][3]
+    assert scene.events[0][3] == "the disruption budgets are outdated: forbidden"
 
     scene.failures = ()
     scene.loop.update_budgets()
