@@ -90,6 +90,8 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
             ending.failure_text(outcome) if outcome else "Error: nothing was read"
         )
         sys.exit(ending.FAILED)
+    for warning in result.access.warnings:
+        ending.print_to_stderr(f"Warning: {warning}")
     text = credential_texts.FORMS[output](result)
     if target:
         secret_files.write(target, f"{text}\n")

@@ -10,11 +10,13 @@ from orchestrator.kinds.object_stores.rgw import (
     served,
 )
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
-from orchestrator.model.facts import Facts
+from orchestrator.model.disks import decommissioning
+from orchestrator.model.facts import Daemon, Facts, Host
 from orchestrator.model.objects import Child
 
 Endpoint = tuple[str, str]
 """A host and a port."""
+_GatewaysByEndpoint = dict[Endpoint, tuple[Host, Daemon]]
 
 
 def choose(store: Child[ObjectStoreSpec], present: Endpoint, facts: Facts) -> Endpoint:
@@ -49,13 +51,21 @@ def choose(store: Child[ObjectStoreSpec], present: Endpoint, facts: Facts) -> En
 
 
 def answering(store: Child[ObjectStoreSpec], present: Endpoint, facts: Facts) -> Endpoint:
-    """Return `present`, or another gateway on a host if that one answers and `present` does not."""
+    """Return `present`, unless it is no gateway that answers, or its host is in maintenance.
+
+    Then return a better gateway on a host, if there is one.
+    """
     store = served.store_for_clients(store, facts)
     endpoints = set(_endpoints(store, facts))
-    answers = _our_gateways(store, facts)
-    if answers.get(present, present in endpoints):
+    on_hosts = {**_adopted_gateways(store, facts), **_our_gateways(store, facts)}
+    if present in endpoints and present not in on_hosts:  # such as the advertised name
         return present
-    return next((other for other in answers if answers[other] and other in endpoints), present)
+    ranks = {
+        endpoint: (decommissioning.is_in_maintenance(host, facts), endpoint != present)
+        for endpoint, (host, gateway) in on_hosts.items()
+        if endpoint in endpoints and served.answers(gateway)
+    }
+    return min(ranks, key=ranks.__getitem__, default=present)
 
 
 def _endpoints(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint]:
@@ -78,20 +88,23 @@ def _on_hosts(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint]
 
     Among ours, the gateways that answer come first.
     """
+    yield from _adopted_gateways(store, facts)
+    ours = _our_gateways(store, facts)
+    yield from sorted(ours, key=lambda endpoint: not served.answers(ours[endpoint][1]))
+
+
+def _adopted_gateways(store: Child[ObjectStoreSpec], facts: Facts) -> _GatewaysByEndpoint:
+    by_endpoint = {}
     for adopted in foreign_gateways.find_gateways(facts):
         if adopted.zone == store.key.name:
-            yield (
-                adopted.bound_address or addresses.host_address(adopted.host),
-                str(adopted.ports[0]),
-            )
-    answers = _our_gateways(store, facts)
-    yield from sorted(answers, key=lambda endpoint: not answers[endpoint])
+            address = adopted.bound_address or addresses.host_address(adopted.host)
+            by_endpoint[address, str(adopted.ports[0])] = adopted.host, adopted.daemon
+    return by_endpoint
 
 
-def _our_gateways(store: Child[ObjectStoreSpec], facts: Facts) -> dict[Endpoint, bool]:
-    """Return whether each of our gateways on hosts answers, by its endpoint."""
-    answers = {}
+def _our_gateways(store: Child[ObjectStoreSpec], facts: Facts) -> _GatewaysByEndpoint:
+    by_endpoint = {}
     for host, gateway in gateways.existing_gateways(store.key.name, facts):
         listener = served.listener(host, gateway, store.spec)
-        answers[listener.address, str(listener.port)] = served.answers(gateway)
-    return answers
+        by_endpoint[listener.address, str(listener.port)] = host, gateway
+    return by_endpoint

@@ -7,6 +7,7 @@ from orchestrator.kinds.object_stores.rgw import addresses
 from orchestrator.model import addon_requests
 from orchestrator.model.applications.access import Access
 from orchestrator.model.daemons import roster
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Daemon, Facts, Host
 from orchestrator.model.objects import Child, Objects
 from orchestrator.shared.ips import bracket_ipv6
@@ -25,6 +26,8 @@ def describe(child: Child[NfsSpec], _wanted: Objects, facts: Facts) -> Access:
     ]
     if not serving:
         return Access(problem="none of its servers serves; `orchestrator plan` says why")
+    # A host in maintenance may be switched off at any moment.
+    serving.sort(key=lambda server: decommissioning.is_in_maintenance(server[0], facts))
     service, requested = f"nfs.{child.key.name}", addon_requests.address(child.annotations)
     reachable = [
         (host, daemon, virtual_ip)

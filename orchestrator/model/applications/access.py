@@ -27,6 +27,7 @@ class Access:
     - `variables`: the environment variables of an OBC, except its access key and secret key
     - `peer`: if set, a mirror peer token is read instead of the user's key; `peer` says which token
     - `example`: a command that works with these credentials
+    - `warnings`: why these credentials do not work now, although they are the right ones
     - `problem`: why the resource is not usable yet, and how to fix that. If `problem` is set, all
       other fields are empty.
     """
@@ -39,6 +40,7 @@ class Access:
     variables: Mapping[str, str] = field(default_factory=dict)
     peer: Mapping[str, str] = field(default_factory=dict)
     example: str = ""
+    warnings: tuple[str, ...] = ()
     problem: str = ""
 
     @property

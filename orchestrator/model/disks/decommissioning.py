@@ -7,7 +7,7 @@ config-key store. A `View` is the facts together with what the current run has d
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
-from orchestrator.model.facts import Facts, Outage
+from orchestrator.model.facts import Facts, Host, Outage
 from orchestrator.model.names import HostName
 from orchestrator.model.stored_requests.retirements import (
     HostGoal,
@@ -52,6 +52,10 @@ def maintenances(facts: Facts) -> tuple[HostRequest, ...]:
     return tuple(
         request for request in host_requests(facts) if request.goal is HostGoal.MAINTENANCE
     )
+
+
+def is_in_maintenance(host: Host, facts: Facts) -> bool:
+    return any(request.host == host.name for request in maintenances(facts))
 
 
 def unexpected_outages(facts: Facts) -> Mapping[str, Outage]:

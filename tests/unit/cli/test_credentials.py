@@ -7,6 +7,7 @@ hosts, and its `caps` holds the Ceph users that exist. Exit code 2 means wrong i
 
 import json
 import shlex
+from dataclasses import replace
 from unittest import mock
 
 import pytest
@@ -214,3 +215,13 @@ def test_no_read_is_begun_that_inactive_pgs_would_hold_up(
 
     assert workstation.secrets.called == is_read
     assert ("3 PGs inactive" in result.access.problem) != is_read
+
+
+def test_a_warning_stays_out_of_what_a_shell_evaluates(run_credentials, monkeypatch):
+    plain = run_credentials("CephClient/glance", "-o", "env")
+    monkeypatch.setattr(
+        on_hosts, "with_key_needs", lambda access, _: replace(access, warnings=("it is suspended",))
+    )
+    result = run_credentials("CephClient/glance", "-o", "env")
+    assert (result.exit_code, result.stdout) == (0, plain.stdout)
+    assert result.stderr == "Warning: it is suspended\n"

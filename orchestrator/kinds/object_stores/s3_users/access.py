@@ -3,12 +3,13 @@
 from collections.abc import Iterator
 from shlex import quote
 
-from orchestrator.kinds.object_stores import planning
+from orchestrator.kinds.object_stores import contents, planning
 from orchestrator.kinds.object_stores.rgw import addresses, foreign_gateways, gateways, served
 from orchestrator.kinds.object_stores.s3_users import accounts, secrets, users
 from orchestrator.kinds.object_stores.s3_users.user_spec import ObjectStoreUserSpec
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model.applications.access import Access
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 
@@ -46,8 +47,17 @@ def _access(name: str, store: str, wanted: Objects, facts: Facts) -> Access:
     example = f"aws --endpoint-url {quote(endpoint)} s3 ls"
     realm = foreign_gateways.realm_input(store, facts)
     return Access(
-        user=name, store=store, realm=realm, values={"endpoint": endpoint}, example=example
+        user=name,
+        store=store,
+        realm=realm,
+        values={"endpoint": endpoint},
+        example=example,
+        warnings=user_warnings(name, store, facts),
     )
+
+
+def user_warnings(name: str, store: str, facts: Facts) -> tuple[str, ...]:
+    return tuple(notice.message for notice in contents.suspension_notices(name, store, facts))
 
 
 def not_served(store: str) -> Access:
@@ -94,6 +104,8 @@ def _gateway_urls(child: Child[ObjectStoreSpec], facts: Facts) -> Iterator[str]:
         (host, gateway, served.listener(host, gateway, child.spec).url)
         for host, gateway in gateways.existing_gateways(store, facts)
     ]
+    # A host in maintenance may be switched off at any moment.
+    listeners.sort(key=lambda listener: decommissioning.is_in_maintenance(listener[0], facts))
     yield from (url for _, gateway, url in listeners if served.answers(gateway))
     yield from (url for host, gateway, url in listeners if served.listens(host, gateway))
 

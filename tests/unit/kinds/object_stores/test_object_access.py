@@ -19,10 +19,13 @@ from orchestrator.kinds.buckets import bindings
 from orchestrator.kinds.buckets.access import claim_access
 from orchestrator.kinds.object_stores.s3_users import access, users
 from orchestrator.model.applications.access import Credentials
+from orchestrator.model.applications.store_contents import Contents, ObjectStores, User
 from orchestrator.model.facts import HeldPort
 from orchestrator.model.objects import Objects
+from orchestrator.model.stored_requests.retirements import HostGoal, HostRequest
 from tests.fakes import facts
 from tests.fakes.clusters import make_ceph_cluster
+from tests.fakes.retirement import with_ceph_state
 from tests.unit.kinds.object_stores.test_object_store_planning import (
     MINIMAL_STORE_SPEC,
     STORE_POOLS,
@@ -168,3 +171,65 @@ def test_https_is_not_advertised_for_a_gateway_that_failed_to_start_with_it():
     state = facts.with_changes(state, replace(host, conf=replace(host.conf, sections=sections)))
 
     assert access.store_endpoint(make_store("objects", spec), state) == "http://store-b:80"
+
+
+def alice_and_claim(cluster_facts, stored_host="store-b"):
+    """Return the access of alice, and that of a claim whose user she is."""
+    cluster_facts = with_ceph_state(cluster_facts, made=USER_MARKERS)
+    store = make_store("objects", MINIMAL_STORE_SPEC)
+    wanted = Objects(cluster=make_ceph_cluster(), children=(store, user_alice()))
+    binding = bindings.Binding(
+        store="objects", bucket="b", user="alice", host=stored_host, port="80"
+    )
+    with mock.patch.object(bindings, "ready_binding", return_value=binding):
+        of_claim = claim_access(mock.Mock(), wanted, cluster_facts)
+    return access.user_access(user_alice(), wanted, cluster_facts), of_claim
+
+
+@pytest.mark.parametrize(
+    ("hosts_in_maintenance", "state_on_c", "printed_host"),
+    [
+        ((), "active", "store-b"),
+        (("store-b",), "active", "store-c"),
+        (("store-b",), "failed", "store-b"),
+        (("store-b", "store-c"), "active", "store-b"),
+    ],
+)
+def test_a_host_in_maintenance_is_the_last_choice(hosts_in_maintenance, state_on_c, printed_host):
+    cluster_facts = store_facts(
+        *STORE_POOLS,
+        b=[running_gateway("objects.b")],
+        c=[running_gateway("objects.c", active=state_on_c)],
+    )
+    requests = [HostRequest(host=host, goal=HostGoal.MAINTENANCE) for host in hosts_in_maintenance]
+    intents = {request.key: request.document for request in requests}
+
+    of_user, of_claim = alice_and_claim(with_ceph_state(cluster_facts, intents=intents))
+
+    assert of_user.values["endpoint"] == f"http://{printed_host}:80"
+    assert of_claim.variables["BUCKET_HOST"] == printed_host
+
+
+@pytest.mark.parametrize(
+    ("suspended", "warnings"),
+    [
+        (False, ()),
+        (
+            True,
+            (
+                (
+                    "user alice of object store objects is suspended, so its requests are "
+                    "refused; `radosgw-admin user enable` ends that"
+                ),
+            ),
+        ),
+    ],
+)
+def test_the_keys_of_a_suspended_user_come_with_a_warning(suspended, warnings):
+    contents = Contents(users={"alice": User(display_name="alice", suspended=suspended)})
+    cluster_facts = with_ceph_state(
+        store_facts(*STORE_POOLS, b=[running_gateway("objects.b")]),
+        object_stores=ObjectStores(stores={"objects": contents}),
+    )
+
+    assert [each.warnings for each in alice_and_claim(cluster_facts)] == [warnings, warnings]

@@ -1,18 +1,21 @@
 """NFS servers replace each other only behind a virtual IP, and all commands say the same."""
 
 from dataclasses import replace
+from unittest import mock
 
 import pytest
 
 from orchestrator.cli.maintenance import restart
+from orchestrator.kinds.nfs import access
 from orchestrator.model.daemons import roster
 from orchestrator.model.disks.forecast import Damage
 from orchestrator.model.facts import DaemonType, FoundAddon
+from orchestrator.model.stored_requests.retirements import HostGoal, HostRequest
 from orchestrator.planning.decommissioning import reboots
 from orchestrator.planning.moves.what_if import LossEvaluator
 from orchestrator.workstation.procedures import restart as restarting
 from tests.fakes import facts
-from tests.fakes.retirement import three_host_facts
+from tests.fakes.retirement import three_host_facts, with_ceph_state
 
 VIRTUAL_IP = "192.0.2.100"
 WITH_AND_WITHOUT = pytest.mark.parametrize("has_virtual_ip", [True, False])
@@ -70,3 +73,16 @@ def test_a_restart_warns_of_it(has_virtual_ip, monkeypatch, capsys):
 def test_the_list_of_daemons_marks_the_standby(has_virtual_ip, details):
     rows = roster.rows(two_servers(has_virtual_ip))
     assert [row.detail for row in rows if row.type is DaemonType.NFS] == details
+
+
+@pytest.mark.parametrize(
+    ("hosts_in_maintenance", "server"),
+    [((), "store-a"), (("store-a",), "store-b"), (("store-a", "store-b"), "store-a")],
+)
+def test_credentials_name_a_server_in_maintenance_last(hosts_in_maintenance, server):
+    requests = [HostRequest(host=host, goal=HostGoal.MAINTENANCE) for host in hosts_in_maintenance]
+    intents = {request.key: request.document for request in requests}
+    state = with_ceph_state(two_servers(has_virtual_ip=False), intents=intents)
+    child = mock.Mock(annotations={}, **{"key.name": "n", "spec.server.port": 2049})
+
+    assert access.describe(child, None, state).values["server"] == server
