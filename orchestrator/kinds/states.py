@@ -94,8 +94,12 @@ def compute_after_run(
     outage = _outage(kind, child, pools, facts)
     if remaining.blocked:
         is_waiting = all(reason.is_harmless for reason in remaining.blocked)
-        phase = Phase.PROGRESSING if is_waiting else Phase.FAILURE
-        text = _join_messages(remaining.blocked)
+        changed = _changed_subjects(remaining)
+        errors = [str(cause) for cause in causes_of(failures) if cause.object in changed]
+        # An error may pass with what we wait for, such as a pod's start, but not with an upgrade.
+        has_failed = bool(errors) and all(reason.awaits_upgrade for reason in remaining.blocked)
+        phase = Phase.PROGRESSING if is_waiting and not has_failed else Phase.FAILURE
+        text = "; ".join((_join_messages(remaining.blocked), *errors))
     elif remaining.changes:
         phase = Phase.FAILURE
         text = _explain(_own_causes(remaining, failures), failures, remaining.changes)
@@ -257,7 +261,9 @@ def without_private_messages(
     """
     subjects_of_resources: set[str] = set()
     for remaining in plans:
-        if remaining.changes and not remaining.blocked:
+        if remaining.blocked:
+            subjects_of_resources |= _changed_subjects(remaining)
+        elif remaining.changes:
             subjects_of_resources |= _subjects(remaining)
     text = "the run has failed at another resource, whose status says why; it is tried again"
     return [
@@ -270,10 +276,11 @@ def without_private_messages(
 
 def _subjects(remaining: ObjectPlan) -> set[str]:
     """Return the Ceph objects that a plan checks or changes, with the parents of changed ones."""
-    return {
-        *remaining.checked,
-        *(subject for change in remaining.changes for subject in change.subject.lineage),
-    }
+    return {*remaining.checked, *_changed_subjects(remaining)}
+
+
+def _changed_subjects(remaining: ObjectPlan) -> set[str]:
+    return {subject for change in remaining.changes for subject in change.subject.lineage}
 
 
 def _own_causes(remaining: ObjectPlan, failures: Sequence[Failure]) -> list[Cause]:

@@ -21,7 +21,7 @@ from orchestrator.model.facts import CrushRule, DaemonType, Filesystem, Osd, Poo
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.outcome import Cause, Failure
-from orchestrator.model.plan import Action, Change, ObjectPlan
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.model.subjects import Noun, Subject
 from tests.fakes.clusters import make_ceph_cluster
 from tests.fakes.facts import daemon, with_extra_daemons
@@ -70,6 +70,29 @@ def test_an_object_is_ready_although_another_one_failed():
 
     other = pool_state_after_run("other", pool_facts(pool), failures)
     assert (other.phase, other.message) == (Phase.FAILURE, "pool other: no such rule")
+
+
+@pytest.mark.parametrize(
+    ("failed", "awaits_upgrade", "phase", "message"),
+    [
+        ("pool images", True, Phase.FAILURE, "it waits; pool images: refused"),
+        ("pool images", False, Phase.PROGRESSING, "it waits; pool images: refused"),
+        ("pool other", True, Phase.PROGRESSING, "it waits"),
+    ],
+)
+def test_a_wait_does_not_hide_the_failure_of_an_edit(failed, awaits_upgrade, phase, message):
+    edit = Change(action=Action.SET, subject=Subject(Noun.POOL, "images"), reason="edited")
+    wait = Reason(code="Waits", message="it waits", transient=True, awaits_upgrade=awaits_upgrade)
+    remaining = ObjectPlan(changes=(edit,), blocked=(wait,))
+    failures = task_failures(Cause(failed, "Failed", "refused"))
+
+    state = states.compute_after_run(
+        BLOCK_POOL, make_pool("images"), remaining, pool_facts(), failures
+    )
+
+    assert (state.phase, state.message) == (phase, message)
+    (for_others,) = states.without_private_messages(failures, [remaining])
+    assert ("another resource" in for_others.message) == (failed == "pool images")
 
 
 @pytest.mark.parametrize(
