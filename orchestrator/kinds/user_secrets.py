@@ -11,7 +11,7 @@ from typing import Any
 from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts, UserSecret
 from orchestrator.model.objects import Child
-from orchestrator.model.plan import Action, Change
+from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options import option_values
 
@@ -41,11 +41,13 @@ class WantedSecret:
 class SecretChanges:
     """The planned changes to Secrets.
 
-    `changes` is shown in the plan. `entries` is the input for the Ansible role `daemon`.
+    `changes` is shown in the plan. `entries` is the input for the Ansible role `daemon`. `blocked`
+    says why a Secret is not written now.
     """
 
     changes: tuple[Change, ...] = ()
     entries: tuple[dict[str, Any], ...] = ()
+    blocked: tuple[Reason, ...] = ()
 
     def postpone_removals_during(self, edits: Sequence[Change]) -> "SecretChanges":
         """Return these changes, but postpone a Secret's removal while its user has `edits`.

@@ -28,7 +28,8 @@ def choose(store: Child[ObjectStoreSpec], present: Endpoint, facts: Facts) -> En
     Outside Kubernetes, the endpoint of a new store is not known yet. Host and port are then
     empty, and the Ansible module finds a gateway later.
     """
-    wants_https = facts.platform.has_services and store.spec.gateway.secure_port
+    if all(present) and served.awaits_https(store, facts):
+        return present
     # Use the ports and the advertised name that are in effect. The manifest may be ahead of them.
     store = served.store_for_clients(store, facts)
     known_endpoints = list(_endpoints(store, facts))
@@ -36,8 +37,6 @@ def choose(store: Child[ObjectStoreSpec], present: Endpoint, facts: Facts) -> En
     without_cluster_domain = (present_host.removesuffix(".cluster.local"), present_port)
     if not known_endpoints or without_cluster_domain in known_endpoints:
         return present
-    if present_port and wants_https and not store.spec.gateway.secure_port:
-        return present  # HTTPS is moving or has failed, and a client must not fall back to HTTP
     advertised = store.spec.hosting.advertise_endpoint if store.spec.hosting else None
     knows_all_endpoints = (
         bool(advertised)

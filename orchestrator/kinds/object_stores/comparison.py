@@ -238,6 +238,8 @@ class ComparedStore:
     def endpoints(self) -> list[str] | None:
         """The URLs at which other zones reach the gateways. None if they are not certain yet."""
         if isinstance(self.gateways, PodGateways):
+            if served.awaits_https(self._child, self._view):
+                return None
             return [secrets.endpoint(served.store_for_clients(self._child, self._view))]
         if advertised := addresses.advertised_url(self.spec):
             return [advertised]

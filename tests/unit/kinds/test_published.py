@@ -21,14 +21,23 @@ import pytest
 from orchestrator.kinds import all_resources, states
 from orchestrator.kinds.buckets import endpoints
 from orchestrator.kinds.nfs import access as nfs_access
-from orchestrator.kinds.object_stores import OBJECT_STORE, planning
+from orchestrator.kinds.object_stores import OBJECT_STORE, contents, planning
 from orchestrator.kinds.object_stores.rgw import addresses, served
-from orchestrator.kinds.object_stores.s3_users import secrets
+from orchestrator.kinds.object_stores.s3_users import secrets, user_context
+from orchestrator.kinds.object_stores.s3_users.user_spec import ObjectStoreUserSpec
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model import addon_requests, certificates
 from orchestrator.model.daemons.directive import Directive, Suspension
-from orchestrator.model.facts import DaemonType, Dashboard, FoundAddon, HeldPort, Setting
-from orchestrator.model.objects import Objects
+from orchestrator.model.facts import (
+    DaemonType,
+    Dashboard,
+    FoundAddon,
+    HeldPort,
+    Setting,
+    UserSecret,
+)
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan
 from orchestrator.model.stored_requests import StoredRequests
 from orchestrator.model.view import View
@@ -512,3 +521,50 @@ def test_a_claim_leaves_https_only_if_the_manifest_does(served_ports, secure_por
     chosen = endpoints.choose(store, (host, "8443"), in_pods.node_facts(daemons=[pods]))
 
     assert chosen == (host, expected)
+
+
+MOVED = {"gateway": {**HTTPS, "securePort": 8443}}
+OVER_HTTP = f"http://{SERVICE}:80"
+OVER_HTTPS = f"https://{SERVICE}:443"
+
+
+def gateways_with_dns_name(served_ports) -> View:
+    pods = facts.gateway_pods(in_pods.STORE_NAME, **served_ports)
+    pods = replace(pods, described={"rgw_dns_name": "old.example.com"})
+    return in_pods.node_facts(daemons=[pods])
+
+
+@pytest.mark.parametrize(
+    ("edit", "served_ports", "present", "written"),
+    [
+        (MOVED, {"http": 80}, OVER_HTTPS, None),
+        (MOVED, {"http": 80, "https": 8443}, OVER_HTTPS, f"https://{SERVICE}:8443"),
+        (MOVED, {"http": 80}, OVER_HTTP, OVER_HTTP),
+        (MOVED, {"http": 80}, "", OVER_HTTP),
+        ({}, {"http": 80}, OVER_HTTPS, OVER_HTTP),
+        ({"hosting": ADVERTISED}, {"http": 80}, "https://old.example.com:443", None),
+    ],
+)
+def test_a_secret_leaves_https_only_if_the_manifest_does(edit, served_ports, present, written):
+    store = in_pods.make_pod_store(merge_patched(in_pods.MINIMAL_STORE_SPEC, edit))
+    secret = UserSecret(
+        name="rook-ceph-object-user-my-store-alice",
+        owner="1",
+        values={"Endpoint": contents.digest(present)} if present else {},
+    )
+    user = Child(
+        key=ObjectKey(kind="CephObjectStoreUser", namespace="shop", name="alice"),
+        spec=ObjectStoreUserSpec(store="my-store"),
+        context=user_context.Context(delivered_secret=(secret,)),
+    )
+
+    planned = secrets.plan_secret(user, store, gateways_with_dns_name(served_ports), renewed=True)
+
+    assert next((entry["texts"]["Endpoint"] for entry in planned.entries), None) == written
+    assert [reason.code for reason in planned.blocked] == ([] if written else ["ObjectUserWaits"])
+
+
+def test_a_claim_keeps_its_advertised_name_until_the_new_one_is_served():
+    store = in_pods.make_pod_store({**in_pods.MINIMAL_STORE_SPEC, "hosting": ADVERTISED})
+    present = ("old.example.com", "443")
+    assert endpoints.choose(store, present, gateways_with_dns_name({"http": 80})) == present

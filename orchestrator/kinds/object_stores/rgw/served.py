@@ -41,6 +41,22 @@ def store_for_clients(store: Store, facts: Facts) -> Store:
     return store if advertised_on_hosts(store, facts) else _without_advertised_endpoint(store)
 
 
+def awaits_https(store: Store, facts: Facts) -> bool:
+    """Return whether the manifest asks for HTTPS, but clients could get only an HTTP address now.
+
+    In Kubernetes that is so while `securePort` or the advertised name moves. No published address
+    may change then, because a client must not fall back to HTTP.
+    """
+    if not (facts.platform.has_services and _prefers_https(store.spec)):
+        return False
+    return not _prefers_https(store_for_clients(store, facts).spec)
+
+
+def _prefers_https(spec: ObjectStoreSpec) -> bool:
+    advertised = spec.hosting.advertise_endpoint if spec.hosting else None
+    return bool(advertised.use_tls if advertised else spec.gateway.secure_port)
+
+
 def store_in_pods(store: Store, facts: Facts) -> Store | None:
     """Return the store as its Service serves it, or None if no port of the Service answers."""
     if store.spec.gateway.external_rgw_endpoints:

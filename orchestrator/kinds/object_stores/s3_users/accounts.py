@@ -92,7 +92,8 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     for account in children:
         if blocked[account.key]:
             continue
-        account_changes, account_variables = _plan_account(account, wanted, view)
+        account_changes, account_variables, waits = _plan_account(account, wanted, view)
+        blocked[account.key] = waits
         changes += assign_to(account.key, account_changes)
         for name, entries in account_variables.items():
             if entries:
@@ -144,7 +145,8 @@ def blocking_reasons(
 
 def _plan_account(
     account: Account, wanted: Objects, facts: Facts
-) -> tuple[list[Change], dict[str, list[Any]]]:
+) -> tuple[list[Change], dict[str, list[Any]], tuple[Reason, ...]]:
+    """Return the changes, the role's variables, and why the Secret is not written now."""
     location = {"store": account.spec.store}
     location |= foreign_gateways.realm_input(account.spec.store, facts, wanted)
     entry = {**_module_input(account, facts), **location, **takeover.module_option(account)}
@@ -156,12 +158,13 @@ def _plan_account(
     )
     has_root_user = bool(entry["root_display_name"])
     needs_root_keys = bool(secret.entries) and has_root_user
-    return [*changes, *secret.changes], {
+    variables: dict[str, list[Any]] = {
         "object_users_accounts": [entry] if changes else [],
         "object_users_secrets": list(secret.entries),
         # The users whose keys the role reads, to write them into the Secret.
         "object_users_shown": [{"name": entry["root_user"], **location}] if needs_root_keys else [],
     }
+    return [*changes, *secret.changes], variables, secret.blocked
 
 
 def _module_input(account: Account, facts: Facts) -> dict[str, Any]:
@@ -255,7 +258,7 @@ def _plan_secret(
             "cephObjectStoreNamespace": store.key.namespace,
         },
     )
-    return user_secrets.plan_secret(account, secret, facts, renewed=renewed)
+    return secrets.plan_without_fallback(account, secret, store, facts, renewed=renewed)
 
 
 def status_fields(account: Account, facts: Facts) -> Mapping[str, Any]:

@@ -18,6 +18,8 @@ from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.user_secrets import SecretChanges, WantedSecret
 from orchestrator.model.facts import Facts, UserSecret
 from orchestrator.model.objects import Child
+from orchestrator.model.plan import Reason
+from orchestrator.planning.options import option_values
 from orchestrator.shared import kube_names
 
 
@@ -60,13 +62,38 @@ def plan_secret(
             "rook_object_store": kube_names.label_value(store.key.name),
         },
     )
+    planned = plan_without_fallback(user, secret, store, facts, renewed=renewed)
     context = user_context.context_of(user)
-    planned = user_secrets.plan_secret(
-        user, secret, facts, renewed=renewed, elsewhere=context.delivered_secret
-    )
     tenant_namespace = {"namespace": context.tenant_namespace} if context.tenant_namespace else {}
     # Each of the `entries` describes one Secret for the Ansible role.
     return replace(planned, entries=tuple(entry | tenant_namespace for entry in planned.entries))
+
+
+def plan_without_fallback(
+    owner: Child[Any],
+    secret: WantedSecret,
+    store: Child[ObjectStoreSpec],
+    facts: Facts,
+    *,
+    renewed: bool,
+) -> SecretChanges:
+    """Plan the Secret of a user or an account, unless its address would fall back to HTTP."""
+    if _changes_address(owner, secret, facts) and served.awaits_https(store, facts):
+        text = f"the Secret {secret.name} stays as it is, until object store {store.key.name} "
+        text += "serves the HTTPS address of its manifest"
+        reason = Reason(code="ObjectUserWaits", message=text, transient=True, object=owner.key)
+        return SecretChanges(blocked=(reason,))
+    delivered = user_context.context_of(owner).delivered_secret
+    return user_secrets.plan_secret(owner, secret, facts, renewed=renewed, elsewhere=delivered)
+
+
+def _changes_address(owner: Child[Any], wanted: WantedSecret, facts: Facts) -> bool:
+    """Return whether the Secret has another address now. We see only its digest, not its scheme."""
+    return any(
+        not option_values.are_equivalent(digest, wanted.public_values["Endpoint"])
+        for secret in _existing_secrets(owner, facts)
+        if secret.name == wanted.name and (digest := secret.values.get("Endpoint"))
+    )
 
 
 def key_digests(owner: Child[Any], user: str, facts: Facts) -> dict[str, str]:

@@ -118,7 +118,10 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
             ),
         ),
         roles={"object_users": variables} if variables else {},
-        blocked=tuple(reason for reasons in blocked.values() for reason in reasons),
+        blocked=(
+            *(reason for reasons in blocked.values() for reason in reasons),
+            *(reason for _, secret in secret_plans for reason in secret.blocked),
+        ),
         notices=tuple(
             notice for user in unblocked for notice in assign_to(user.key, _notices(user, view))
         ),
