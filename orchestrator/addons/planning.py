@@ -268,7 +268,13 @@ def _port_conflict(addon: Addon, in_use: HeldPort) -> Reason:
     # The manifest may not give haproxy's port to its own RGWs, so one that has it is leaving it.
     if addon.name == f"haproxy.{in_use.daemon.rpartition('.')[0]}":
         text = f"{addon.name} follows when {in_use.daemon} has moved away from port {in_use.port}"
-        return Reason(code="RestartWaits", host=addon.host.name, message=text, transient=True)
+        return Reason(
+            code="RestartWaits",
+            host=addon.host.name,
+            message=text,
+            transient=True,
+            is_consequence=True,
+        )
     return ports.port_in_use_reason(addon.host, addon.name, in_use, _port_field(addon, in_use.port))
 
 

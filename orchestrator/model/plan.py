@@ -132,6 +132,7 @@ class Reason:
     - `missing`: the kind and name of each resource that such a reference may mean
     - `is_isolated`: `host` or one of its disks is broken, and the work on other hosts goes on
     - `awaits_upgrade`: it passes only when the upgrade goes on
+    - `is_consequence`: it only follows from other work, whose reasons tell whether waiting helps
     """
 
     code: str
@@ -144,6 +145,7 @@ class Reason:
     missing: tuple[tuple[str, str], ...] = field(default=(), compare=False)
     is_isolated: bool = field(default=False, compare=False)
     awaits_upgrade: bool = field(default=False, compare=False)
+    is_consequence: bool = field(default=False, compare=False)
 
     @property
     def is_harmless(self) -> bool:
@@ -836,8 +838,13 @@ class Plan:
         """The blockers that time alone can end. It does not end the pause of an upgrade."""
         goes_on = self.upgrade is not None and all(why.transient for why in self.upgrade.blockers)
         return tuple(
-            why for why in self.blocked if why.transient and (goes_on or not why.awaits_upgrade)
+            why for why in self.causes if why.transient and (goes_on or not why.awaits_upgrade)
         )
+
+    @property
+    def causes(self) -> tuple[Reason, ...]:
+        """The blockers, without those that only follow from another."""
+        return tuple(why for why in self.blocked if not why.is_consequence)
 
     @property
     def done_except_on(self) -> tuple[HostName, ...]:

@@ -152,7 +152,7 @@ class Result:
     @property
     def only_waits_on_terms(self) -> bool:
         """Whether all is done, except what waits for the admin's approval, hours or limit."""
-        codes = {reason.code for reason in self.plan.blocked}
+        codes = {reason.code for reason in self.plan.causes}
         return bool(codes) and codes <= WAITS_ON_TERMS and not (self.failed or self.plan.steps)
 
 

@@ -21,10 +21,12 @@ from orchestrator.model.facts import Certificate, DaemonType, FoundAddon, HeldPo
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.phases import Phase
-from orchestrator.model.plan import Layout
+from orchestrator.model.plan import Layout, Plan, Reason
 from orchestrator.model.stored_requests.retirements import HostGoal, HostRequest
 from orchestrator.planning import gate
+from orchestrator.planning.daemons import postponed_edits
 from orchestrator.planning.moves import power_off
+from orchestrator.reconcile.one_round import Result
 from tests.fakes import facts
 from tests.fakes.clusters import make_ceph_cluster
 from tests.fakes.plans import plan_of_planner, planner_inputs
@@ -217,6 +219,25 @@ def test_haproxy_is_announced_while_its_own_gateway_leaves_the_port():
     planned = plan_addons(make_objects(), facts.with_changes(cluster_facts, old_gateway))
     assert [(why.code, why.transient) for why in planned.blocked] == [("RestartWaits", True)]
     assert "haproxy.rgw.s3" in {change.subject.name for change in planned.postponed}
+
+
+@pytest.mark.parametrize(
+    ("cause", "is_awaited", "is_good_pass"),
+    [
+        (postponed_edits.reason("rgw.s3.b", postponed_edits.UPGRADE_ORDER), False, False),
+        (Reason(code="ApprovalNeeded", message=""), False, True),
+        (Reason(code="StepFailed", message=""), False, False),
+        (Reason(code="NotServing", message="", transient=True), True, False),
+    ],
+)
+def test_what_holds_the_gateway_decides_whether_a_run_waits_for_its_haproxy(
+    cause, is_awaited, is_good_pass
+):
+    state = with_listening(with_gateways(facts.healthy_cluster(), "ab"), "b", 80)
+    plan = Plan(blocked=(cause, *plan_addons(make_objects(), state).blocked))
+
+    assert plan.worth_waiting_for == ((cause,) if is_awaited else ())
+    assert Result(plan=plan).only_waits_on_terms is is_good_pass
 
 
 def with_hanging(cluster_facts, host_name, program):
