@@ -14,7 +14,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from orchestrator.addons.probe import Target
-from orchestrator.addons.virtual_addresses.address import Address
+from orchestrator.addons.virtual_addresses.address import DAEMON_TYPE_BY_KIND, Address
 from orchestrator.addons.virtual_addresses.ports import Ports
 from orchestrator.kinds.nfs import servers
 from orchestrator.kinds.object_stores.rgw import addresses, options
@@ -48,7 +48,7 @@ def find(
     earlier_urls = {daemon: url for daemon, _, url in entries}
     installed = {addon.name for host in facts.hosts.values() for addon in host.addons}
     # A running exporter knows the virtual IPs of unreachable hosts. A new one must assume them.
-    may_be_unseen = not (stored_texts or all(host.reachable for host in facts.hosts.values()))
+    unseen = set() if stored_texts else _services_with_unseen_address(objects, facts)
     existing = list(_existing_daemons(objects, facts, earlier_urls))
     virtual_ips = [
         target
@@ -56,7 +56,7 @@ def find(
         if f"keepalived.{target.service}" in installed
         or target.url in earlier_urls
         or is_forecast
-        or may_be_unseen
+        or target.service in unseen
     ]
     # Behind a virtual IP, the NFS servers take turns, and a standby listens only on loopback.
     # So one target, `SERVICE.active`, replaces all servers of that service.
@@ -76,6 +76,15 @@ def find(
         if not addresses.is_loopback(urlsplit(target.url).hostname or "")
     )
     return [*sorted(reachable, key=lambda target: (target.daemon, target.url)), *virtual_ips]
+
+
+def _services_with_unseen_address(objects: Objects, facts: Facts) -> set[str]:
+    """Return the services whose virtual IP may be set up on unreachable hosts alone."""
+    if all(host.reachable for host in facts.hosts.values()):
+        return set()
+    resources = (child for kind in DAEMON_TYPE_BY_KIND for child in objects.of(kind))
+    virtual_ips = (Address(child, facts) for child in resources)
+    return {address.service for address in virtual_ips if not address.keepalived_hosts}
 
 
 def _existing_daemons(

@@ -68,8 +68,8 @@ class Address:
         return addon_requests.hosts_in(self.child.annotations, addon_requests.HOSTS)
 
     @cached_property
-    def _keepalived_hosts(self) -> list[Host]:
-        """The hosts that may take the address. There are none until a daemon exists."""
+    def keepalived_hosts(self) -> list[Host]:
+        """The reachable hosts that may take the address. There are none until a daemon exists."""
         named = [
             host
             for host in self.facts.hosts.values()
@@ -86,7 +86,7 @@ class Address:
         An RGW's host always runs haproxy, which tells the other proxies when to avoid that RGW.
         """
         daemon_hosts = [host for host, _ in self.daemons_with_hosts]
-        hosts_by_name = {host.name: host for host in (*self._keepalived_hosts, *daemon_hosts)}
+        hosts_by_name = {host.name: host for host in (*self.keepalived_hosts, *daemon_hosts)}
         return list(hosts_by_name.values())
 
     def host_cidr(self, host: Host) -> str:
@@ -105,7 +105,7 @@ class Address:
 
     @cached_property
     def keepalived_addresses(self) -> Mapping[str, str]:
-        return self._addresses(self._keepalived_hosts, "keepalived")
+        return self._addresses(self.keepalived_hosts, "keepalived")
 
     @cached_property
     def rgw_addresses(self) -> Mapping[str, str]:

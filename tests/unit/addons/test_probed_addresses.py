@@ -8,7 +8,14 @@ from orchestrator.addons import probe_targets
 from orchestrator.model.facts import DaemonType, FoundAddon, HeldPort
 from tests.fakes import facts
 from tests.unit.addons.test_monitoring import HOSTS, ON_TWO_HOSTS, ceph_nfs, with_host
-from tests.unit.addons.test_planning import VIRTUAL_IP, converged_facts, make_objects, plan_addons
+from tests.unit.addons.test_planning import (
+    VIRTUAL_IP,
+    converged_facts,
+    make_objects,
+    objects_with_ip_on,
+    plan_addons,
+    with_gateways,
+)
 
 WITH_ADDRESS = make_objects(**{HOSTS: "store-a, store-c"})
 (STORE,) = ON_TWO_HOSTS.children
@@ -59,6 +66,25 @@ def test_nfs_is_probed_at_its_address_whichever_server_is_active(children, activ
         )
     expected = [f"nfs.n.active={url}", url]
     assert probed(children, state, " ".join(expected)) == expected
+
+
+@pytest.mark.parametrize(
+    ("gateways", "named_hosts", "dead", "is_probed"),
+    [
+        pytest.param("ab", "", "store-c", False, id="the dead host has nothing to do with it"),
+        pytest.param("ab", "", "store-b", False, id="the other host would have it too"),
+        pytest.param("b", "", "store-b", True, id="its only host is dead"),
+        pytest.param("ab", "store-c", "store-c", True, id="its only named host is dead"),
+        pytest.param("ab", "store-a", "store-c", False, id="its named host lacks it"),
+    ],
+)
+def test_a_new_probe_assumes_an_address_only_if_none_of_its_hosts_can_be_asked(
+    gateways, named_hosts, dead, is_probed
+):
+    state = with_gateways(facts.healthy_cluster(), gateways)
+    state = facts.with_changes(state, facts.unreachable_host(dead))
+    targets = probe_targets.find(objects_with_ip_on(named_hosts), state, ())
+    assert (f"http://{VIRTUAL_IP}:80" in {target.url for target in targets}) is is_probed
 
 
 def test_the_probe_lets_go_of_an_address_after_its_removal():
