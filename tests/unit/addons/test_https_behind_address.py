@@ -131,6 +131,25 @@ def test_https_ends_at_once_without_the_former_secret(secrets):
     assert closing(plan.changes)
 
 
+@pytest.mark.parametrize("secure_port", [7443, 8444, 9443])
+@pytest.mark.parametrize("text", ["nonsense", "beast port=8080", "beast port=8080 ssl_port=7443"])
+@pytest.mark.parametrize("is_other_reachable", [True, False])
+def test_https_stays_after_a_gateway_has_failed_with_new_frontends(
+    secure_port, text, is_other_reachable
+):
+    gateway = {**HTTPS, "securePort": secure_port, "rgwConfig": {"rgw_frontends": text}}
+    state = with_started(converged(), "a", STARTED_WITH_HTTPS, stuck=True)
+    host = state.hosts["store-a"]
+    conf = replace(host.conf, sections={"client.rgw.s3.a": {"rgw_frontends": text}})
+    state = facts.with_changes(state, replace(host, conf=conf, held_ports=()))
+    if not is_other_reachable:
+        state = facts.with_changes(state, Host(name="store-b", reachable=False))
+
+    listens, backends = https_of(gateway, state)
+
+    assert (listens, "192.0.2.2:8444" in backends) == (True, True)
+
+
 def test_a_dead_host_does_not_open_https():
     state = facts.with_changes(converged({}), Host(name="store-b", reachable=False))
     assert plan_addons(manifest(HTTPS), state).steps == ()
