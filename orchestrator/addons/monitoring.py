@@ -22,8 +22,8 @@ import yaml
 
 from orchestrator.addons import alerts, probe, probe_targets, wanted
 from orchestrator.addons.wanted import Addon, Group
-from orchestrator.kinds.object_stores.rgw import addresses
-from orchestrator.model import addon_requests, certificates, unreadable_secrets
+from orchestrator.kinds.object_stores.rgw import addresses, gateways, options
+from orchestrator.model import addon_requests, adoption, certificates, unreadable_secrets
 from orchestrator.model.daemons import roster
 from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import DaemonType, Facts, Host
@@ -61,15 +61,7 @@ def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
     """Yield the desired add-ons, in groups. A group with errors is left as it is."""
     cluster = objects.cluster
     if addon_requests.has_host_metrics(cluster.annotations):
-        hosts = (
-            host for host in _monitored_hosts(cluster, facts) if not _has_foreign_exporter(host)
-        )
-        expiry_dates = certificates.expiries(
-            facts, certificates.dashboard_secret_name(cluster.spec)
-        )
-        yield Group(
-            names=(EXPORTER,), addons=[_node_exporter(host, expiry_dates) for host in hosts]
-        )
+        yield _node_exporters(objects, facts)
     if errors := tuple(_validation_errors(cluster, facts)):
         yield Group(names=(PROMETHEUS, ALERTMANAGER, PROBE), validation_errors=errors)
         return
@@ -160,11 +152,11 @@ def _metrics_ports(mgrs: Sequence[str], cluster: CephCluster, facts: Facts) -> l
     if not mgrs or PROMETHEUS not in module_options.enabled_web_modules(cluster.spec):
         return []
     if facts.cluster and "config" not in facts.cluster.failed_queries:
-        options = {(row.who, row.name): row.value for row in facts.cluster.config}
+        values = {(row.who, row.name): row.value for row in facts.cluster.config}
     else:
         settings = config.settings_from_spec(cluster.spec)
-        options = {(row.section, row.name): row.value for row in settings}
-    endpoints = (module_options.web_endpoint(PROMETHEUS, options, mgr) for mgr in mgrs)
+        values = {(row.section, row.name): row.value for row in settings}
+    endpoints = (module_options.web_endpoint(PROMETHEUS, values, mgr) for mgr in mgrs)
     return sorted({web.port if web else module_options.PROMETHEUS_PORT for web in endpoints})
 
 
@@ -259,6 +251,42 @@ def _base_addon(name: str, host: Host, flags: Sequence[str]) -> Addon:
         probe=f"http://localhost:{PORTS[name]}/{'' if name == EXPORTER else '-/ready'}",
         ports=(PORTS[name],),
     )
+
+
+def _node_exporters(objects: Objects, facts: Facts) -> Group:
+    cluster = objects.cluster
+    hosts = [host for host in _monitored_hosts(cluster, facts) if not _has_foreign_exporter(host)]
+    dates = certificates.expiries(facts, certificates.dashboard_secret_name(cluster.spec))
+    later_dates = _expiries_after_edits(dates, objects, facts)
+    return Group(
+        names=(EXPORTER,),
+        addons=[_node_exporter(host, dates) for host in hosts],
+        later_addons=[_node_exporter(host, later_dates) for host in hosts if later_dates != dates],
+    )
+
+
+def _expiries_after_edits(
+    dates: Mapping[str, str], objects: Objects, facts: Facts
+) -> dict[str, str]:
+    """Return the dates by Secret, once the running RGWs and the mgrs follow the manifest."""
+    given = certificates.by_secret(facts)
+    usable = {name: given[name].expires for name in given if not given[name].problem}
+    former_secrets: set[str] = set()
+    next_secrets = {certificates.dashboard_secret_name(objects.cluster.spec)} & dates.keys()
+    for store in objects.of("CephObjectStore"):
+        existing = gateways.existing_gateways(store.key.name, facts)
+        running = [gateway for _, gateway in existing if gateway.running]
+        has_https = options.has_https_on_hosts(store.spec)
+        secret = store.spec.gateway.ssl_certificate_ref if has_https else ""
+        is_refused = has_https and secret not in usable
+        if running and not (is_refused or store.annotations.get(adoption.DAEMONS)):
+            former_secrets |= {
+                gateway.hashed_settings.get(certificates.OF_GATEWAY, "") for gateway in running
+            }
+            next_secrets.add(secret)
+    kept = {name: end for name, end in dates.items() if name not in former_secrets}
+    renewed = {name: end for name, end in usable.items() if end and name in next_secrets}
+    return dict(sorted((kept | renewed).items()))
 
 
 def _node_exporter(host: Host, expiry_dates: dict[str, str]) -> Addon:

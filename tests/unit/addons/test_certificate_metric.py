@@ -1,0 +1,59 @@
+"""The plan announces the date that the certificates' metric will have after the run."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.addons import monitoring
+from orchestrator.model import addon_requests, certificates
+from tests import pem
+from tests.fakes import facts
+from tests.unit.addons.test_https_behind_address import HTTPS, converged, manifest
+
+OLD, NEW = (pem.make_tls_secret(days)["tls.crt"] for days in (5, 90))
+OLD_END, NEW_END = (certificates.read(text).expires for text in (OLD, NEW))
+RENEWED = certificates.read(NEW)
+
+
+def dates_now_and_later(gateway, secrets, served=OLD, **daemon_fields):
+    state = converged(HTTPS if served else {})
+    for letter in "ab":
+        host = state.hosts[f"store-{letter}"]
+        host = replace(
+            host,
+            daemons=(*host.daemons[:-1], replace(host.daemons[-1], **daemon_fields)),
+            certificates=secrets,
+            served_certificates={f"rgw.s3.{letter}": served} if served else {},
+        )
+        state = facts.with_changes(state, host)
+    objects = manifest(gateway)
+    cluster = replace(objects.cluster, annotations={addon_requests.PROMETHEUS_HOSTS: "store-a"})
+    group = next(monitoring.groups(replace(objects, cluster=cluster), state))
+    return tuple(
+        addons[0].shown_settings["expiry"]
+        for addons in (group.addons, group.later_addons or group.addons)
+    )
+
+
+@pytest.mark.parametrize(
+    ("gateway", "secrets", "later"),
+    [
+        pytest.param(HTTPS, {"tls": certificates.read(OLD)}, {"tls": OLD_END}, id="no edit"),
+        pytest.param(HTTPS, {"tls": RENEWED}, {"tls": NEW_END}, id="renewal"),
+        pytest.param(
+            {**HTTPS, "sslCertificateRef": "new"}, {"new": RENEWED}, {"new": NEW_END}, id="other"
+        ),
+        pytest.param(
+            HTTPS, {"tls": replace(RENEWED, problem="no key")}, {"tls": OLD_END}, id="refused"
+        ),
+        pytest.param(HTTPS, {}, {"tls": OLD_END}, id="missing"),
+        pytest.param({}, {"tls": RENEWED}, {}, id="end of HTTPS"),
+    ],
+)
+def test_the_metric_keeps_the_served_date_and_the_next_is_announced(gateway, secrets, later):
+    assert dates_now_and_later(gateway, secrets) == ({"tls": OLD_END}, later)
+
+
+@pytest.mark.parametrize(("active", "later"), [("active", {"tls": NEW_END}), ("inactive", {})])
+def test_a_first_date_is_announced_only_while_a_gateway_runs(active, later):
+    assert dates_now_and_later(HTTPS, {"tls": RENEWED}, "", active=active) == ({}, later)
