@@ -215,7 +215,6 @@ foreign:
 
 
 import time
-from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
@@ -373,8 +372,9 @@ def _ensure_user(
         # A user that we created gets a key if it has none, unless the task gives its keys.
         may_generate_key = not record.is_adopted and not user["keys"]
         pending += object_users.key_commands(name, existing) if may_generate_key else ()
-        key_repair = _unusable_key_commands(user, existing, record) if may_generate_key else ()
-        _run(user, key_repair, command_log, check=check)
+        is_half_made = may_generate_key and record.read().startswith(f"{NEW_MARK}-")
+        repair = user_commands.unusable_key_commands(user, name, existing) if is_half_made else ()
+        _run(user, repair, command_log, check=check)
         if pending:  # if a command fails, the earlier manifest must not look applied
             record.write(UNFINISHED)
     elif user["proof"]:  # mark the user as ours only after we have created it
@@ -389,17 +389,6 @@ def _ensure_user(
     if user["record"]:
         record.write(user["record"])
         _mark_as_syncing(client, user, check=check)
-
-
-def _unusable_key_commands(
-    user: Mapping[str, Any], existing: Mapping[str, Any], record: managed_resources.OwnerMark
-) -> Iterable[Sequence[str]]:
-    """Look only at users that `radosgw-admin` has created. An RGW finishes what it has begun."""
-    is_half_made = record.read().startswith(f"{NEW_MARK}-")
-    if not is_half_made or user["external"] or user_commands.goes_to_master(user):
-        return ()
-    query = partial(user_commands.query, user)
-    return object_users.unusable_key_commands(user["name"], existing, query)
 
 
 def _lacks_keys(user: Mapping[str, Any], existing: Mapping[str, Any] | None) -> bool:
@@ -511,8 +500,7 @@ def _run(
 
 
 def _format_command(user: Mapping[str, Any], command: Collection[str]) -> str:
-    shown = (word for word in command if not word.startswith("--access-key"))
-    return f"{user['store']}: {' '.join(shown)}"
+    return object_stores.hide_keys(f"{user['store']}: {' '.join(command)}")
 
 
 def main() -> None:

@@ -80,7 +80,7 @@ class Store:
 
     def replace_unusable_key(self, name: str, user: Mapping[str, Any]) -> Mapping[str, Any]:
         """Return the user, with a new key if its creation was cut off before its key worked."""
-        commands = list(object_users.unusable_key_commands(name, user, self._run))
+        commands = user_commands.unusable_key_commands(self._location, name, user)
         for command in commands:
             self.run_change(*command)
         return (self.user(name) or user) if commands else user
@@ -125,9 +125,7 @@ class Store:
         if not self._is_master:
             raise HostError(f"{self.name} is in a secondary zone, where OBCs are not supported")
         output = self._run(arguments)
-        self.log_change(
-            " ".join(argument for argument in arguments if not argument.startswith("--access-key"))
-        )
+        self.log_change(object_stores.hide_keys(" ".join(arguments)))
         return output
 
     @cached_property
@@ -160,11 +158,6 @@ class ExternalStore(Store):
 
     def exists(self) -> bool:
         return True
-
-    def replace_unusable_key(self, name: str, user: Mapping[str, Any]) -> Mapping[str, Any]:
-        """Return the user as it is, because an RGW finishes a creation that it has begun."""
-        del name
-        return user
 
     def endpoint(self) -> client.Endpoint:
         return external.gateway(self.name).endpoint

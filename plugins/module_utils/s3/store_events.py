@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import uuid
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from ..cluster.rgw import object_stores, object_users
@@ -18,7 +19,13 @@ if TYPE_CHECKING:
     from .signing import Keys
 
 
-_ADMIN_USER_CAPS = "buckets=*;users=*;usage=read;metadata=read;zone=read"
+_CREATE_ADMIN_USER = (
+    "user",
+    "create",
+    f"--uid={RGW_ADMIN_USER}",
+    "--display-name=RGW Admin Ops User",
+    "--caps=buckets=*;users=*;usage=read;metadata=read;zone=read",
+)
 _NOT_FOUND_MESSAGES = ("(2) No such file or directory", "err=-2", "rc 2: ")
 _NEEDS_HTTPS = (
     "Ceph takes a password only over HTTPS. Give the store a gateway.securePort, or set "
@@ -118,19 +125,22 @@ class StoreEvents:
 
     def _ensure_admin_user(self) -> Keys:
         """Return the keys of the user that owns new topics, and create that user if needed."""
+        query = partial(object_stores.query_for_user, self._store)
+        read = ("user", "info", f"--uid={RGW_ADMIN_USER}")
         try:
-            return access.user_keys(self._store, RGW_ADMIN_USER)
+            user = query(read)
         except HostError as error:
             if object_users.UNKNOWN not in str(error):  # RGW's message for a missing user
                 raise
-        options = (
-            f"--uid={RGW_ADMIN_USER}",
-            "--display-name=RGW Admin Ops User",
-            f"--caps={_ADMIN_USER_CAPS}",
-        )
-        return access.first_active_keys(
-            object_stores.query_for_user(self._store, ("user", "create", *options))
-        )
+            user = query(_CREATE_ADMIN_USER)
+        else:
+            for command in (
+                *object_users.key_commands(RGW_ADMIN_USER, user),
+                *object_users.unusable_key_commands(RGW_ADMIN_USER, user, query),
+            ):
+                object_stores.run_for_user(self._store, command)
+                user = query(read)
+        return access.first_active_keys(user)
 
     def _as_user(self, user: str) -> client.Client:
         if user not in self._keys:

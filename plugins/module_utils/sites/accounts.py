@@ -46,6 +46,8 @@ def setup_commands(account: Raw, record: managed_resources.OwnerMark) -> list[Co
         record.claim(exists=True, differences=differences)
         if account["root_display_name"] and not record.is_adopted:
             commands += object_users.key_commands(account["root_user"], root)
+            if root:  # an edit can create it too, so a finished entry proves nothing
+                commands += user_commands.unusable_key_commands(account, account["root_user"], root)
     elif account["record"]:
         record.write(f"{NEW_MARK}/{account['record'].partition('/')[2]}")
     return commands

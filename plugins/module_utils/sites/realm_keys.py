@@ -103,8 +103,13 @@ def ensure_system_user(admin: Admin, keys: Keys) -> None:
     uid = f"{admin.realm}-system-user"
     user = admin.query_or_none("metadata", "get", f"user:{uid}")
     existing_keys = list(user["data"]["keys"]) if user else []
+    other_keys = [key for key in existing_keys if key["access_key"] != keys.access]
     if keys in map(parse, existing_keys):
-        return
+        if is_access_key_taken(admin, admin.query("zone", "get"), keys):
+            return
+        # The write was cut off before the key got its index, which Ceph writes only for a new key.
+        _put_keys(admin, uid, user, other_keys)
+        user = admin.query("metadata", "get", f"user:{uid}")
     if not user:
         if is_access_key_taken(admin, admin.query("zone", "get"), keys):
             return
@@ -112,9 +117,12 @@ def ensure_system_user(admin: Admin, keys: Keys) -> None:
         if admin.check:
             return
         user = admin.query("metadata", "get", f"user:{uid}")
-    # The keys are written as metadata, from a JSON document, instead of as command arguments.
-    other_keys = [key for key in existing_keys if key["access_key"] != keys.access]
-    data = {**user["data"], "keys": [*other_keys, {"user": uid, **as_document(keys)}]}
+    _put_keys(admin, uid, user, [*other_keys, {"user": uid, **as_document(keys)}])
+
+
+def _put_keys(admin: Admin, uid: str, user: Mapping[str, Any], keys: Sequence[object]) -> None:
+    """Write the keys as metadata, from a JSON document, so that no command line shows them."""
+    data = {**user["data"], "keys": keys}
     admin.change("metadata", "put", f"user:{uid}", document={**user, "data": data})
 
 

@@ -11,7 +11,7 @@ has the user's `name`, and says where it lives: `store`, `realm`, `zonegroup`, `
 
 from __future__ import annotations
 
-from functools import cache
+from functools import cache, partial
 from http import HTTPStatus
 from typing import TYPE_CHECKING, Any
 
@@ -98,6 +98,18 @@ def goes_to_master(user: Mapping[str, Any]) -> bool:
 
 def query(user: Mapping[str, Any], command: Sequence[str]) -> Any:  # noqa: ANN401 - JSON
     return object_stores.parse_json(run(user, command))
+
+
+def unusable_key_commands(
+    store: Mapping[str, Any], name: str, existing: Mapping[str, Any]
+) -> list[tuple[str, ...]]:
+    """List the commands that replace a key which a cut-off `user create` has left unusable.
+
+    Only `radosgw-admin` can be cut off. An RGW finishes a creation that it has begun.
+    """
+    if store.get("external") or goes_to_master(store):
+        return []
+    return list(object_users.unusable_key_commands(name, existing, partial(query, store)))
 
 
 def read_user(user: Mapping[str, Any]) -> Any:  # noqa: ANN401 - JSON

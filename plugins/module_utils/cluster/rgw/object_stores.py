@@ -180,7 +180,12 @@ def run_admin(
     except HostError as error:
         if tuple(arguments) == ("realm", "rm") and "Unrecognized argument: 'rm'" in str(error):
             return run_admin(store, ("realm", "delete"), realm, zonegroup)  # its name in Ceph 16
-        raise HostError(_KEY.sub(rf"\g<1>{redact.HIDDEN}", str(error))) from None
+        raise HostError(hide_keys(str(error))) from None
+
+
+def hide_keys(text: str) -> str:
+    """Hide the keys in a command of `radosgw-admin`, or in its output."""
+    return _KEY.sub(rf"\g<1>{redact.HIDDEN}", text)
 
 
 def parse_json(output: str) -> Any:  # noqa: ANN401 - JSON

@@ -62,6 +62,8 @@ def write_calls(ceph, existing_users, monkeypatch) -> list[str]:
             if any(user.get("lacks_index") for user in existing_users.values()):
                 raise HostError(f"{command}: rc 22: user.init failed: (22) Invalid argument")
             return json.dumps(EXISTING_USER)
+        if command.startswith("account get"):
+            return json.dumps({"name": "sales"})
         changes.append(command)
         if "--uid=bad" in command:
             raise HostError(f"rc 5: {json.dumps({'keys': KEYS})}")
@@ -258,3 +260,26 @@ def test_a_key_that_a_cut_off_creation_left_unusable_is_replaced(
     of_keys = [line.split()[2] for line in commands if line.startswith("objects: key ")]
     assert of_keys == ["rm", "create"] * (lacks_index and record == UNFINISHED_CREATION_RECORD)
     assert "ACCESS" not in str(commands)
+
+
+@pytest.mark.parametrize(
+    ("record", "lacks_index", "expected"),
+    [
+        ("new/RGW1/root-3", True, ["key rm", "key create"]),
+        ("new/RGW1/root-3", False, []),
+        ("4d/RGW1/root-3", True, ["key rm", "key create"]),
+        ("taken-4d/RGW1/root-3", True, []),
+    ],
+)
+def test_the_unusable_key_of_a_half_made_root_user_is_replaced(
+    run_module, ceph, existing_users, write_calls, *, record, lacks_index, expected
+):
+    ceph.answers["config-key get"] = record
+    existing_users["root"] = {**EXISTING_USER, "account_id": "RGW1", "lacks_index": lacks_index}
+    account = {"name": "sales", "store": "objects", "id": "RGW1", "root_user": "root"}
+    account |= {"root_display_name": "alice", "record": "5e/RGW1/root"}
+
+    result = run_module(ceph_object_user, accounts=[account])
+
+    assert [call.partition(" --")[0] for call in write_calls] == expected
+    assert "ACCESS" not in str(result["commands"])
