@@ -377,18 +377,42 @@ def _ensure_user(
         _run(user, repair, command_log, check=check)
         if pending:  # if a command fails, the earlier manifest must not look applied
             record.write(UNFINISHED)
-    elif user["proof"]:  # mark the user as ours only after we have created it
-        # This is a tenant's new user, and the first pending command creates it.
+    elif existing is None:  # the first pending command creates the user
         _run(user, [pending.pop(0)], command_log, check=check)
-        record.write(UNFINISHED)
-    _run(user, pending, command_log, check=check)
-    if _lacks_keys(user, existing):
-        if not check:
-            user_commands.set_keys(user, user["keys"])
-        command_log.append(_format_command(user, ("metadata", "put", f"user:{name}")))
+        if user["proof"]:  # mark a tenant's user as ours only after we have created it
+            record.write(UNFINISHED)
+    _configure(user, existing, pending, command_log, check=check)
     if user["record"]:
         record.write(user["record"])
         _mark_as_syncing(client, user, check=check)
+
+
+def _configure(
+    user: Mapping[str, Any],
+    existing: Mapping[str, Any] | None,
+    pending: Iterable[Sequence[str]],
+    command_log: list[str],
+    *,
+    check: bool,
+) -> None:
+    """Run the pending commands, and set the given keys. `existing` is None for a new user."""
+    try:
+        _run(user, pending, command_log, check=check)
+        if _lacks_keys(user, existing):
+            if not check:
+                user_commands.set_keys(user, user["keys"])
+            command_log.append(_format_command(user, ("metadata", "put", f"user:{user['name']}")))
+    except ANY_ERROR:
+        if existing is None and user["keys"]:
+            _run(user, _generated_key_removals(user), command_log, check=check)
+        raise
+
+
+def _generated_key_removals(user: Mapping[str, Any]) -> Iterator[Sequence[str]]:
+    """Remove the key that `user create` always makes, so that it reaches no Secret."""
+    for access_key in given_keys.active_keys(_read_user(user) or {}):
+        if access_key not in user["keys"]:
+            yield object_users.key_removal_command(user["name"], access_key)
 
 
 def _lacks_keys(user: Mapping[str, Any], existing: Mapping[str, Any] | None) -> bool:

@@ -40,6 +40,10 @@ def key_commands(name: str, existing: Mapping[str, Any] | None) -> Iterator[Argu
         )
 
 
+def key_removal_command(name: str, access_key: str) -> Arguments:
+    return ("key", "rm", f"--uid={name}", "--key-type=s3", f"--access-key={access_key}")
+
+
 def unusable_key_commands(
     name: str, existing: Mapping[str, Any], query: Callable[[Arguments], object]
 ) -> Iterator[Arguments]:
@@ -51,14 +55,14 @@ def unusable_key_commands(
     keys = existing.get("keys") or []
     if len(keys) != 1:
         return
-    key_option = f"--access-key={keys[0]['access_key']}"  # it is the key's name, not its secret
+    access_key = keys[0]["access_key"]  # it is the key's name, not its secret
     try:
-        query(("user", "info", key_option))
+        query(("user", "info", f"--access-key={access_key}"))
     except HostError as error:
         if "rc 22: " not in str(error):  # EINVAL, with a text that depends on the release
             raise
         # If this is cut off too, the next run finds a user without a key.
-        yield ("key", "rm", f"--uid={name}", "--key-type=s3", key_option)
+        yield key_removal_command(name, access_key)
         yield from key_commands(name, {**existing, "keys": ()})
 
 

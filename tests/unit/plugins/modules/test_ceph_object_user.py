@@ -283,3 +283,34 @@ def test_the_unusable_key_of_a_half_made_root_user_is_replaced(
 
     assert [call.partition(" --")[0] for call in write_calls] == expected
     assert "ACCESS" not in str(result["commands"])
+
+
+GIVEN_KEYS = [{"access": {"name": "keys", "key": "id"}, "secret": {"name": "keys", "key": "word"}}]
+
+
+@pytest.mark.parametrize(
+    ("exists", "secret_values", "expected"),
+    [
+        (False, {"id": "TAKEN", "word": "w0rd"}, ["user create", "key rm"]),
+        (False, {"id": "TWO WORDS", "word": "w0rd"}, []),
+        (False, {}, []),
+        (True, {"id": "TAKEN", "word": "w0rd"}, []),  # its clients use its present key
+    ],
+)
+def test_a_new_user_whose_keys_are_refused_keeps_no_generated_key(
+    run_module, ceph, existing_users, write_calls, monkeypatch, *, exists, secret_values, expected
+):
+    def refuse(_user, _keys):
+        existing_users.setdefault("carol", EXISTING_USER)  # with the key that Ceph has made
+        raise HostError("another user has one of its access keys")
+
+    monkeypatch.setattr(ceph_object_user.user_commands, "set_keys", refuse)
+    if exists:
+        ceph.answers["config-key get"] = OUTDATED_RECORD
+        existing_users["carol"] = {**EXISTING_USER, "display_name": "carol", "caps": []}
+    carol = {**ALICE, "name": "carol", "keys_from": GIVEN_KEYS}
+
+    result = run_module(ceph_object_user, users=[carol], secrets={"keys": secret_values})
+
+    assert result["failed"]
+    assert [call.partition(" --")[0] for call in write_calls] == expected
