@@ -87,7 +87,8 @@ def propose(inputs: Inputs) -> Proposal:
     host, daemon = queue[0]
     if why := next(_blockers(host, daemon, facts), ""):
         text = f"{daemon.name} does not restart while {why}. {CANCEL_RESTART}"
-        waits = Reason(code=CODE, message=text, transient=True)
+        is_pinned = facts.directive(host, daemon).is_pinned
+        waits = Reason(code=CODE, message=text, transient=True, awaits_upgrade=is_pinned)
         return Proposal(blocked=(waits,), postponed=tuple(changes.values()))
     policy = ok_to_stop.restart_policy(spec, len(facts.cluster.osds))
     batch = _batch(queue, Gate(spec=spec, view=facts), facts.cluster)
