@@ -68,7 +68,11 @@ def open_operations(cluster: CephCluster, facts: Facts, now: datetime) -> list[L
         }
         for operation in unfinished
         if operation.resume or _waits_for_a_person(operation)
-        if not (operation.kind in _WITHIN_RESTART_HOURS and hours.next_hours)
+        if not (
+            hours.next_hours
+            and operation.kind in _WITHIN_RESTART_HOURS
+            and operation.needs_only_a_run
+        )
     ]
 
 

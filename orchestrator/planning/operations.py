@@ -71,6 +71,11 @@ class Operation:
     cancel: str = ""
     blocks_release: bool = True
 
+    @property
+    def needs_only_a_run(self) -> bool:
+        """Whether a run continues it. A paused one needs another command first."""
+        return self.resume == _RUN_COMMAND
+
 
 @dataclass(frozen=True, slots=True)
 class _State:

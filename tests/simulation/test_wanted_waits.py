@@ -68,6 +68,7 @@ def test_a_pass_that_only_waits_on_the_terms_is_good(monkeypatch, platform, even
         ("close_hours convert", []),
         ("close_hours maintenance:2", ["maintenance"]),
         ("limit upgrade", ["upgrade"]),
+        ("upgrade killed_run:8 pause_upgrade close_hours", ["upgrade"]),
     ],
 )
 def test_an_operation_that_waits_for_its_hours_cannot_stall(events, kinds):
@@ -77,3 +78,10 @@ def test_an_operation_that_waits_for_its_hours_cannot_stall(events, kinds):
     now = workstation.dependencies.now()
     operations = alerts.open_operations(workstation.cluster, result.facts, now)
     assert [operation["kind"] for operation in operations] == kinds
+
+
+def test_a_run_does_not_wait_for_a_restart_that_a_paused_upgrade_holds():
+    _, result = run_after(WithServers, "upgrade killed_run:8 pause_upgrade restart_service:1")
+
+    assert any("rgw.objects.a does not restart" in why.message for why in result.plan.blocked)
+    assert result.plan.worth_waiting_for == ()
