@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
-from orchestrator.kinds import known
+from orchestrator.kinds import known, sites
 from orchestrator.kinds.pools import owners
 from orchestrator.model.facts import Cluster, Pool
 from orchestrator.model.objects import Child
@@ -47,6 +47,16 @@ def _of_store(child: Child[Any], cluster: Cluster) -> Iterator[str]:
         yield from (pool.name for pool in owners.managed_pools("CephObjectZone", zone, cluster))
 
 
+def _of_s3_user(child: Child[Any], cluster: Cluster) -> Iterator[str]:
+    """Yield the pools of the user's store. Shared ones are known only from its zone."""
+    site = sites.site_of_store(child.spec.store, cluster)
+    kind, zone = ("CephObjectZone", site.zone) if site else ("CephObjectStore", child.spec.store)
+    yield from (pool.name for pool in owners.managed_pools(kind, zone, cluster))
+    for part, location in cluster.object_stores.layouts.get(zone, {}).items():
+        if part.startswith(("metadata", "index of ", "class STANDARD of ")):
+            yield location.partition(":")[0]
+
+
 _OTHER_POOLS: Mapping[str, Callable[[Child[Any], Cluster], Iterator[str]]] = {
     "CephBlockPool": lambda child, _cluster: iter([child.spec.name]),  # one of Ceph's own pools
     "CephBlockPoolRadosNamespace": lambda child, _cluster: iter([child.spec.block_pool_name]),
@@ -56,4 +66,6 @@ _OTHER_POOLS: Mapping[str, Callable[[Child[Any], Cluster], Iterator[str]]] = {
     ),
     "CephNFS": _of_nfs,
     "CephObjectStore": _of_store,
+    "CephObjectStoreAccount": _of_s3_user,
+    "CephObjectStoreUser": _of_s3_user,
 }
