@@ -32,8 +32,8 @@ def summary(facts: Facts, cluster: Cluster) -> dict[str, Any]:
     A level is a CRUSH bucket type, such as `osd`, `host` or `rack`. The result has:
 
     - `level`: the widest level that clients survive, together with all narrower ones; "" if none
-    - `warning`: the losses that the pools' CRUSH rules promise to survive, but that stop clients;
-      or else what stops clients already
+    - `warning`: what stops clients already, and then the losses that the pools' CRUSH rules promise
+      to survive, but that stop clients
     - `noQuorum`: the levels at which one loss can end the mons' quorum
     - `unknown`: only if we cannot tell whether clients survive the next wider level; it says why
     """
@@ -50,25 +50,35 @@ def summary(facts: Facts, cluster: Cluster) -> dict[str, Any]:
         ]
         results_by_level[level] = results or [without_loss]
     widest_survived, unknown = _widest_survived_level(results_by_level)
-    warnings: list[str] = []
+    warnings = list(_present_outages(cluster, without_loss))
     levels_without_quorum = []
     for level, results in results_by_level.items():
-        warnings += _warnings(evaluator, level, results)
+        warnings += _warnings(evaluator, level, results, without_loss)
         if not all(result.has_quorum for result in results):
             levels_without_quorum.append(level)
     return {
         "level": widest_survived,
-        "warning": _present_outage(cluster) or "; ".join(warnings),
+        "warning": "; ".join(warnings),
         "noQuorum": levels_without_quorum,
         **({"unknown": unknown} if unknown else {}),
     }
 
 
-def _present_outage(cluster: Cluster) -> str:
-    """Say what stops clients already. No loss makes that worse, so the level does not show it."""
+def _present_outages(cluster: Cluster, without_loss: LossResult) -> Iterator[str]:
+    """Yield what stops clients already. No loss makes that worse, so the level does not show it."""
+    if of_pools := pool_outages.describe(cluster.pools or (), cluster):
+        yield of_pools
     filesystems = [each.name for each in cluster.filesystems or () if mds_outages.lacks_mds(each)]
-    of_files = f"CephFS lacks an active MDS already: {join_limited(filesystems)}"
-    return pool_outages.describe(cluster.pools or (), cluster) or (of_files if filesystems else "")
+    if filesystems:
+        yield f"CephFS lacks an active MDS already: {join_limited(filesystems)}"
+    # The daemons of an unreachable host may still serve.
+    if names := join_limited(sorted(_stopped_services(without_loss) - {*filesystems})):
+        yield f"not known to serve now: {names}"
+
+
+def _stopped_services(result: LossResult) -> set[str]:
+    """Return the filesystems and gateways that stop for another reason than a lost quorum."""
+    return {*result.filesystems, *result.gateways} if result.has_quorum else set()
 
 
 def _widest_survived_level(results_by_level: Mapping[str, Sequence[LossResult]]) -> tuple[str, str]:
@@ -83,7 +93,9 @@ def _widest_survived_level(results_by_level: Mapping[str, Sequence[LossResult]])
     return widest_survived, ""
 
 
-def _warnings(evaluator: LossEvaluator, level: str, results: Sequence[LossResult]) -> Iterator[str]:
+def _warnings(
+    evaluator: LossEvaluator, level: str, results: Sequence[LossResult], without_loss: LossResult
+) -> Iterator[str]:
     """Yield what one loss can stop, if this level is the failure domain of a redundant pool."""
     groups = [group for group in evaluator.rules.alike if group.domain == level]
     pools = [pool for group in groups for pool in group.pools]
@@ -96,9 +108,6 @@ def _warnings(evaluator: LossEvaluator, level: str, results: Sequence[LossResult
     stopped = {name for result in results for name in result.damage.may_stop}
     if names := join_limited([name for name in redundant_pools if name in stopped]):
         yield f"the loss of one {level} can stop the pools {names}"
-    stopped_services: set[str] = set()
-    for result in results:
-        if result.has_quorum:
-            stopped_services.update(result.filesystems, result.gateways)
-    if names := join_limited(sorted(stopped_services)):
+    services = {name for result in results for name in _stopped_services(result)}
+    if names := join_limited(sorted(services - _stopped_services(without_loss))):
         yield f"the loss of one {level} can stop {names}"

@@ -12,6 +12,7 @@ from orchestrator.model.disks.forecast import Damage
 from orchestrator.model.facts import DaemonType, FoundAddon
 from orchestrator.model.stored_requests.retirements import HostGoal, HostRequest
 from orchestrator.planning.decommissioning import reboots
+from orchestrator.planning.moves import survived
 from orchestrator.planning.moves.what_if import LossEvaluator
 from orchestrator.workstation.procedures import restart as restarting
 from tests.fakes import facts
@@ -86,3 +87,17 @@ def test_credentials_name_a_server_in_maintenance_last(hosts_in_maintenance, ser
     child = mock.Mock(annotations={}, **{"key.name": "n", "spec.server.port": 2049})
 
     assert access.describe(child, None, state).values["server"] == server
+
+
+def test_a_server_that_is_down_is_not_blamed_on_a_further_loss():
+    state = two_servers(has_virtual_ip=False)
+    host = state.hosts["store-b"]
+    daemons = tuple(
+        replace(daemon, active="failed") if daemon.type is DaemonType.NFS else daemon
+        for daemon in host.daemons
+    )
+    state = facts.with_changes(state, replace(host, daemons=daemons))
+
+    assert survived.summary(state, state.cluster)["warning"] == (
+        "not known to serve now: nfs.n.b; the loss of one host can stop nfs.n.a"
+    )

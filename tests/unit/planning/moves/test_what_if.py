@@ -369,3 +369,20 @@ def test_the_summary_names_a_filesystem_that_has_stopped_already(active, warns):
     warning = survived.summary(replace(state, cluster=cluster), cluster)["warning"]
 
     assert ("lacks an active MDS already: files" in warning) is warns
+
+
+def test_what_has_stopped_already_hides_no_other_warning():
+    state = three_host_facts(3)
+    cluster = replace(
+        state.cluster,
+        filesystems=(Filesystem(name="files", metadata_pool="data", ranks=1, active=()),),
+        osd_flags={"": ("pausewr",)},
+        quorum_names=("a", "b"),
+    )
+
+    assert survived.summary(replace(state, cluster=cluster), cluster)["warning"].split("; ") == [
+        "clients are paused (pausewr)",
+        "`ceph osd unpause` ends that",
+        "CephFS lacks an active MDS already: files",
+        "the loss of one host can end the mons' quorum",
+    ]
