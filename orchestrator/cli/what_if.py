@@ -86,12 +86,10 @@ def what_if(  # noqa: PLR0913 - one for each option
         raise click.UsageError("use only one of --lose, --level and --move")
     # `named` is the command's argument: a report file or a host. `ssh_words` is --ssh-common-args.
     with sources.open_source(named, ssh_words, target) as source:
-        if source.unknowns:
-            prefix = "not known: " if named else ""
-            ending.print_to_stderr(f"Warning: {prefix}{'; '.join(source.unknowns)}")
         evaluator = LossEvaluator(source.facts, source.cluster)
         try:
             parts = [evaluator.find(name) for text in lose for name in text.split(",")]
+            _warn_of_unknowns(source, parts, prefix="not known: " if named else "")
             if moves:
                 _show_moves(source, [evaluator.move(text) for text in moves], output, page)
         except UnknownPartError as error:
@@ -113,6 +111,14 @@ def what_if(  # noqa: PLR0913 - one for each option
             worst, worst_forecast = max(results, key=lambda pair: pair[0].rank)
             _write_html_page(page, source, evaluator, worst, worst_forecast)
     sys.exit(code)
+
+
+def _warn_of_unknowns(source: sources.Source, lost: Sequence[Part], prefix: str) -> None:
+    """Print what is not known. It does not matter whether a host that is to be lost answers."""
+    text_by_host = sources.unreachable_texts(source.facts, source.cluster)
+    needless = {text_by_host.get(host) for part in lost for host in part.hosts}
+    if unknowns := [text for text in source.unknowns if text not in needless]:
+        ending.print_to_stderr(f"Warning: {prefix}{'; '.join(unknowns)}")
 
 
 def _exit_code(losses: Sequence[LossResult], *, must_heal: bool) -> int:

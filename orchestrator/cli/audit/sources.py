@@ -23,6 +23,7 @@ if TYPE_CHECKING:
 
     from orchestrator.model.disks.forecast import Forecast
     from orchestrator.model.facts import Cluster, Facts
+    from orchestrator.model.names import HostName
     from orchestrator.planning.moves.what_if import Ask
     from orchestrator.workstation import on_hosts
 
@@ -266,25 +267,33 @@ def _source_from_inventory(target: options.Target, scratch: Path) -> Source:
     return _source_from_facts(str(target.inventories[0]), hosts.facts(), query)
 
 
-def _unreachable_text(host: str, cluster: Cluster) -> str:
-    """Say that a host does not answer, and whether the answers count it as lost already."""
-    osds = [osd for osd in cluster.osds if osd.host == host]
-    if osds and not any(osd.up for osd in osds):
-        return f"{host} is unreachable, and its OSDs are counted as down"
-    return f"{host} is unreachable; if it is off, add `--lose host/{host}` to what-if"
+def unreachable_texts(facts: Facts, cluster: Cluster) -> dict[HostName, str]:
+    """Say of each host that does not answer whether the answers count it as lost already."""
+    from orchestrator.model.daemons import roster, survival
+
+    unreachable = [host for host in facts.hosts.values() if not host.reachable]
+    # Ceph does not say where a mon or a mgr runs, so it may be on any of these hosts.
+    rows = roster.rows(facts) if unreachable else ()
+    has_unplaced = any(row.serves and not row.host and row.type != "osd" for row in rows)
+    buckets_in_use = {osd.host for osd in cluster.osds if osd.up}
+    text_by_host = {}
+    for host in unreachable:
+        consequence = ", and its daemons are counted as down"
+        if has_unplaced or survival.location(host, cluster)["host"] in buckets_in_use:
+            consequence = f"; if it is off, add `--lose host/{host.name}` to what-if"
+        text_by_host[host.name] = f"{host.name} is unreachable{consequence}"
+    return text_by_host
 
 
 def _source_from_facts(name: str, facts: Facts, query: Query) -> Source:
     if facts.cluster is None:
         raise click.ClickException("Ceph does not answer; see `orchestrator plan`")
-    unreachable = (host.name for host in facts.hosts.values() if not host.reachable)
-    unknowns = tuple(_unreachable_text(host, facts.cluster) for host in unreachable)
     return Source(
         name=name,
         facts=_require_osds(facts),
         cluster=facts.cluster,
         forecast=partial(_forecast_with_retries, query),
-        unknowns=unknowns,
+        unknowns=tuple(unreachable_texts(facts, facts.cluster).values()),
         query=query,
     )
 

@@ -1,6 +1,8 @@
 """`what-if` waits for an answer, agrees with `audit`, and names the true causes."""
 
 import json
+from contextlib import nullcontext
+from dataclasses import replace
 from unittest.mock import MagicMock, Mock
 
 import click
@@ -14,6 +16,8 @@ from orchestrator.model.disks.forecast import Damage, Forecast, Healing
 from orchestrator.planning.moves.what_if import LossEvaluator
 from orchestrator.reconcile import one_round
 from tests.fakes import ceph_reports as fake
+from tests.fakes import facts
+from tests.fakes.retirement import three_host_facts, with_ceph_state
 
 SPLITTING = Forecast(error="PGs of pool images have not reported", transient=True)
 
@@ -114,3 +118,54 @@ def test_a_page_replaces_an_empty_file_or_a_page(tmp_path):
             "the page is in"
             in run_cli(command, fake.synthetic_report(), "--report", str(page)).stderr
         )
+
+
+def with_dead_host(bucket, *, is_osd_up, is_mon_in_quorum):
+    """Return facts in which store-c does not answer. Its OSD is in this CRUSH bucket, if any."""
+    state = three_host_facts()
+    osds = state.cluster.osds
+    state = with_ceph_state(
+        state,
+        osds=(*osds[:2], *([replace(osds[2], host=bucket, up=is_osd_up)] if bucket else [])),
+        filesystems=(),
+        quorum_names=("a", "b", "c") if is_mon_in_quorum else ("a", "b"),
+    )
+    hosts = {name: host for name, host in state.hosts.items() if name != "store-c"}
+    dead = facts.unreachable_host("store-c.example.com")
+    return replace(state, hosts={**hosts, dead.name: dead})
+
+
+ADVICE = "; if it is off, add `--lose host/store-c.example.com` to what-if"
+
+
+@pytest.mark.parametrize(
+    ("bucket", "is_osd_up", "is_mon_in_quorum", "ending"),
+    [
+        ("store-c", True, True, ADVICE),
+        ("store-c", False, True, ADVICE),
+        ("store-c", False, False, ", and its daemons are counted as down"),
+        ("", False, True, ADVICE),
+        ("", False, False, ", and its daemons are counted as down"),
+    ],
+)
+def test_a_host_is_to_be_lost_only_while_ceph_counts_on_it(
+    bucket, is_osd_up, is_mon_in_quorum, ending
+):
+    state = with_dead_host(bucket, is_osd_up=is_osd_up, is_mon_in_quorum=is_mon_in_quorum)
+
+    source = sources._source_from_facts("test", state, Mock())
+
+    assert source.unknowns == (f"store-c.example.com is unreachable{ending}",)
+
+
+@pytest.mark.parametrize(("lost", "advises"), [("osd.0", True), ("host/store-c", False)])
+def test_what_is_lost_already_is_not_advised(monkeypatch, lost, advises):
+    state = with_dead_host("store-c", is_osd_up=True, is_mon_in_quorum=True)
+    source = sources._source_from_facts("test", state, Mock())
+    source = replace(source, forecast=lambda _question: Forecast(error="no crushtool"))
+    monkeypatch.setattr(sources, "open_source", lambda *_: nullcontext(source))
+
+    result = run_cli("what-if", {}, "--lose", lost)
+
+    assert result.stdout.startswith("without ")
+    assert (ADVICE in result.stderr) == advises
