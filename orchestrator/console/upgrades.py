@@ -40,8 +40,11 @@ def progress_lines(plan: Plan) -> Iterator[str]:
         yield from (f"              {line}" for line in _details(part))
     release = f"; require-osd-release {upgrade.osd_release}" if upgrade.osd_release else ""
     yield f"  last   services such as the crash collector{release}"
-    if upgrade.unreachable_hosts:
-        hosts = wording.join_limited(upgrade.unreachable_hosts)
+    hosts = wording.join_limited(upgrade.unreachable_hosts)
+    if names := wording.join_limited(upgrade.uncounted):
+        why = f"down, or on unreachable hosts: {hosts}" if hosts else "down"
+        yield f"  not counted: {names} ({why})"
+    elif hosts:
         yield f"  not counted: daemons that are down on unreachable hosts ({hosts})"
 
 

@@ -9,6 +9,7 @@ import pytest
 
 from orchestrator.addons import alerts
 from orchestrator.console import upgrades
+from orchestrator.model.daemons import roster
 from orchestrator.model.subjects import Noun
 from orchestrator.planning import operations
 from orchestrator.planning.decommissioning.request_change import RefusedError
@@ -16,6 +17,7 @@ from orchestrator.planning.upgrades import target
 from orchestrator.reconcile.converge import WaitLimit
 from tests.fakes import stores
 from tests.simulation.lives import Crush, Simulation, maps, parse_events
+from tests.simulation.on_nodes import SimulationOnNodes
 from tests.simulation.with_clients import SimulationWithClients
 
 PAUSED = "pause_before_osds upgrade run"
@@ -136,6 +138,33 @@ def test_the_totals_name_the_hosts_that_they_leave_out(after, events, hosts):
 
     assert plan.upgrade.unreachable_hosts == hosts
     assert ("not counted" in "".join(upgrades.progress_lines(plan))) == bool(hosts)
+
+
+@pytest.mark.parametrize(
+    ("simulation", "events", "uncounted"),
+    [
+        (SimulationWithClients, "", ""),
+        (
+            SimulationWithClients,
+            "host_fails:1",
+            "mon.b mgr.b osd.1 mds.files-b rgw.objects.b nfs.shares.b",
+        ),
+        (SimulationWithClients, "disk_fails:3 hours_pass", "osd.3"),
+        (SimulationOnNodes, "host_fails:1", "mon.b mgr.b osd.1"),
+    ],
+)
+def test_each_listed_daemon_is_in_the_totals_or_named(simulation, events, uncounted):
+    with mock.patch.object(maps, "CrushMap", Crush):
+        life = simulation(4, 1, 3, gently=False)
+        life.play(parse_events(f"pause_upgrade {events} upgrade"))
+        workstation = life.workstation()
+        plan, _ = workstation.plan()
+    listed = roster.rows(workstation.dependencies.cache.facts[workstation.cluster.key])
+
+    assert plan.upgrade.uncounted == tuple(uncounted.split())
+    assert sum(part.total for part in plan.upgrade.parts) + len(uncounted.split()) == len(listed)
+    text = "".join(upgrades.progress_lines(plan))
+    assert (f"not counted: {uncounted.replace(' ', ', ')}" in text) == bool(uncounted)
 
 
 @pytest.mark.parametrize(

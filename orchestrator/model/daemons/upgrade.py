@@ -85,6 +85,7 @@ class Upgrade:
       is needed
     - `excluded_hosts`: the hosts outside the admin's limit. Only their mons and mgrs are upgraded.
     - `unreachable_hosts`: the hosts whose daemons count only as far as Ceph still lists them
+    - `uncounted`: the daemons that `orchestrator daemons` lists, but that no part counts
     """
 
     sources: tuple[str, ...]
@@ -95,6 +96,7 @@ class Upgrade:
     osd_release: str = ""
     excluded_hosts: tuple[str, ...] = ()
     unreachable_hosts: tuple[str, ...] = ()
+    uncounted: tuple[str, ...] = ()
 
     def is_excluded(self, host: str, kind: DaemonType) -> bool:
         """Return whether the limit keeps these daemons back. Ceph needs all mons and mgrs first."""

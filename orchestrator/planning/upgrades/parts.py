@@ -57,6 +57,11 @@ def died_before_upgrade(osd: Osd, view: View) -> bool:
     return False
 
 
+def dead_osds(cluster: Cluster) -> set[str]:
+    """Return the names of the OSDs that are down and out."""
+    return {f"osd.{osd.id}" for osd in cluster.osds if not osd.up and not osd.in_}
+
+
 def upgrade_progress(
     kind: DaemonType, facts: Facts, cluster: Cluster, target_version: Version
 ) -> Part:
@@ -64,7 +69,7 @@ def upgrade_progress(
 
     OSDs that are down and out are ignored.
     """
-    dead = {f"osd.{osd.id}" for osd in cluster.osds if not osd.up and not osd.in_}
+    dead = dead_osds(cluster)
     managed = (daemon for host, daemon in facts.daemons(kind) if is_managed(host, daemon))
     daemons = [daemon for daemon in managed if daemon.name not in dead]
     waiting = [daemon.name for daemon in daemons if is_outdated(daemon, target_version)]

@@ -3,7 +3,9 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
+from orchestrator.model.daemons import roster
 from orchestrator.model.daemons.upgrade import Upgrade
+from orchestrator.model.derived import grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.model.view import View
@@ -29,7 +31,7 @@ def propose(inputs: Inputs) -> Proposal:
     blockers = view.upgrade.blockers if view.upgrade else ()
     return Proposal(
         # `stops_upgrade` means that a host cannot get its packages, so the upgrade cannot begin.
-        upgrade=None if inputs.packages.stops_upgrade else _with_unreachable_hosts(view),
+        upgrade=None if inputs.packages.stops_upgrade else _with_uncounted(view),
         blocked=tuple(
             Reason(code=blocker.code, message=blocker.message, transient=blocker.transient)
             for blocker in blockers
@@ -44,12 +46,30 @@ def propose(inputs: Inputs) -> Proposal:
     )
 
 
-def _with_unreachable_hosts(view: View) -> Upgrade | None:
-    """Return the upgrade with the hosts whose daemons its numbers may lack."""
-    if view.upgrade is None or view.platform.places_daemons:  # the API lists a dead node's daemons
-        return view.upgrade
-    names = tuple(host.name for host in view.hosts.values() if not host.reachable)
-    return replace(view.upgrade, unreachable_hosts=names)
+def _with_uncounted(view: View) -> Upgrade | None:
+    """Return the upgrade with the daemons and hosts that its numbers leave out."""
+    if view.upgrade is None:
+        return None
+    hosts = tuple(host.name for host in view.hosts.values() if not host.reachable)
+    return replace(
+        view.upgrade,
+        unreachable_hosts=() if view.platform.places_daemons else hosts,  # the API lists all pods
+        uncounted=tuple(_uncounted(view.upgrade, view)),
+    )
+
+
+def _uncounted(upgrade: Upgrade, facts: Facts) -> Iterator[str]:
+    """Yield the daemons that are down on no reachable host, and the OSDs that are down and out."""
+    dead_osds = parts.dead_osds(facts.cluster) if facts.cluster else set()
+    if not dead_osds and all(host.reachable for host in facts.hosts.values()):
+        return
+    totals = {part.type: part.total for part in upgrade.parts}
+    for kind, rows in grouped(roster.rows(facts), lambda row: row.type).items():
+        # Ceph keeps the versions of some daemons that are down, such as mons. These do count.
+        if len(rows) > totals.get(kind, 0):
+            yield from (
+                row.name for row in rows if row.name in dead_osds or not (row.host or row.serves)
+            )
 
 
 def waiting_reasons(plan: Plan, facts: Facts) -> Iterator[Reason]:
