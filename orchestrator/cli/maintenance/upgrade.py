@@ -135,10 +135,9 @@ def _store_pause(target: options.Target, *, paused: bool, before: str = "") -> C
     workstation = workstations.build_workstation(target, reading.quiet_progress_view(), warn=False)
     variables = {"upgrade_paused": paused, "upgrade_pause_before": before}
     if not mon_playbooks.store_on_last_host(workstation, "upgrade_pause.yml", variables):
-        why = (
-            "the pause is stored in the mons, and they do not answer; try again, or use the "
-            f"annotation {PAUSE_ANNOTATION}"
-        )
+        why = "the pause is stored in the mons, and they do not answer; try again"
+        if paused:  # no annotation ends a stored pause
+            why += f", or use the annotation {PAUSE_ANNOTATION}"
         mon_playbooks.gather_and_run(
             workstation, "upgrade_pause.yml", variables, without_quorum=why
         )

@@ -142,3 +142,17 @@ def test_a_refused_version_does_not_hide_an_unfinished_upgrade(
 
     document = orchestrator_with_cluster("upgrade", "status", *HOSTS, "-o", "json").stdout
     assert json.loads(document)["versions"] == {"18.2.7": 7, "20.2.4": 5}
+
+
+@pytest.mark.parametrize(("command", "advises_annotation"), [("pause", True), ("resume", False)])
+def test_without_a_quorum_the_annotation_is_advised_only_to_pause(
+    orchestrator_with_cluster, fake_runner, command, advises_annotation
+):
+    for name in ("store-1", "store-2"):
+        fake_runner.machines.machines[name].reachable = False
+
+    result = orchestrator_with_cluster("upgrade", command, *HOSTS)
+
+    assert result.exit_code == 3
+    assert "they do not answer; try again" in result.stderr
+    assert ("use the annotation" in result.stderr) == advises_annotation
