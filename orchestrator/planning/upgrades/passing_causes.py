@@ -3,15 +3,20 @@
 If such a problem delays an upgrade, the user should wait, so we do not advise skipping the checks.
 """
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.formats.raw import mapping_at
+from orchestrator.planning.upgrades import health_checks
 
 _RECOVERING_MDS = ("replay", "resolve", "reconnect", "rejoin", "clientreplay")
-_RECOVERING_PGS = ("peering", "recovering", "recovery_wait", "backfilling")
+_RECOVERING_PGS = frozenset(
+    {"peering", "activating", "recovering", "recovery_wait", "backfilling", "backfill_wait"}
+)
+_PGS_WITHOUT_ROOM = frozenset({"recovery_toofull", "backfill_toofull"})
+_PGS_LACKING_AN_OSD = frozenset({"stale", "down", "undersized", "degraded"})
 _STARTING_SECONDS = 120.0
 _DAEMONS_OF_CHECKS = {
     "MON_DOWN": DaemonType.MON,
@@ -26,6 +31,13 @@ def health_check_cause(description: str, facts: Facts) -> str:
     """Return the cause of a health check such as `MON_DOWN (1/3 mons down)`, or ""."""
     kind = _DAEMONS_OF_CHECKS.get(description.partition(" ")[0])
     return not_serving_cause(kind, facts) if kind else ""
+
+
+def remedy_of_errors(facts: Facts, override: str) -> str:
+    """Return the advice to wait if each of Ceph's errors has such a cause, or else `override`."""
+    codes = health_checks.error_codes(facts.cluster) if facts.cluster else ()
+    causes = [health_check_cause(code, facts) for code in sorted(codes)]
+    return f"wait, because {causes[0]}" if causes and all(causes) else override
 
 
 def not_serving_cause(kind: DaemonType, facts: Facts) -> str:
@@ -45,24 +57,32 @@ def _causes(kind: DaemonType, facts: Facts, cluster: Cluster) -> Iterator[str]:
         if stops_mons or stops_osds:
             yield f"{request.host} is in maintenance"
     if kind is DaemonType.MON:
-        yield from _starting_mons(facts, cluster)
+        yield from _just_started(facts, kind, except_ids=cluster.quorum_names)
     elif kind is DaemonType.MDS:
         yield from _recovering_mds(cluster)
-    elif _are_pgs_recovering(cluster):
-        yield "placement groups peer or recover"
+        yield from _just_started(facts, kind)
+    else:
+        yield from _causes_of_pg_states(facts, cluster)
 
 
-def _are_pgs_recovering(cluster: Cluster) -> bool:
+def _causes_of_pg_states(facts: Facts, cluster: Cluster) -> Iterator[str]:
     counts = mapping_at(cluster.status, "pgmap").get("pgs_by_state") or ()
-    states = (state for count in counts for state in count["state_name"].split("+"))
-    return any(state in _RECOVERING_PGS for state in states)
+    states = [set(count["state_name"].split("+")) for count in counts]
+    if any(state & _RECOVERING_PGS and not state & _PGS_WITHOUT_ROOM for state in states):
+        yield "placement groups peer or recover"
+    if any("unknown" in state for state in states):  # until the OSDs report to the new mgr
+        yield from _just_started(facts, DaemonType.MGR)
+    if any(state & _PGS_LACKING_AN_OSD for state in states):
+        yield from _just_started(facts, DaemonType.OSD)
 
 
-def _starting_mons(facts: Facts, cluster: Cluster) -> Iterator[str]:
-    for _, mon in facts.daemons(DaemonType.MON):
-        is_new = 0 <= mon.running_seconds < _STARTING_SECONDS
-        if mon.id not in cluster.quorum_names and is_new:
-            yield f"{mon.name} has just started"
+def _just_started(
+    facts: Facts, kind: DaemonType, except_ids: Collection[str] = ()
+) -> Iterator[str]:
+    for _, daemon in facts.daemons(kind):
+        age = max(daemon.uptime, daemon.running_seconds)  # an unknown age is negative
+        if daemon.id not in except_ids and 0 <= age < _STARTING_SECONDS:
+            yield f"{daemon.name} has just started"
 
 
 def _recovering_mds(cluster: Cluster) -> Iterator[str]:

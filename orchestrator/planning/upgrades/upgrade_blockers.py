@@ -111,7 +111,8 @@ def safety_blockers(
         yield UpgradeBlocker(code="UpgradeWaits", message=text)
         return
     if not begun and (why := health_checks.reason_not_to_start(spec, cluster)):
-        text = f"the cluster is not upgraded while {why}; {health_checks.REMEDY}"
+        advice = passing_causes.remedy_of_errors(facts, health_checks.REMEDY)
+        text = f"the cluster is not upgraded while {why}; {advice}"
         yield UpgradeBlocker(code="UpgradeRefused", message=text)
     # The operator changes no daemon of a resource during HEALTH_ERR, whatever the manifest accepts.
     can_skip = part.type in CORE or not facts.platform.has_api_server

@@ -14,6 +14,7 @@ from orchestrator.planning.upgrades import (
     host_target,
     known_versions,
     parts,
+    passing_causes,
     releases,
     target,
 )
@@ -32,7 +33,7 @@ def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
         return
     if cluster and running == {wanted}:
         is_new_build = _all_mons_need_new_image(facts)
-        reason = _refuse_if_unhealthy(spec, cluster, running, wanted) if is_new_build else None
+        reason = _refuse_if_unhealthy(spec, facts, running, wanted) if is_new_build else None
     elif cluster and running:
         reason = _refuse_downgrade(max(running), wanted)
         # Mons are upgraded first, so the upgrade has begun once a mon runs the wanted version.
@@ -68,7 +69,7 @@ def _refuse_new_upgrade(
     )
     # `has_one_image` is true in Kubernetes. On hosts, upgrade_blockers.py checks the health.
     if reason is None and facts.platform.has_one_image:
-        return _refuse_if_unhealthy(spec, cluster, running, wanted)
+        return _refuse_if_unhealthy(spec, facts, running, wanted)
     return reason
 
 
@@ -201,12 +202,13 @@ def _services_of_others(facts: Facts) -> Iterator[str]:
 
 
 def _refuse_if_unhealthy(
-    spec: CephClusterSpec, cluster: Cluster, running: Collection[Version], wanted: Version
+    spec: CephClusterSpec, facts: Facts, running: Collection[Version], wanted: Version
 ) -> Reason | None:
-    why = health_checks.reason_not_to_start(spec, cluster)
+    why = health_checks.reason_not_to_start(spec, facts.cluster) if facts.cluster else ""
+    override = f"name the previous image, {health_checks.REMEDY}"
     new = "another build of it" if max(running) == wanted else format_version(wanted)
     text = (
         f"the cluster runs Ceph {format_version(max(running))} and is not upgraded to {new} "
-        f"while {why}; name the previous image, {health_checks.REMEDY}"
+        f"while {why}; {passing_causes.remedy_of_errors(facts, override)}"
     )
     return Reason(code="UpgradeRefused", message=text, transient=True) if why else None

@@ -3,11 +3,14 @@
 An edit is a function from facts to facts. An empty cause means that none is known.
 """
 
+from dataclasses import replace
+
 import pytest
 
-from orchestrator.model.facts import Filesystem
+from orchestrator.model.facts import DaemonType, Filesystem
 from orchestrator.planning.upgrades import passing_causes
 from tests.fakes import gate_cases as cases
+from tests.fakes.facts import mgr
 
 
 def eviction_edits(name):
@@ -26,6 +29,17 @@ def mds_in(state):
     ]
 
 
+def started(name, seconds, pg_state):
+    """Return the edits that start this daemon some seconds ago, and leave a PG in this state."""
+    return [cases.set_daemon_fields(name, uptime=seconds), cases.set_pg_states(pg_state)]
+
+
+def add_mds(**fields):
+    """Return the edit that makes mds.files-a the only daemon of store-c."""
+    mds = replace(mgr("files-a"), type=DaemonType.MDS, **fields)
+    return cases.set_host_fields("c", daemons=(mds,))
+
+
 @pytest.mark.parametrize(
     ("check", "edits", "cause"),
     [
@@ -38,7 +52,21 @@ def mds_in(state):
             [cases.set_pg_states("remapped+peering")],
             "placement groups peer or recover",
         ),
+        *(
+            ("PG_AVAILABILITY", [cases.set_pg_states(state)], "placement groups peer or recover")
+            for state in ("activating+degraded", "undersized+degraded+backfill_wait+peered")
+        ),
+        ("PG_AVAILABILITY", [cases.set_pg_states("backfill_wait+backfill_toofull+peered")], ""),
         ("PG_AVAILABILITY", [cases.set_pg_states("incomplete")], ""),
+        ("PG_AVAILABILITY", started("mgr.a", 5, "unknown"), "mgr.a has just started"),
+        ("PG_AVAILABILITY", started("mgr.a", 500, "unknown"), ""),
+        ("PG_AVAILABILITY", started("mgr.a", 5, "incomplete"), ""),
+        ("PG_AVAILABILITY", started("osd.1", 5, "stale+active+clean"), "osd.1 has just started"),
+        ("PG_AVAILABILITY", started("osd.1", 5, "undersized+peered"), "osd.1 has just started"),
+        ("PG_AVAILABILITY", started("osd.1", 500, "undersized+peered"), ""),
+        ("PG_AVAILABILITY", started("osd.1", 5, "active+clean+scrubbing"), ""),
+        ("MDS_ALL_DOWN", [add_mds(running_seconds=5.0)], "mds.files-a has just started"),
+        ("MDS_ALL_DOWN", [add_mds(running_seconds=500.0)], ""),
         ("FS_DEGRADED", mds_in("up:reconnect"), "mds.files-a takes over (up:reconnect)"),
         ("FS_DEGRADED", mds_in("up:standby-replay"), ""),
         ("OSD_FULL", eviction_edits("osd.1"), ""),
@@ -49,3 +77,18 @@ def test_a_check_has_only_a_cause_that_explains_it(check, edits, cause):
     for edit in edits:
         facts = edit(facts)
     assert passing_causes.health_check_cause(check, facts) == cause
+
+
+@pytest.mark.parametrize(
+    ("codes", "remedy"),
+    [
+        (["MDS_ALL_DOWN"], "wait, because mds.files-a has just started"),
+        (["MDS_ALL_DOWN", "OSD_FULL"], "override"),
+        ([], "override"),
+    ],
+)
+def test_errors_get_no_override_if_all_of_them_pass(codes, remedy):
+    checks = {code: {"severity": "HEALTH_ERR"} for code in codes}
+    facts = add_mds(running_seconds=5.0)(cases.make_facts())
+    facts = cases.set_ceph_state(status={"health": {"checks": checks}})(facts)
+    assert passing_causes.remedy_of_errors(facts, "override") == remedy
