@@ -177,5 +177,5 @@ rules:
     verbs: [get, create, update]
   - apiGroups: [""]
     resources: [events]
-    verbs: [create, get, patch]
+    verbs: [create, get, list, patch]
   # Made by `make crds`: end.

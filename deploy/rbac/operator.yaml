@@ -186,10 +186,10 @@ rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [get, create, update]
-  # Events for `kubectl describe`. A repeated one is counted.
+  # Events for `kubectl describe`. A repeated one is counted. Only Events say why a pod gets no volume.
   - apiGroups: [""]
     resources: [events]
-    verbs: [create, get, patch]
+    verbs: [create, get, list, patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -17,12 +17,13 @@ from orchestrator.controller.object_changes import cluster_view
 from orchestrator.controller.process.logs import log
 from orchestrator.controller.resources.ceph_health import is_unanswered
 from orchestrator.model.daemons import overview
+from orchestrator.model.derived import grouped
 from orchestrator.model.formats.raw import Raw, text_at
 from orchestrator.shared import kube_objects, pending_pods, wording
 from orchestrator.status import condition_times
 from orchestrator.status.condition_times import PODS_PENDING
 from orchestrator.stores import StoreError
-from orchestrator.stores.kubernetes.connection import POD, Connection
+from orchestrator.stores.kubernetes.connection import EVENT, POD, Connection
 from orchestrator.stores.kubernetes.events import WARNING
 
 SECONDS = 4.0
@@ -45,6 +46,7 @@ class PodChecks:
     wake_resources: Callable[[], None]
     _ready_before: frozenset[str] | None = None
     _pending_before: frozenset[str] = frozenset()
+    _unexplained_before: frozenset[str] = frozenset()
     _reported: str | None = None
     _confirmed_roles: Mapping[str, str] = field(default_factory=dict)
 
@@ -60,11 +62,7 @@ class PodChecks:
     def report_pending_pods(self) -> None:
         """List in the condition PodsPending the pods that were Pending in two checks in a row."""
         pods = self._pods("", "status.phase=Pending")
-        reasons = {
-            str(pod["metadata"]["name"]): why
-            for pod in pods
-            if (why := pending_pods.why_pending(pod))
-        }
+        reasons = self._reasons(pods)
         still_pending = [
             f"{name}: {reasons[name]}" for name in sorted(reasons.keys() & self._pending_before)
         ]
@@ -76,6 +74,31 @@ class PodChecks:
         self._reported = text
         if text:
             self.write_event(self.managed.source.latest, WARNING, PODS_PENDING, text)
+
+    def _reasons(self, pods: Sequence[Raw]) -> dict[str, str]:
+        """Return why each of these Pending pods does not start, by name, if a cause is known.
+
+        Every new pod is Pending for a moment. So Events are read only if one was that before.
+        """
+        in_status = {pod["metadata"]["uid"]: pending_pods.why_pending(pod) for pod in pods}
+        unexplained = {uid for uid, why in in_status.items() if not why}
+        events = self._events_by_pod_uid() if unexplained & self._unexplained_before else {}
+        self._unexplained_before = frozenset(unexplained)
+        reasons = {}
+        for pod in pods:
+            uid = pod["metadata"]["uid"]
+            if why := in_status[uid] or pending_pods.why_not_set_up(events.get(uid, ())):
+                reasons[str(pod["metadata"]["name"])] = why
+        return reasons
+
+    def _events_by_pod_uid(self) -> Mapping[str, Sequence[Raw]]:
+        namespace = self.managed.key.namespace
+        try:
+            events = self.connection.list(EVENT, namespace, fields="involvedObject.kind=Pod")
+        except StoreError as error:  # the Role of an earlier release does not allow it
+            log.debug("the Events of pods could not be read", why=str(error))
+            return {}
+        return grouped(events, lambda event: text_at(event, "involvedObject", "uid"))
 
     def _with_text(self, status: dict[str, Any], text: str) -> dict[str, Any]:
         """Return the status with `text` as the message of PodsPending. "" removes the condition."""

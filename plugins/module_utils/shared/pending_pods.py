@@ -1,16 +1,18 @@
-"""Reads from the status of a pod why it does not start."""
+"""Reads from the status and the Events of a pod why it does not start."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterable, Mapping
 
 GRACE_SECONDS = 5.0
 """How long a wait tolerates a pod that cannot start. The pod before it may still be terminating."""
 
 _PROGRESSING = (None, "ContainerCreating", "PodInitializing")
+_WITHOUT_IMAGE = ("ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName")
+_SETUP_FAILURES = ("FailedAttachVolume", "FailedMount", "FailedMapVolume", "FailedCreatePodSandBox")
 
 
 def why_unscheduled(pod: Mapping[str, Any]) -> str:
@@ -33,6 +35,29 @@ def why_pending(pod: Mapping[str, Any]) -> str:
             if waiting.get("reason") not in _PROGRESSING:
                 return f"{waiting['reason']} {waiting.get('message', '')}".strip()
     return why_unscheduled(pod)
+
+
+def why_without_image(pod: Mapping[str, Any]) -> str:
+    """Return why the kubelet gets no image for the pod, or "" if it has one or is still trying."""
+    why = why_pending(pod)
+    return why if why.startswith(_WITHOUT_IMAGE) else ""
+
+
+def why_not_set_up(events: Iterable[Mapping[str, Any]]) -> str:
+    """Return why a pod gets no volume or no network, from its Events, or "" if it progresses.
+
+    The pod's status only says ContainerCreating then. Times are in whole seconds, so an Event that
+    shows progress in the same second counts as the later one.
+    """
+    after_scheduling = (event for event in events if event.get("reason") != "Scheduled")
+    latest = max(after_scheduling, key=_order_of_event, default=None)
+    if latest is None or latest.get("reason") not in _SETUP_FAILURES:
+        return ""
+    return f"{latest['reason']} {latest.get('message', '')}".strip()
+
+
+def _order_of_event(event: Mapping[str, Any]) -> tuple[str, bool]:
+    return str(event.get("lastTimestamp") or ""), event.get("type") == "Normal"
 
 
 def is_preempting(pod: Mapping[str, Any]) -> bool:

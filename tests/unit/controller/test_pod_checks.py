@@ -7,6 +7,8 @@ import pytest
 
 from orchestrator.controller.background.pod_checks import PodChecks
 from orchestrator.model.names import ClusterKey
+from orchestrator.stores import StoreError
+from orchestrator.stores.kubernetes.connection import POD
 
 READY = {"type": "Ready", "status": "True"}
 TAINTED = {"type": "PodScheduled", "status": "False", "message": "0/3 nodes: untolerated taint"}
@@ -21,7 +23,7 @@ def checks_of(pods, active="a"):
     managed.statuses.get = lambda _key: status
     managed.dependencies.now = lambda: datetime(2026, 1, 1, tzinfo=UTC)
     managed.health.return_value = {"mgr": {"active": active}}
-    connection = Mock(list=Mock(return_value=pods))
+    connection = Mock(list=Mock(side_effect=lambda kind, *_, **__: pods if kind is POD else []))
     callbacks = {"write_event": Mock(), "wake_resources": Mock()}
     return PodChecks(managed=managed, connection=connection, **callbacks), status
 
@@ -40,7 +42,7 @@ def waiting_pod_status(reason):
     ],
 )
 def test_the_reason_is_in_the_status_while_the_pod_stays_pending(pod_status, expected):
-    pods = [{"metadata": {"name": "job-1"}, "status": pod_status}]
+    pods = [{"metadata": {"name": "job-1", "uid": "new"}, "status": pod_status}]
     checks, status = checks_of(pods)
     checks.report_pending_pods()
     assert status["conditions"] == [READY]
@@ -51,6 +53,46 @@ def test_the_reason_is_in_the_status_while_the_pod_stays_pending(pod_status, exp
     pods.clear()
     checks.report_pending_pods()
     assert status["conditions"] == [READY]
+
+
+def event(reason, second, *, uid="new", kind="Warning"):
+    """Return an Event about the pod osd-0 with this uid."""
+    return {
+        "involvedObject": {"name": "osd-0", "uid": uid},
+        "type": kind,
+        "reason": reason,
+        "message": "why",
+        "lastTimestamp": f"2026-01-01T00:00:{second:02}Z",
+    }
+
+
+@pytest.mark.parametrize(
+    ("events", "expected"),
+    [
+        ([event("FailedMount", 2), event("Scheduled", 1, kind="Normal")], ["FailedMount why"]),
+        ([event("FailedMount", 1), event("FailedAttachVolume", 2)], ["FailedAttachVolume why"]),
+        ([event("FailedCreatePodSandBox", 1)], ["FailedCreatePodSandBox why"]),
+        (
+            [event("FailedMapVolume", 1), event("Scheduled", 1, kind="Normal")],
+            ["FailedMapVolume why"],
+        ),
+        ([event("FailedMount", 1), event("Pulling", 2, kind="Normal")], []),
+        ([event("FailedMount", 1), event("Pulling", 1, kind="Normal")], []),
+        ([event("FailedMount", 1, uid="former")], []),
+        ([event("FailedScheduling", 1)], []),
+        (StoreError("forbidden"), []),
+    ],
+)
+def test_a_cause_that_only_an_event_has_is_in_the_status(events, expected):
+    metadata = {"name": "osd-0", "uid": "new"}
+    pods = [{"metadata": metadata, "status": waiting_pod_status("ContainerCreating")}]
+    checks, status = checks_of(pods)
+    # A pod that is Pending for the first time costs no request for Events.
+    checks.connection.list.side_effect = [pods, pods, events, pods, events]
+    for _ in range(3):
+        checks.report_pending_pods()
+    messages = [entry["message"] for entry in status["conditions"][:-1]]
+    assert messages == [f"osd-0: {why}" for why in expected]
 
 
 def mgr_pods(**roles):
