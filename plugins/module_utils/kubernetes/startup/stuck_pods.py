@@ -1,4 +1,4 @@
-"""Ends a module's wait for a pod that Kubernetes does not create or schedule."""
+"""Ends a module's wait for a pod that Kubernetes does not create, schedule or get an image for."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from .. import cluster as kubernetes_cluster
 from ..api import KubernetesError
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Mapping, Sequence
 
     from ..api import Api
 
@@ -38,9 +38,23 @@ class Watch:
         pods = self._api.list("Pod", selector)
         if any("deletionTimestamp" in pod["metadata"] for pod in pods):
             return ""  # the old pod still holds its place and its quota
+        pods = _of_latest_replica_set(pods)
         waiting = (pod for pod in pods if not pending_pods.is_preempting(pod))
         reasons = (
             pending_pods.why_not_created(deployment),
             *map(pending_pods.why_unscheduled, waiting),
+            *map(pending_pods.why_without_image, pods),
         )
         return next((reason for reason in reasons if reason), "")
+
+
+def _of_latest_replica_set(pods: Sequence[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Return the newest pod and those with its owner.
+
+    A rolling update may keep a pod of the template that it corrects, and that has the same labels.
+    """
+    if not pods:
+        return []
+    newest = max(pods, key=lambda pod: str(pod["metadata"].get("creationTimestamp", "")))
+    owners = newest["metadata"].get("ownerReferences")
+    return [pod for pod in pods if pod["metadata"].get("ownerReferences") == owners]
