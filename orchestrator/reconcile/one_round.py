@@ -44,6 +44,7 @@ from orchestrator.model.plan import (
     Step,
 )
 from orchestrator.model.spec import CephCluster
+from orchestrator.model.view import View
 from orchestrator.planning import operations
 from orchestrator.planning.decommissioning import rebuilds
 from orchestrator.planning.moves import consequences, survived
@@ -735,6 +736,18 @@ def _forget_cluster(cluster: CephCluster, dependencies: Dependencies, result: Re
     return result
 
 
+def with_adopted_daemons(cluster: CephCluster, dependencies: Dependencies, facts: Facts) -> View:
+    """Return a view for a judgement outside a plan, in which adopted daemons have their resource.
+
+    Kubernetes has no adopted daemons, so its resources are not read for this.
+    """
+    view = View.of(facts)
+    if facts.platform.places_daemons:
+        return view
+    children = dependencies.children(cluster)
+    return view.with_adopted_daemons(Objects(cluster=cluster, children=children))
+
+
 def _write_status(
     cluster: CephCluster,
     dependencies: Dependencies,
@@ -763,9 +776,10 @@ def _write_status(
             new_status = overview.after_gathering_facts(
                 new_status, facts, counts, timestamp(now), dashboard
             )
-            new_status = survived.into_status(new_status, facts)  # which failures clients survive
+            view = with_adopted_daemons(cluster, dependencies, facts)
+            new_status = survived.into_status(new_status, view)  # which failures clients survive
             by_operator = dependencies.memory.has_budget_loop
-            view = views.with_confirmations(cluster, facts, dependencies.memory)
+            view = views.with_confirmations(cluster, view, dependencies.memory)
             new_status = operations.into_status(
                 new_status,
                 cluster.spec,

@@ -98,7 +98,10 @@ def begin_maintenance(call: Invocation, propose: Propose, host: HostName) -> NoR
         final_message += " once `kubectl drain` has moved its RGWs and other servers"
     reasons = (*session.plan.blocked, *session.plan.notices)
     last_daemons = tuple(reason for reason in reasons if reason.code == "NoDaemonLeft")
-    if needs := _needs_of(host, session.predicted_facts):
+    view = one_round.with_adopted_daemons(
+        session.workstation.cluster, session.workstation.dependencies, session.predicted_facts
+    )
+    if needs := _needs_of(host, view):
         final_message = f"{host} is in maintenance, but keep it on unless what is named may stop"
     elif last_daemons:
         final_message += ", but the clients named above then have no service"
@@ -124,9 +127,9 @@ def begin_maintenance(call: Invocation, propose: Propose, host: HostName) -> NoR
     ending.stop(ending.CONVERGED, final_message)
 
 
-def _needs_of(host: HostName, facts: Facts) -> tuple[Reason, ...]:
+def _needs_of(host: HostName, view: View) -> tuple[Reason, ...]:
     """Return a warning for each thing that would stop without the host, as `status` judges it."""
-    texts = power_off.dependents(View.of(facts), facts.cluster, host) if facts.cluster else ()
+    texts = power_off.dependents(view, view.cluster, host) if view.cluster else ()
     return tuple(Reason(code="HostStillNeeded", host=host, message=text) for text in texts)
 
 

@@ -5,9 +5,7 @@ from collections.abc import Mapping
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.names import HostName
-from orchestrator.model.objects import Objects
 from orchestrator.model.outcome import Outcome
-from orchestrator.model.view import View
 from orchestrator.planning.recovery import membership
 from orchestrator.reconcile import one_round
 from orchestrator.stores import files
@@ -25,13 +23,8 @@ def gather_facts(workstation: Workstation) -> Facts:
         )
     require_facts(workstation, gathering)
     # Leave out the hosts of other clusters and tools.
-    members = View.of(membership.members(facts))
-    if facts.platform.places_daemons:  # Kubernetes, where there are no adopted daemons
-        return members
-    cluster = workstation.cluster
-    return members.with_adopted_daemons(
-        Objects(cluster=cluster, children=workstation.dependencies.children(cluster))
-    )
+    members = membership.members(facts)
+    return one_round.with_adopted_daemons(workstation.cluster, workstation.dependencies, members)
 
 
 def require_facts(workstation: Workstation, gathering: Outcome | None) -> None:
