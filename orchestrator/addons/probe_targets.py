@@ -22,6 +22,7 @@ from orchestrator.model import addon_requests
 from orchestrator.model.daemons import overview, roster
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.objects import Child, Objects
+from orchestrator.model.view import View
 
 PROBED_TYPES = (DaemonType.MDS, DaemonType.RGW, DaemonType.NFS)
 _USUAL_NFS_PORT = 2049
@@ -113,11 +114,14 @@ def _vanished_daemons(
     services = {target.service for target in existing}
     has_unreachable_host = not all(host.reachable for host in facts.hosts.values())
     users = [user.entity for user in facts.cluster.auth] if facts.cluster else []
+    adopted_by = View.of(facts).adopted_by
     for daemon, url in earlier_urls.items():
         type_name, _, daemon_id = daemon.partition(".")
         if daemon in names or type_name not in PROBED_TYPES:
             continue
-        row = roster.Row(type=DaemonType(type_name), id=daemon_id)
+        row = roster.Row(
+            type=DaemonType(type_name), id=daemon_id, adopted_by=adopted_by.get(daemon, "")
+        )
         # `entity("")` is the prefix of all Ceph users of this daemon type, such as `client.rgw.`.
         ceph_lists_users_of_type = any(
             user.startswith(row.type.traits.entity("")) for user in users

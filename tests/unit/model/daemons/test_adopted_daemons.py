@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.addons import orch_backend
+from orchestrator.addons import orch_backend, probe_targets
 from orchestrator.cli.daily.daemons import named
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model import adoption
@@ -109,3 +109,13 @@ def test_ceph_orch_lists_them_as_one_service(cluster):
     daemons = [daemon for entry in entries.values() for daemon in entry.get("daemons", ())]
     listed = {f"{row['type']}.{row['id']}" for row in daemons if row["service"] == service}
     assert listed == names
+
+
+def test_the_probe_keeps_watching_them_after_they_have_vanished(cluster):
+    objects, _, service, names = cluster
+    view = facts.healthy_cluster().with_adopted_daemons(objects)
+    earlier = " ".join(sorted(names))
+    targets = probe_targets.find(objects, view, [earlier])
+    assert {(target.service, target.daemon) for target in targets} == {
+        (service, name) for name in names
+    }
