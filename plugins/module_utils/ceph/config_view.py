@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
 from ..shared import certificates, probes, redact
+from ..shared.secret_values import as_typed
 from . import config_keys, owned
 
 if TYPE_CHECKING:
@@ -17,7 +18,6 @@ if TYPE_CHECKING:
     from . import ceph_client
 
 DASHBOARD = "mgr/dashboard/"
-_LINE_BREAKS = "\r\n"
 
 
 def describe_settings(
@@ -71,7 +71,7 @@ def login_entry(username: str, password: str) -> dict[str, str]:
     The dashboard drops line breaks at the end of a password, so the entry does too. It has them
     under `line_break`, because the plan compares the password with that of the Secret.
     """
-    stripped = password.rstrip(_LINE_BREAKS)
+    stripped = as_typed(password)
     entry = {"username": username, "password": stripped}
     if stripped != password:
         entry["line_break"] = password[len(stripped) :]
@@ -84,7 +84,7 @@ def password_as_in_secret(login: Mapping[str, Any]) -> str:
     An older entry may have the line break inside `password`. It is dropped here, so that the entry
     differs from the Secret and is written again.
     """
-    stripped = str(login.get("password") or "").rstrip(_LINE_BREAKS)
+    stripped = as_typed(str(login.get("password") or ""))
     return stripped + str(login.get("line_break") or "")
 
 

@@ -19,6 +19,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..common import host_image, image_view, layout, managed_file, program
 from ..common.managed_file import HostError
+from ..shared.secret_values import as_typed
 from ..systemd.supervisor import Programs
 from . import installation
 
@@ -122,7 +123,8 @@ def _download(source: str, login: Mapping[str, str], seconds: float) -> None:
     with tempfile.TemporaryDirectory(dir="/run") as folder:
         file = Path(folder, "config.json") if login else _CEPHADM_AUTH_FILE
         if login:
-            pair = base64.b64encode(f"{login['username']}:{login['password']}".encode()).decode()
+            username, password = as_typed(login["username"]), as_typed(login["password"])
+            pair = base64.b64encode(f"{username}:{password}".encode()).decode()
             file.write_text(json.dumps({"auths": {source.partition("/")[0]: {"auth": pair}}}))
         if layout.engine() == layout.DOCKER:
             command = ["docker", f"--config={folder}", "pull"] if login else ["docker", "pull"]

@@ -109,6 +109,11 @@ def as_text(value: object) -> str:
     return str(value).lower() if isinstance(value, bool) else str(value)
 
 
+def as_typed(text: str) -> str:
+    """Return a name, password or key without the line break that `echo` or a YAML block adds."""
+    return text.rstrip("\r\n")
+
+
 def digests(secrets: Mapping[str, Mapping[str, Any]]) -> dict[str, dict[str, str]]:
     """Replace each secret by its digest, which can be compared but does not reveal the secret."""
     return {

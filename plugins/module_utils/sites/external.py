@@ -19,6 +19,7 @@ from ..kubernetes import api as kubernetes_api
 from ..kubernetes.clients.record_secret import RecordSecret
 from ..s3 import access, client, given_keys
 from ..s3.signing import Keys
+from ..shared.secret_values import as_typed
 from ..shared.stored import EXTERNAL_STORE
 from . import master_zone
 
@@ -52,7 +53,7 @@ def save_connection(
     of these settings, by which the planner sees that they are stored.
     """
     credentials = {
-        use: given_keys.secret_value(source, namespace="", secrets=secrets)
+        use: as_typed(given_keys.secret_value(source, namespace="", secrets=secrets))
         for use, source in store["login"].items()
     }
     # Keep only the certificates, because the value may also contain a private key.
