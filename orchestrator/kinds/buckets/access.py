@@ -31,5 +31,5 @@ def claim_access(claim: Claim, wanted: Objects, facts: Facts) -> Access:
         # The store's realm, zone group and zone; empty if all three have the store's name.
         realm=foreign_gateways.realm_input(binding.store, facts, wanted),
         variables=delivery.variables(binding),
-        warnings=user_access.user_warnings(binding.user, binding.store, facts),
+        warnings=user_access.user_warnings(binding.user, binding.store, wanted, facts),
     )

@@ -15,7 +15,7 @@ from orchestrator.kinds.object_stores import (
 )
 from orchestrator.kinds.object_stores.layouts import StoreLayout
 from orchestrator.kinds.object_stores.reported import is_external
-from orchestrator.kinds.object_stores.rgw import addresses, foreign_gateways, options, served, vault
+from orchestrator.kinds.object_stores.rgw import addresses, apis, foreign_gateways, served, vault
 from orchestrator.kinds.object_stores.rgw.adopted_gateways import AdoptedGateways
 from orchestrator.kinds.object_stores.rgw.gateway_secrets import GatewaySecrets
 from orchestrator.kinds.object_stores.rgw.gateways import Gateways
@@ -259,17 +259,9 @@ class ComparedStore:
             else urls
         )
 
-    def _api_notices(self) -> Iterator[Reason]:
-        apis = options.overriding_apis(self.spec)
-        if apis and not {"s3", "s3website"} & set(apis):  # an RGW with websites also serves S3
-            lost = "no S3" if "swift" in apis else "neither S3 nor Swift"
-            text = f"object store {self.name} serves {lost} with rgw_enable_apis = "
-            text += f"{', '.join(apis)}, which replaces Ceph's list; add s3 if clients need it"
-            yield Reason(code="NoObjectApi", message=text)
-
     @property
     def notices(self) -> Iterator[Reason]:
-        yield from self._api_notices()
+        yield from apis.store_notices(self._child, self._view)
         if self.is_rolled_out and not any(self.secrets.certificate_errors()):
             gateways = (gateway for _, gateway in self.gateways.existing)
             yield from self.secrets.former_certificate_notices(gateways)

@@ -5,7 +5,6 @@ command-line argument or an entry in the mon config database. A change in the da
 restart.
 """
 
-import re
 from collections.abc import Iterator, Mapping
 
 from orchestrator.kinds.object_stores.rgw import frontends, vault
@@ -144,12 +143,6 @@ def _apis(spec: ObjectStoreSpec) -> tuple[str, ...]:
     """Return the APIs to enable. Empty if Ceph's default applies."""
     s3 = spec.protocols.s3
     return spec.protocols.enable_apis or (_APIS_WITHOUT_S3 if s3 and s3.enabled is False else ())
-
-
-def overriding_apis(spec: ObjectStoreSpec) -> tuple[str, ...]:
-    """Return the APIs in the user's own `rgw_enable_apis`, which replaces Ceph's list."""
-    listed = given_options(spec).get("rgw_enable_apis", "")
-    return tuple(re.findall(r"[^,;=\s]+", listed))  # Ceph splits a list at any of these
 
 
 def http_port(spec: ObjectStoreSpec) -> int:

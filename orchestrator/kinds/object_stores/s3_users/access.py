@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from shlex import quote
 
 from orchestrator.kinds.object_stores import contents, planning
-from orchestrator.kinds.object_stores.rgw import addresses, foreign_gateways, gateways, served
+from orchestrator.kinds.object_stores.rgw import addresses, apis, foreign_gateways, gateways, served
 from orchestrator.kinds.object_stores.s3_users import accounts, secrets, users
 from orchestrator.kinds.object_stores.s3_users.user_spec import ObjectStoreUserSpec
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
@@ -52,12 +52,15 @@ def _access(name: str, store: str, wanted: Objects, facts: Facts) -> Access:
         realm=realm,
         values={"endpoint": endpoint},
         example=example,
-        warnings=user_warnings(name, store, facts),
+        warnings=user_warnings(name, store, wanted, facts),
     )
 
 
-def user_warnings(name: str, store: str, facts: Facts) -> tuple[str, ...]:
-    return tuple(notice.message for notice in contents.suspension_notices(name, store, facts))
+def user_warnings(name: str, store: str, wanted: Objects, facts: Facts) -> tuple[str, ...]:
+    notices = list(contents.suspension_notices(name, store, facts))
+    for resource in wanted.named(planning.KIND, store):
+        notices += apis.client_notices(f"user {name}", resource, facts)
+    return tuple(notice.message for notice in notices)
 
 
 def not_served(store: str) -> Access:

@@ -19,7 +19,7 @@ from orchestrator.kinds import sites, takeover
 from orchestrator.kinds.object_stores import contents, placements, planning
 from orchestrator.kinds.object_stores.planning import Usability
 from orchestrator.kinds.object_stores.reported import is_external
-from orchestrator.kinds.object_stores.rgw import foreign_gateways
+from orchestrator.kinds.object_stores.rgw import apis, foreign_gateways
 from orchestrator.kinds.object_stores.s3_users import (
     accounts,
     secrets,
@@ -123,7 +123,9 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
             *(reason for _, secret in secret_plans for reason in secret.blocked),
         ),
         notices=tuple(
-            notice for user in unblocked for notice in assign_to(user.key, _notices(user, view))
+            notice
+            for user in unblocked
+            for notice in assign_to(user.key, _notices(user, stores[user.spec.store], view))
         ),
     )
 
@@ -239,10 +241,13 @@ def _change(
     return None
 
 
-def _notices(child: Child[ObjectStoreUserSpec], facts: Facts) -> Iterator[Reason]:
+def _notices(
+    child: Child[ObjectStoreUserSpec], resource: Child[ObjectStoreSpec], facts: Facts
+) -> Iterator[Reason]:
     name = child.key.name
     store = child.spec.store
     yield from contents.suspension_notices(name, store, facts)
+    yield from apis.client_notices(f"user {name}", resource, facts)
     user = contents.store_contents(store, facts).users.get(name)
     if user and user.account_id and not child.spec.account_ref:
         text = f"user {name} of object store {store} stays in the account {user.account_id}, "
