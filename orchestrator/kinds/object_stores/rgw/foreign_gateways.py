@@ -45,6 +45,16 @@ class ForeignGateway:
         return [endpoint.port for endpoint in frontends.endpoints(self.frontends)] or [80]
 
     @property
+    def listens_elsewhere(self) -> bool:
+        """Whether it has only other ports than its first one, as after an edit without a restart.
+
+        Nothing tells whether those ports have TLS, so no URL is known then.
+        """
+        own_ports = (held for held in self.host.held_ports if held.daemon == self.daemon.name)
+        listening = {held.port for held in own_ports if held.listens}
+        return bool(listening) and self.ports[0] not in listening
+
+    @property
     def bound_address(self) -> str:
         """The address in `endpoint=`. Empty if the gateway listens on all addresses."""
         return next((endpoint.address for endpoint in frontends.endpoints(self.frontends)), "")

@@ -101,7 +101,7 @@ def _gateway_urls(child: Child[ObjectStoreSpec], facts: Facts) -> Iterator[str]:
     listeners = [
         (adopted.host, adopted.daemon, _adopted_url(adopted))
         for adopted in foreign_gateways.find_gateways(facts)
-        if adopted.zone == store
+        if adopted.zone == store and not adopted.listens_elsewhere
     ]
     listeners += [
         (host, gateway, served.listener(host, gateway, child.spec).url)

@@ -157,3 +157,19 @@ def test_no_realm_is_made_beside_a_gateway_that_has_none(options, refused):
         ).blocked
     }
     assert ("GatewaysWithoutRealm" in codes) is refused
+
+
+@pytest.mark.parametrize(
+    ("listening", "endpoint"),
+    [
+        pytest.param((81,), "http://192.0.2.1:81", id="restarted"),
+        pytest.param((), "http://192.0.2.1:81", id="ports unknown"),
+        pytest.param((80,), "", id="the edit of rgw_frontends awaits a restart"),
+    ],
+)
+def test_an_adopted_gateway_is_not_published_at_a_port_that_it_lacks(listening, endpoint):
+    held = tuple(model.HeldPort(port=port, daemon="rgw.store-a.rgw0") for port in listening)
+    cluster_facts = facts_with_foreign_gateway(rgw_frontends="beast endpoint=192.0.2.1:81")
+    cluster_facts = with_host_fields(cluster_facts, "a", held_ports=held)
+    (store,) = adopted_resources(cluster_facts).of(planning.KIND)
+    assert access.store_endpoint(store, cluster_facts) == endpoint
