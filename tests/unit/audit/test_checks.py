@@ -1,5 +1,7 @@
 """Each check of the audit finds its fault with the right severity, and passes a sound cluster."""
 
+from dataclasses import replace
+
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views import report_hosts
 
@@ -492,10 +494,12 @@ def test_an_rgw_counts_for_its_zone_whatever_its_name(
     assert severities.get("ObjectStoreStopped") == severity
 
 
-@pytest.mark.parametrize(("down", "advises_lose"), [([], True), ([0], True), ([0, 1], False)])
+@pytest.mark.parametrize(("down", "advises_lose"), [([], True), ([6], True), ([6, 7], False)])
 def test_a_host_whose_osds_are_down_need_not_be_lost_again(down, advises_lose):
-    cluster = source_of(set_osds(synthetic_report(), down, up=0)).cluster
-    text = sources._unreachable_text(cluster.osds[0].host, cluster)
+    source = source_of(set_osds(synthetic_report(), down, up=0))
+    dead = facts.unreachable_host("h3")  # it has only osd.6 and osd.7
+    state = replace(source.facts, hosts={**source.facts.hosts, dead.name: dead})
+    text = sources.unreachable_texts(state, source.cluster)[dead.name]
     assert ("--lose" in text) == advises_lose
 
 
