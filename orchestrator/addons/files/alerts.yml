@@ -86,7 +86,9 @@
     unless on (cluster) ceph_pg_backfilling > 0
   for: 3h
   labels: {severity: warning}
-  annotations: {summary: "No progress for 3 hours: {{ $labels.kind }} {{ $labels.subject }}, {{ $labels.progress }}"}
+  # On hosts, a command such as `upgrade resume` changes an operation without a new report.
+  annotations:
+    summary: "No progress for 3 hours: {{ $labels.kind }} {{ $labels.subject }}. Last reported: {{ $labels.progress }}"
 
 # In Kubernetes a Deployment without pods has no target, so the operator says that there should be one.
 - alert: CephMonitoringDown
