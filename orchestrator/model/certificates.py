@@ -78,9 +78,10 @@ def _expiries_in_pods(facts: Facts) -> Iterator[tuple[str, str]]:
     """
     notes = {pod_gateway_id(store): note for store, note in facts.requests.certificates.items()}
     for _, gateway in facts.daemons(DaemonType.RGW):
+        has_https = gateway.served_secret and gateway.serving_pods
         if presented := gateway.presented_certificates:
             yield from ((secret, read(pem).expires) for pem, secret in presented.items())
-        elif gateway.id in notes and (gateway.served_secret or not gateway.ready_pods):
+        elif gateway.id in notes and (has_https or not gateway.ready_pods):
             yield notes[gateway.id].secret, notes[gateway.id].expires
 
 

@@ -140,7 +140,7 @@ def _choose(
         ending.refuse(str(error))
     # In Kubernetes, an RGW is a Deployment, which can have several pods.
     daemons_of_hosts = (daemon for host in facts.hosts.values() for daemon in host.daemons)
-    with_replicas = {daemon.name for daemon in daemons_of_hosts if daemon.ready_pods > 1}
+    with_replicas = {daemon.name for daemon in daemons_of_hosts if daemon.serving_pods > 1}
     for row in chosen:
         needed_peers = _PEERS_OF_MON_OR_OSD if row.type in {"mon", "osd"} else 1
         if (

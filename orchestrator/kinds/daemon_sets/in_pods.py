@@ -89,7 +89,7 @@ def _suspended_outages(
     A suspended daemon may be down without a word only while clients have another one. An RGW
     Deployment that lacks some of its pods still serves with the others.
     """
-    if any(member.serves or member.daemon.ready_pods for member in members):
+    if any(member.serves or member.daemon.serving_pods for member in members):
         return
     host_by_id = {daemon.id: host for host, daemon in wanted.existing}
     for member in members:

@@ -142,10 +142,10 @@ def with_counts(
             if counts[kind]["running"] and (by_version := versions.get(kind)):
                 counts[kind]["running"] = sum(by_version.values())
         # An RGW Deployment that lacks some of its pods still serves with the others.
-        ready = {daemon.id: daemon.ready_pods for _, daemon in facts.daemons(DaemonType.RGW)}
-        if any(ready.values()):
-            down = [name for name in counts[DaemonType.RGW]["down"] if not ready.get(name)]
-            counts[DaemonType.RGW] |= {"running": sum(ready.values()), "down": down}
+        pods = {daemon.id: daemon.serving_pods for _, daemon in facts.daemons(DaemonType.RGW)}
+        if any(pods.values()):
+            down = [name for name in counts[DaemonType.RGW]["down"] if not pods.get(name)]
+            counts[DaemonType.RGW] |= {"running": sum(pods.values()), "down": down}
     for kind, number in wanted.items():
         counts.setdefault(kind, {})["wanted"] = number
     if FIELD in status and facts.cluster:

@@ -437,6 +437,8 @@ def _server_facts(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any]) 
         facts["not_serving"] = facts["not_serving"] or gateway_tls.outage(pods, snapshot.handshakes)
         if presented := gateway_tls.presented_certificates(pods, snapshot.handshakes):
             facts["presented_certificates"] = presented
+        if refusing := gateway_tls.refusing_pods(pods, snapshot.handshakes):
+            facts["pods_refusing_tls"] = len(refusing)
     elif kind == "nfs" and (image := kubernetes_nfs.own_image(_pod_spec(deployment))):
         facts["own_image"] = image
     return facts

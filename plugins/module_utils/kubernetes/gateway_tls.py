@@ -44,10 +44,17 @@ def presented_certificates(
     }
 
 
+def refusing_pods(
+    pods: Sequence[Mapping[str, Any]], by_pod: Mapping[str, probes.Handshake]
+) -> list[str]:
+    """Return the names of those of these pods that have turned the handshake down."""
+    names = (pod["metadata"].get("name") for pod in pods)
+    return sorted(name for name in names if name in by_pod and by_pod[name].is_refused)
+
+
 def outage(pods: Sequence[Mapping[str, Any]], by_pod: Mapping[str, probes.Handshake]) -> str:
     """Return the reason and the remedy if some of these pods serve no HTTPS, or else ""."""
-    names = (pod["metadata"].get("name") for pod in pods)
-    refusing = sorted(name for name in names if name in by_pod and by_pod[name].is_refused)
+    refusing = refusing_pods(pods, by_pod)
     if not refusing:
         return ""
     return (

@@ -27,6 +27,7 @@ from orchestrator.kinds.object_stores.s3_users import secrets, user_context
 from orchestrator.kinds.object_stores.s3_users.user_spec import ObjectStoreUserSpec
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model import addon_requests, certificates
+from orchestrator.model.daemons import overview
 from orchestrator.model.daemons.directive import Directive, Suspension
 from orchestrator.model.facts import (
     DaemonType,
@@ -445,6 +446,37 @@ def test_the_date_in_pods_is_the_one_that_they_present(presented, earliest):
     dates = certificates.expiries(replace(view, cluster=cluster))
 
     assert dates == {"web": certificates.read(earliest).expires}
+
+
+@pytest.mark.parametrize(
+    ("ready", "refusing", "serving", "down", "has_date"),
+    [
+        (2, 0, 2, [], True),
+        (2, 1, 1, [], True),
+        (2, 2, 0, ["s3.a"], False),
+        (1, 1, 0, ["s3.a"], False),
+        pytest.param(0, 0, 0, ["s3.a"], True, id="the next pod will have it"),
+    ],
+)
+def test_a_pod_that_refuses_tls_does_not_serve(ready, refusing, serving, down, has_date):
+    gateways = replace(
+        facts.gateway_pods("s3", https=443),
+        served_secret=HTTPS["sslCertificateRef"],
+        ready_pods=ready,
+        pods_refusing_tls=refusing,
+        not_serving="" if serving == 2 else "HTTPS fails",
+    )
+    note = {"digest": "d", "secret": "web", "expires": certificates.read(OLD).expires}
+    view = in_pods.node_facts(daemons=[gateways])
+    cluster = replace(view.cluster, intents={StoredRequests.certificates.key("s3"): note})
+
+    status = overview.after_gathering_facts(
+        {}, replace(view, cluster=cluster), {DaemonType.RGW: 2}, "now"
+    )
+
+    (row,) = (row for row in status["overview"]["daemons"] if row["type"] == "rgw")
+    assert (row["running"], row["down"]) == (serving, down)
+    assert ("certificates" in status["overview"]) == has_date
 
 
 @pytest.mark.parametrize("names", ["s3.internal, s3.example.com", "s3.internal"])
