@@ -185,6 +185,7 @@ def test_an_upgrade_whose_old_image_is_named_again_is_reported_as_unfinished(aft
     operation = shown_operation(life, facts)
 
     assert "it cannot go on: daemons run Ceph 20.2.5" in operation.progress
+    assert "spec.cephVersion.image asks for 18 (reef):" in operation.progress
     assert (operation.owner, operation.resume) == ("an earlier manifest", "")
 
 

@@ -102,9 +102,10 @@ def _refuse_by_mon_versions(facts: Facts, wanted: Version) -> Reason | None:
 def _refuse_downgrade(newest: Version, wanted: Version) -> Reason | None:
     if wanted[0] >= newest[0]:
         return None
+    # Only the release is certain: of a tag such as `v19`, the rest may be assumed.
     text = (
-        f"daemons run Ceph {format_version(newest)} and the image of spec.cephVersion holds "
-        f"{format_version(wanted)}: Ceph cannot go back to an older release; name an image of "
+        f"daemons run Ceph {format_version(newest)} and spec.cephVersion.image asks for "
+        f"{format_release(wanted[0])}: Ceph cannot go back to an older release; name an image of "
         f"{newest[0]} or newer"
     )
     return Reason(code="DowngradeRefused", message=text)
