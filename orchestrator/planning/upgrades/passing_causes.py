@@ -3,6 +3,7 @@
 If such a problem delays an upgrade, the user should wait, so we do not advise skipping the checks.
 """
 
+import re
 from collections.abc import Collection, Iterator
 
 from orchestrator.model.daemons import supervisor
@@ -12,11 +13,8 @@ from orchestrator.model.formats.raw import mapping_at
 from orchestrator.planning.upgrades import health_checks
 
 _RECOVERING_MDS = ("replay", "resolve", "reconnect", "rejoin", "clientreplay")
-_RECOVERING_PGS = frozenset(
-    {"peering", "activating", "recovering", "recovery_wait", "backfilling", "backfill_wait"}
-)
-_PGS_WITHOUT_ROOM = frozenset({"recovery_toofull", "backfill_toofull"})
-_PGS_LACKING_AN_OSD = frozenset({"stale", "down", "undersized", "degraded"})
+_RECOVERING_PG = re.compile("peering|activating|recovering|recovery_wait|backfilling|backfill_wait")
+_PG_LACKING_AN_OSD = re.compile("stale|down|undersized|degraded")
 _STARTING_SECONDS = 120.0
 _DAEMONS_OF_CHECKS = {
     "MON_DOWN": DaemonType.MON,
@@ -67,12 +65,12 @@ def _causes(kind: DaemonType, facts: Facts, cluster: Cluster) -> Iterator[str]:
 
 def _causes_of_pg_states(facts: Facts, cluster: Cluster) -> Iterator[str]:
     counts = mapping_at(cluster.status, "pgmap").get("pgs_by_state") or ()
-    states = [set(count["state_name"].split("+")) for count in counts]
-    if any(state & _RECOVERING_PGS and not state & _PGS_WITHOUT_ROOM for state in states):
+    states = [count["state_name"] for count in counts]  # such as active+recovering+degraded
+    if any(_RECOVERING_PG.search(state) and "toofull" not in state for state in states):
         yield "placement groups peer or recover"
     if any("unknown" in state for state in states):  # until the OSDs report to the new mgr
         yield from _just_started(facts, DaemonType.MGR)
-    if any(state & _PGS_LACKING_AN_OSD for state in states):
+    if any(_PG_LACKING_AN_OSD.search(state) for state in states):
         yield from _just_started(facts, DaemonType.OSD)
 
 
