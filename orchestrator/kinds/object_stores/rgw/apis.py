@@ -32,8 +32,10 @@ def store_notices(store: Store, facts: Facts) -> Iterator[Reason]:
     """Warn of the plain option only: who uses `protocols` knows that it replaces Ceph's list."""
     if _OPTION in options.given_options(store.spec) and (apis := _apis_without_s3(store, facts)):
         lost = "no S3" if "swift" in apis else "neither S3 nor Swift"
-        text = f"object store {store.key.name} serves {lost} with {_OPTION} = "
-        text += f"{', '.join(apis)}, which replaces Ceph's list; add s3 if clients need it"
+        # A running RGW does not follow this option, and in Kubernetes no edit of it restarts one.
+        text = f"object store {store.key.name}: an RGW that starts with {_OPTION} = "
+        text += f"{', '.join(apis)} serves {lost}, because that replaces Ceph's list; "
+        text += "add s3 if clients need it"
         yield Reason(code="NoObjectApi", message=text)
 
 

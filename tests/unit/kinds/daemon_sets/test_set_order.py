@@ -212,7 +212,8 @@ def test_the_last_daemon_is_named_if_its_host_is_away(kind, off, other, warnings
 def test_gateways_that_would_serve_no_s3_get_a_note(apis, warns):
     gateway = {"port": 80, "instances": 2, "rgwConfig": {"rgw_enable_apis": apis}}
     plan = plan_resource("rgw", facts_with_daemons("rgw", {}, {}), gateway=gateway)
-    assert ("NoObjectApi" in [note.code for note in plan.notices]) is warns
+    notes = [note.message for note in plan.notices if note.code == "NoObjectApi"]
+    assert ["an RGW that starts with rgw_enable_apis" in note for note in notes] == [True] * warns
 
 
 def test_a_lower_count_removes_the_stuck_gateway_and_never_the_last_that_serves():
