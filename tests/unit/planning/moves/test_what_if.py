@@ -337,6 +337,21 @@ def test_a_pod_that_would_get_an_unusable_certificate_does_not_survive(problem, 
     assert lost.gateways == stopped
 
 
+@pytest.mark.parametrize(
+    ("ready", "refusing", "stopped"),
+    [(1, 0, ()), (2, 1, ()), (1, 1, ("rgw.s3",)), (0, 0, ("rgw.s3",))],
+)
+def test_a_store_serves_while_one_of_its_pods_does(ready, refusing, stopped):
+    pods = {"ready_pods": ready, "pods_refusing_tls": refusing, "not_serving": "not all pods"}
+    gateway = facts.daemon(DaemonType.RGW, "s3.a", running_seconds=9, **pods)
+    cluster_facts = with_store_c(facts_with_racks(), daemons=(facts.mon("c"), gateway))
+    nodes = (replace(host, pods=True) for host in cluster_facts.hosts.values())
+
+    lost = result_of_losing(facts.with_changes(cluster_facts, *nodes), "host/store-b")
+
+    assert lost.gateways == stopped
+
+
 def test_a_pod_does_not_move_to_a_cordoned_node():
     cordon = (Taint(key="node.kubernetes.io/unschedulable", effect="NoSchedule"),)
     gateway = facts.daemon(DaemonType.RGW, "s3.a", running_seconds=9)
