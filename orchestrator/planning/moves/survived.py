@@ -68,6 +68,8 @@ def _present_outages(cluster: Cluster, without_loss: LossResult) -> Iterator[str
     """Yield what stops clients already. No loss makes that worse, so the level does not show it."""
     if of_pools := pool_outages.describe(cluster.pools or (), cluster):
         yield of_pools
+    if of_quotas := pool_outages.at_quota(cluster.pools or (), cluster):
+        yield of_quotas
     filesystems = [each.name for each in cluster.filesystems or () if mds_outages.lacks_mds(each)]
     if filesystems:
         yield f"CephFS lacks an active MDS already: {join_limited(filesystems)}"

@@ -401,3 +401,14 @@ def test_what_has_stopped_already_hides_no_other_warning():
         "CephFS lacks an active MDS already: files",
         "the loss of one host can end the mons' quorum",
     ]
+
+
+@pytest.mark.parametrize("is_full", [True, False])
+def test_a_pool_at_its_quota_has_stopped_already(is_full):
+    state = three_host_facts(3)
+    first, *others = state.cluster.pools
+    cluster = replace(state.cluster, pools=(replace(first, max_objects=1, full=is_full), *others))
+
+    warning = survived.summary(replace(state, cluster=cluster), cluster)["warning"]
+
+    assert (f"the quota of {first.name} is reached" in warning) is is_full
