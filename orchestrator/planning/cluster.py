@@ -154,6 +154,7 @@ def report_notices(inputs: Inputs, context: Context) -> Proposal:
     return Proposal(
         notices=(
             *full_ratios.notices(view.cluster),
+            *osd_reasons.pause_notices(view.cluster),
             *osd_reasons.stopped_pg_notices(view.cluster),
             *mon_members.unknown_external_notices(spec, view),
             *mgrs.notices(context),

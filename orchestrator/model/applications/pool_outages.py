@@ -22,6 +22,12 @@ def at_quota(pools: Iterable[Pool], cluster: Cluster | None) -> str:
     return f"the quota of {join_limited(names)} is reached, so writes wait or fail"
 
 
+def pause(cluster: Cluster) -> str:
+    """Name the flags of `ceph osd pause` that are set, or return ""."""
+    flags = ", ".join(sorted(_PAUSE_FLAGS.intersection(cluster.osd_flags.get("", ()))))
+    return f"clients are paused ({flags}); `ceph osd unpause` ends that" if flags else ""
+
+
 def _outages(pools: tuple[Pool, ...], cluster: Cluster) -> Iterator[str]:
     stopped = cluster.stopped_pgs or {}
     if names := [pool.name for pool in pools if stopped.get(pool.id)]:
@@ -29,7 +35,7 @@ def _outages(pools: tuple[Pool, ...], cluster: Cluster) -> Iterator[str]:
         down = join_limited([f"osd.{osd.id}" for osd in cluster.osds if not osd.up])
         cause = f"these OSDs are down: {down}" if down else "`ceph health detail` says why"
         yield f"clients cannot use some PGs of {join_limited(names)}; {cause}"
-    if pools and (flags := [*_PAUSE_FLAGS.intersection(cluster.osd_flags.get("", ()))]):
-        yield f"clients are paused ({', '.join(sorted(flags))}); `ceph osd unpause` ends that"
+    if pools and (text := pause(cluster)):
+        yield text
     if any(pool.full for pool in pools) and (text := full_osds.describe(cluster)):
         yield text

@@ -9,6 +9,7 @@ another host now, each with the `daemon` that is left on the old host.
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 
+from orchestrator.model.applications import pool_outages
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Device, Host, Osd
@@ -267,6 +268,11 @@ def excluded_host_wait(
 def volumes_unknown_reason(host: Host) -> Reason:
     text = f"it is unknown which OSDs are on its logical volumes: {host.volumes_error}"
     return Reason(code="VolumesNotListed", host=host.name, message=text)
+
+
+def pause_notices(cluster: Cluster | None) -> Iterator[Reason]:
+    if text := cluster and pool_outages.pause(cluster):
+        yield Reason(code="ClientsPaused", message=text)
 
 
 def stopped_pg_notices(cluster: Cluster | None) -> Iterator[Reason]:

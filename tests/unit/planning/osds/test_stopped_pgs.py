@@ -33,3 +33,22 @@ def test_stopped_pgs_are_named_with_the_osds_that_are_down(state, is_osd_up, is_
     messages = [notice.message for notice in plan.notices if notice.code == "PgsNotActive"]
     assert len(messages) == is_named
     assert all("28 PGs" in message and message.endswith("osd.2") for message in messages)
+
+
+@pytest.mark.parametrize(
+    ("flags", "named"),
+    [
+        (("pauserd", "pausewr"), ["(pauserd, pausewr)"]),
+        (("noout", "pausewr"), ["(pausewr)"]),
+        (("noout",), []),
+    ],
+)
+def test_a_pause_of_the_clients_is_named(flags, named):
+    seen = facts.healthy_cluster()
+    cluster = replace(seen.cluster, osd_flags={"": flags})
+
+    plan = plan_for(facts.make_spec(mgr={"count": 2}), replace(seen, cluster=cluster))
+
+    assert [notice.message for notice in plan.notices if notice.code == "ClientsPaused"] == [
+        f"clients are paused {text}; `ceph osd unpause` ends that" for text in named
+    ]
