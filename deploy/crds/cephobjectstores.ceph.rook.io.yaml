@@ -1070,8 +1070,8 @@ spec:
                       additionalProperties:
                         type: string
                       nullable: true
-                      description: Ceph options for the RGWs. In Kubernetes a change restarts none, so
-                        an option that Ceph reads only at a start needs `orchestrator restart`.
+                      description: Ceph options for the RGWs. In Kubernetes a change restarts none that
+                        is ready, so an option that Ceph reads only at a start needs `orchestrator restart`.
                     rgwConfigFromSecret:
                       type: object
                       additionalProperties:

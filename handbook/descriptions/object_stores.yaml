@@ -34,8 +34,8 @@ kinds.object_stores.spec.Gateway:
   resources: Requests and limits of CPU and memory for each RGW.
   rgwCommandFlags: Ceph options that RGWs get at their start. A change restarts them. They win over `rgwConfig`.
   rgwConfig: >-
-    Ceph options for the RGWs. In Kubernetes a change restarts none, so an option that Ceph reads only at a start
-    needs `orchestrator restart`.
+    Ceph options for the RGWs. In Kubernetes a change restarts none that is ready, so an option that Ceph reads only at
+    a start needs `orchestrator restart`.
   rgwConfigFromSecret: Ceph options for the RGWs, with values from Secrets.
   securePort: The port for HTTPS. It needs a certificate.
   service: The Service in front of the RGWs.

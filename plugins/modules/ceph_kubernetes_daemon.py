@@ -50,6 +50,8 @@ options:
         and C(uid), and C(settings) for the pods as in its manifest. C(staying) says how many of the
         object's daemons must run while nodes are drained. Kubernetes chooses the nodes of such
         daemons, and deletes them with their object.
+      - With C(object.gateway.replace_unready_pods), the pods of an RGW that have started and are
+        not ready are deleted, so that their successors read the options in the mons anew.
     type: list
     elements: dict
     required: true
@@ -478,6 +480,17 @@ class DaemonReconciler:
             unchanged_fields = ("selector", "template")
         self._ensure_programs(wanted)
         self._write_if_changed(daemon, live, wanted, unchanged_fields)
+        if live and kubernetes_rgw.replaces_unready_pods(daemon):
+            self._replace_unready_pods(daemon, live)
+
+    def _replace_unready_pods(self, daemon: Mapping[str, Any], live: Mapping[str, Any]) -> None:
+        unready = [pod for pod in self._pods(live) if kubernetes_desired.is_started_unready(pod)]
+        if not unready or not self._can_start(daemon, live, live):
+            return
+        for pod in unready:
+            self.run.actions.append(f"delete Pod {pod['metadata']['name']}")
+            if not self._check:
+                self._api.delete("Pod", pod["metadata"]["name"])
 
     def _ensure_programs(self, deployment: Mapping[str, Any]) -> None:
         """Write the ConfigMaps with the programs of an OSD's pod, once for all OSDs of the node."""

@@ -171,6 +171,27 @@ def test_a_flag_that_ceph_cannot_parse_leaves_the_gateways_in_their_zone(ceph_si
     served.wait_until_ready(ceph_site, STORE)
 
 
+def test_a_rollback_of_an_option_starts_the_pod_again_that_it_kept_from_serving(ceph_site: Site):
+    def pods() -> set[str]:
+        return set(ceph_site.names("pods", "rgw=objects"))
+
+    patch_gateway(ceph_site, rgwConfig={"rgw_enable_apis": "s33"})
+    wait_until(lambda: "s33" in ceph_site.toolbox("ceph", "config", "dump"), 400, "it is set")
+    deleted, serving = sorted(pods())
+    ceph_site.kubectl("delete", "pod", deleted, timeout=served.TIMEOUT_SECONDS)
+    (failed,) = pods() - {serving}
+    ceph_site.kubectl(
+        "wait", f"pod/{failed}", "--for=jsonpath={.status.phase}=Running", timeout=240
+    )
+    until_not_ready(ceph_site, "1 of 2 pods")
+
+    patch_gateway(ceph_site, rgwConfig=None)
+
+    wait_until(lambda: failed not in pods(), 400, "the failed pod is replaced")
+    served.wait_until_ready(ceph_site, STORE)
+    assert serving in pods()
+
+
 def test_the_old_ports_answer_while_the_pods_of_an_edit_fail(ceph_site: Site):
     """The edit closes HTTP and moves HTTPS, and has a flag with which no RGW starts."""
     address = ceph_site.get("service/rook-ceph-rgw-objects")["spec"]["clusterIP"]

@@ -206,6 +206,19 @@ def is_rolled_out(deployment: Mapping[str, Any]) -> bool:
     )
 
 
+def is_started_unready(pod: Mapping[str, Any]) -> bool:
+    """Return whether a pod's containers have started, and its kubelet calls one of them not ready.
+
+    The containers on a dead node keep their last state, so such a pod does not count.
+    """
+    status = pod.get("status") or {}
+    return (
+        "deletionTimestamp" not in pod["metadata"]
+        and status.get("phase") == "Running"
+        and not all(container.get("ready") for container in status.get("containerStatuses") or ())
+    )
+
+
 def has_finished_init(pods: Sequence[Mapping[str, Any]]) -> bool:
     """Return whether any pod has ended its init phase, with success or with a permanent error."""
     conditions = (

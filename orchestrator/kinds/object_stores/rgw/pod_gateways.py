@@ -113,16 +113,16 @@ class PodGateways:
             if cause := postponed_edits.cause_of(pod_daemons.directive(self.view, host, gateway)):
                 postponed = postponed_edits.reason(f"{RGW}.{self._id} ({reason})", cause)
                 return replace(plan, blocked=(*plan.blocked, postponed))
+        role_input = self.role_input(self._id)
+        # An RGW reads some options only at its start. If a former value keeps it from serving, the
+        # correction reaches it only in a new pod.
+        if not all(gateway.serves for _, gateway in self.existing):
+            role_input["object"]["gateway"]["replace_unready_pods"] = True
+            reason += "; pods that are not ready start again"
         change = Change(action=Action.UPDATE, subject=Subject(RGW, self._id), reason=reason)
         ansible_host = pod_daemons.ansible_host(self.view)
-        return replace(
-            plan,
-            to_set_up=(
-                DaemonChange(
-                    change=change, host=ansible_host, role_input=self.role_input(self._id)
-                ),
-            ),
-        )
+        update = DaemonChange(change=change, host=ansible_host, role_input=role_input)
+        return replace(plan, to_set_up=(update,))
 
     @cached_property
     def settings(self) -> tuple[tuple[str, str, str], ...]:

@@ -215,6 +215,10 @@ def certificate_secret_name(daemon: Mapping[str, Any]) -> str:
     return _tls_secret_name((daemon.get("object") or {}).get("gateway") or {})
 
 
+def replaces_unready_pods(daemon: Mapping[str, Any]) -> bool:
+    return bool((daemon.get("object") or {}).get("gateway", {}).get("replace_unready_pods"))
+
+
 def with_certificate_type(daemon: Mapping[str, Any], secret: Mapping[str, Any] | None) -> Object:
     """Return a copy of `daemon` with `certificate_type` added to the gateway settings.
 

@@ -166,6 +166,29 @@ def test_an_option_of_the_manifest_reaches_running_gateways_through_the_mons():
     assert change_lines(plan) == ["update rgw.my.store.a: options rgw_max_concurrent_requests"]
     (setting,) = plan.roles["rgw"]["rgw_settings"]
     assert setting["value"] == "9"
+    (host,) = plan.hosts.values()
+    assert "replace_unready_pods" not in host["rgw_daemons"][0]["object"]["gateway"]
+
+
+@pytest.mark.parametrize(
+    "state", [{"not_serving": "1 of 2 pods are ready"}, {"running_seconds": -1.0}]
+)
+@pytest.mark.parametrize("options", [{}, {"rgw_enable_apis": "s3"}])
+def test_a_corrected_or_removed_option_starts_failed_pods_again(state, options):
+    gateway = replace(running_gateway_pods(), **state)
+    config = (*GATEWAY_OPTIONS, Setting(section=USER, name="rgw_enable_apis", value="s33"))
+    cluster_facts = node_facts(*POD_STORE_POOLS, daemons=[gateway], config=config)
+    made = {f"GatewayOptions/{STORE_NAME}": f"{USER}/rgw_enable_apis"}
+    cluster_facts = replace(cluster_facts, cluster=replace(cluster_facts.cluster, made=made))
+
+    plan = plan_pod_store(cluster_facts, spec_with_gateway(rgwConfig=options))
+
+    (line,) = change_lines(plan)
+    assert line.endswith("; pods that are not ready start again")
+    (host,) = plan.hosts.values()
+    (entry,) = host["rgw_daemons"]
+    assert entry["object"]["gateway"]["replace_unready_pods"]
+    assert entry["record"] == gateway.config_hash
 
 
 @pytest.mark.parametrize(

@@ -11,6 +11,9 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster as kubernetes_cluster,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.startup import (
+    next_pod,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
     old_ports,
 )
@@ -248,6 +251,31 @@ def scaled_gateways(instances):
     """Return `GATEWAYS` with this number of instances and a new config hash."""
     gateway = {**GATEWAYS["object"]["gateway"], "instances": instances}
     return {**GATEWAYS, "record": "r2", "object": {**GATEWAYS["object"], "gateway": gateway}}
+
+
+@pytest.mark.parametrize(
+    ("phase", "is_ready", "is_asked", "is_replaced"),
+    [
+        ("Running", False, True, True),
+        ("Running", False, False, False),
+        ("Running", True, True, False),
+        ("Pending", False, True, False),
+    ],
+)
+def test_only_a_started_gateway_that_is_not_ready_is_replaced_for_new_options(
+    apply_daemons, server, monkeypatch, phase, is_ready, is_asked, is_replaced
+):
+    monkeypatch.setattr(next_pod.NextPods, "blocker", lambda *_: None)
+    apply_daemons(GATEWAYS)
+    labels = server.find("Deployment", f"{STORE}-a")["spec"]["selector"]["matchLabels"]
+    status = {"phase": phase, "containerStatuses": [{"name": "rgw", "ready": is_ready}]}
+    server.put({"kind": "Pod", "metadata": {"name": "rgw-x", "labels": labels}, "status": status})
+    gateway = {**GATEWAYS["object"]["gateway"], "replace_unready_pods": is_asked}
+
+    result = apply_daemons({**GATEWAYS, "object": {**GATEWAYS["object"], "gateway": gateway}})
+
+    assert result["actions"] == (["delete Pod rgw-x"] if is_replaced else [])
+    assert (("Pod", "rgw-x") not in server.objects) == is_replaced
 
 
 def test_gateways_are_made_once_and_scaled_without_a_restart(apply_daemons, server):
