@@ -228,11 +228,10 @@ def _has_only_failed_gateways(inputs: CheckInputs, zone: str) -> bool:
         for gateway in listed
         if text_at(gateway, "metadata", "zone_name") == zone
     }
-    # In Kubernetes, one daemon stands for several pods, of which some may be ready.
     failed_ids = {
         daemon.id
         for _, daemon in facts.daemons(DaemonType.RGW)
-        if not daemon.running or (daemon.not_serving and not daemon.ready_pods)
+        if not daemon.running or (daemon.not_serving and not daemon.serves_clients)
     }
     return {*ids, *registered_ids} <= failed_ids
 

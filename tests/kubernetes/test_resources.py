@@ -243,7 +243,7 @@ def test_a_bad_edit_stops_at_most_one_daemon_of_a_set_until_it_is_undone(
     frontends = "beast port=8080 ssl_port=8443 ssl_certificate=/nowhere.pem"
     patch_spec(ceph_site, store, gateway={"rgwCommandFlags": {"rgw_frontends": frontends}})
     patch_spec(ceph_site, filesystem, metadataServer={"resources": {"requests": {"cpu": "999"}}})
-    until_told(store, "rgw.objects.a does not serve: 1 of 2 pods are ready")
+    until_told(store, "rgw.objects.a still serves, but 1 of 2 pods are ready")
     until_told(filesystem, "insufficient cpu")
     assert ceph_site.names("pods", "app=rook-ceph-mds") == mds_pods
     with s3.writing():

@@ -86,10 +86,9 @@ def _suspended_outages(
 ) -> Iterator[Reason]:
     """Yield the outages of the suspended daemons, if no pod of the set is left to serve.
 
-    A suspended daemon may be down without a word only while clients have another one. An RGW
-    Deployment that lacks some of its pods still serves with the others.
+    A suspended daemon may be down without a word only while clients have another one.
     """
-    if any(member.serves or member.daemon.serving_pods for member in members):
+    if any(member.serves_clients for member in members):
         return
     host_by_id = {daemon.id: host for host, daemon in wanted.existing}
     for member in members:

@@ -41,6 +41,14 @@ class Member:
     def serves(self) -> bool:
         return not self.is_down and not self.outage
 
+    @property
+    def serves_clients(self) -> bool:
+        return self.serves or _serves_in_part(self.daemon)
+
+
+def _serves_in_part(daemon: Daemon) -> bool:
+    return daemon.serves_clients and not daemon.serves
+
 
 def plan(
     wanted: DaemonSet,
@@ -138,10 +146,11 @@ def _must_serve_first(
 
 
 def outage(host: Host, daemon: Daemon, why: str, namespace: str) -> Reason:
-    """Return the reason that reports a daemon that runs but does not serve."""
+    """Return the reason that reports a daemon that runs but does not serve, or only in part."""
     if host.platform.places_daemons:  # in Kubernetes
         pods = supervisor.pods_command(namespace, f"app=rook-ceph-{daemon.type}")
-        text = f"{daemon.name} does not serve: {why}: {pods}"
+        state = "still serves, but" if _serves_in_part(daemon) else "does not serve:"
+        text = f"{daemon.name} {state} {why}: {pods}"
         return Reason(code="NotServing", subject=daemon.subject, message=text, transient=True)
     log = supervisor.log_command(host, daemon.type, daemon.id, namespace)
     text = f"{daemon.name} runs and does not serve: {why}: {log}"

@@ -141,11 +141,10 @@ def with_counts(
         for kind in (DaemonType.RGW, DaemonType.RBD_MIRROR):
             if counts[kind]["running"] and (by_version := versions.get(kind)):
                 counts[kind]["running"] = sum(by_version.values())
-        # An RGW Deployment that lacks some of its pods still serves with the others.
-        pods = {daemon.id: daemon.serving_pods for _, daemon in facts.daemons(DaemonType.RGW)}
-        if any(pods.values()):
-            down = [name for name in counts[DaemonType.RGW]["down"] if not pods.get(name)]
-            counts[DaemonType.RGW] |= {"running": sum(pods.values()), "down": down}
+        gateways = [daemon for _, daemon in facts.daemons(DaemonType.RGW)]
+        if pods := sum(gateway.serving_pods for gateway in gateways):
+            serving_by_id = {gateway.id: gateway.serves_clients for gateway in gateways}
+            counts[DaemonType.RGW] = _count(serving_by_id, stamp) | {"running": pods}
     for kind, number in wanted.items():
         counts.setdefault(kind, {})["wanted"] = number
     if FIELD in status and facts.cluster:

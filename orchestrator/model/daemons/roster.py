@@ -161,6 +161,18 @@ def addons(facts: Facts) -> list[Process]:
     return sorted((*managed, *others), key=lambda process: process.name)
 
 
+def serves_clients(process: Process, facts: Facts) -> bool:
+    """Return whether clients can use anything of it. `process.serves` asks for all of its pods."""
+    serves = bool(process.serves) or process.name in _gateways_with_serving_pods(facts)
+    return serves and is_reachable_by_clients(process, facts)
+
+
+@derived
+def _gateways_with_serving_pods(facts: Facts) -> frozenset[str]:
+    gateways = facts.daemons(DaemonType.RGW) if facts.platform.places_daemons else ()
+    return frozenset(gateway.name for _, gateway in gateways if gateway.serves_clients)
+
+
 def is_reachable_by_clients(process: Process, facts: Facts) -> bool:
     """Return False for a haproxy or NFS server whose host could not take its virtual IP."""
     if process.type not in {"haproxy", DaemonType.NFS}:

@@ -182,6 +182,14 @@ class Daemon(Supervised, Configured):
         """How many pods of a gateway serve. Kubernetes calls one ready that has lost HTTPS."""
         return self.ready_pods - self.pods_refusing_tls
 
+    @property
+    def serves_clients(self) -> bool:
+        """Whether anything of it serves, such as one of several RGW pods.
+
+        This is for statements. Whether something may stop depends on the stricter `serves`.
+        """
+        return self.serves or self.serving_pods > 0
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PutAside:

@@ -135,7 +135,8 @@ def _daemon_member(
     elif not daemon.running or supervisor.awaits_process(host, daemon):
         blocker = "it does not run"
     elif daemon.not_serving:
-        blocker = f"it does not serve: {daemon.not_serving}"
+        state = "still serves, but" if daemon.serves_clients else "does not serve:"
+        blocker = f"it {state} {daemon.not_serving}"
     return Member(
         group=str(daemon.type),
         name=daemon.type.traits.entity(daemon.id),

@@ -35,9 +35,7 @@ def _services_without_spare(facts: Facts, cluster: Cluster, host: HostName) -> I
     hosts_in_maintenance = {request.host for request in decommissioning.maintenances(facts)}
     proxies = (addon for addon in roster.addons(facts) if addon.type == "haproxy")
     serving = [
-        daemon
-        for daemon in (*roster.rows(facts), *proxies)
-        if daemon.serves and roster.is_reachable_by_clients(daemon, facts)
+        daemon for daemon in (*roster.rows(facts), *proxies) if roster.serves_clients(daemon, facts)
     ]
     on_this_host = [daemon for daemon in serving if daemon.host == host]
     on_other_hosts = [

@@ -182,13 +182,10 @@ class _Server(NamedTuple):
 
 
 def _servers(facts: Facts) -> Iterator[_Server]:
-    # An RGW Deployment that lacks some of its pods still serves with the others.
-    with_pods = {daemon.name for _, daemon in facts.daemons(DaemonType.RGW) if daemon.serving_pods}
     # `roster.rows` lists Ceph's own daemons, and `roster.addons` others, such as NFS and HAProxy.
     for row in roster.rows(facts):
         if row.type is not DaemonType.OSD:
-            serves = bool(row.serves) or row.name in with_pods
-            serves = serves and roster.is_reachable_by_clients(row, facts)
+            serves = roster.serves_clients(row, facts)
             yield _Server(row.type, row.id, roster.failover_set(row, facts), row.host, serves)
     for addon in roster.addons(facts):
         if addon.type not in _CLIENT_FACING_DAEMON_TYPES or not addon.host:

@@ -600,3 +600,30 @@ def test_a_claim_keeps_its_advertised_name_until_the_new_one_is_served():
     store = in_pods.make_pod_store({**in_pods.MINIMAL_STORE_SPEC, "hosting": ADVERTISED})
     present = ("old.example.com", "443")
     assert endpoints.choose(store, present, gateways_with_dns_name({"http": 80})) == present
+
+
+@pytest.mark.parametrize(
+    ("ready", "refusing", "statement"),
+    [
+        (1, 0, "still serves, but not all is well"),
+        (2, 1, "still serves, but not all is well"),
+        (1, 1, "does not serve: not all is well"),
+        (0, 0, "does not serve: not all is well"),
+    ],
+)
+def test_gateways_are_not_called_out_of_service_while_a_pod_serves(ready, refusing, statement):
+    gateways = replace(
+        in_pods.running_gateway_pods(),
+        ready_pods=ready,
+        pods_refusing_tls=refusing,
+        served_ports={"http": 80},
+        not_serving="not all is well",
+    )
+    view = in_pods.node_facts(
+        *in_pods.POD_STORE_POOLS, daemons=[gateways], config=in_pods.GATEWAY_OPTIONS
+    )
+
+    (reason,) = in_pods.plan_pod_store(view).blocked
+
+    assert reason.code == "NotServing"
+    assert f"{gateways.name} {statement}" in reason.message
