@@ -115,8 +115,7 @@ def what_if(  # noqa: PLR0913 - one for each option
 
 def _warn_of_unknowns(source: sources.Source, lost: Sequence[Part], prefix: str) -> None:
     """Print what is not known. It does not matter whether a host that is to be lost answers."""
-    text_by_host = sources.unreachable_texts(source.facts, source.cluster)
-    needless = {text_by_host.get(host) for part in lost for host in part.hosts}
+    needless = {source.unreachable.get(host) for part in lost for host in part.hosts}
     if unknowns := [text for text in source.unknowns if text not in needless]:
         ending.print_to_stderr(f"Warning: {prefix}{'; '.join(unknowns)}")
 

@@ -7,7 +7,7 @@ import shlex
 import tempfile
 import time
 from contextlib import contextmanager
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeVar
@@ -70,6 +70,7 @@ class Source:
 
     - `forecast`: returns a forecast of where the data would be after a described change
     - `unknowns`: texts for the user that say what is not known
+    - `unreachable`: those of the `unknowns` that are about an unreachable host, by its name
     - `query`: gathers facts again with a question, such as `{"details": True}`; None if the facts
       are derived from a report
     - `report`: the output of `ceph report`, if the facts are derived from it
@@ -81,6 +82,7 @@ class Source:
     cluster: Cluster
     forecast: Ask
     unknowns: tuple[str, ...] = ()
+    unreachable: Mapping[HostName, str] = field(default_factory=dict)
     query: Query | None = None
     report: Mapping[str, Any] | None = None
     has_more_than_report: bool = False
@@ -288,12 +290,14 @@ def unreachable_texts(facts: Facts, cluster: Cluster) -> dict[HostName, str]:
 def _source_from_facts(name: str, facts: Facts, query: Query) -> Source:
     if facts.cluster is None:
         raise click.ClickException("Ceph does not answer; see `orchestrator plan`")
+    unreachable = unreachable_texts(facts, facts.cluster)
     return Source(
         name=name,
         facts=_require_osds(facts),
         cluster=facts.cluster,
         forecast=partial(_forecast_with_retries, query),
-        unknowns=tuple(unreachable_texts(facts, facts.cluster).values()),
+        unknowns=tuple(unreachable.values()),
+        unreachable=unreachable,
         query=query,
     )
 

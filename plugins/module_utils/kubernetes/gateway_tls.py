@@ -52,11 +52,8 @@ def refusing_pods(
     return sorted(name for name in names if name in by_pod and by_pod[name].is_refused)
 
 
-def outage(pods: Sequence[Mapping[str, Any]], by_pod: Mapping[str, probes.Handshake]) -> str:
-    """Return the reason and the remedy if some of these pods serve no HTTPS, or else ""."""
-    refusing = refusing_pods(pods, by_pod)
-    if not refusing:
-        return ""
+def outage(refusing: Sequence[str]) -> str:
+    """Return the reason and the remedy for the pods with these names, which serve no HTTPS."""
     return (
         "HTTPS fails, as after a start with an unusable certificate; once its Secret is in order, "
         f"delete the pods {', '.join(refusing)}"

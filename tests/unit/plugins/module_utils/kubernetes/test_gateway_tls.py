@@ -39,8 +39,9 @@ def test_which_servers_have_no_https(tmp_path, server, is_outage):
 
         handshakes = gateway_tls.handshakes([pod])
 
-    assert ("delete the pods rgw-a" in gateway_tls.outage([pod], handshakes)) == is_outage
-    assert gateway_tls.refusing_pods([pod], handshakes) == ["rgw-a"] * is_outage
+    refusing = gateway_tls.refusing_pods([pod], handshakes)
+    assert refusing == ["rgw-a"] * is_outage
+    assert ("delete the pods rgw-a" in gateway_tls.outage(refusing)) == is_outage
     presented = list(gateway_tls.presented_certificates([pod], handshakes))
     assert presented == ([secret["tls.crt"]] if server in {"sound", "old cipher"} else [])
 
