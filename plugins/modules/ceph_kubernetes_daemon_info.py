@@ -34,10 +34,12 @@ text:
 """
 
 
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils.common import daemon_logs
 from ..module_utils.kubernetes import api as kubernetes_api
 from ..module_utils.kubernetes import cluster as kubernetes_cluster
 from ..module_utils.kubernetes.startup import node_rules
@@ -98,7 +100,8 @@ def _explain_daemon(
             problems.append(f"its node {node} is not ready")
             continue
         for container, text in container_problems(pod):
-            log = api.log(pod["metadata"]["name"], container, _LOG_LINES) if container else ""
+            read = partial(api.log, pod["metadata"]["name"], container)
+            log = daemon_logs.tail(read, _LOG_LINES) if container else ""
             problems.append(f"{text} {log}".strip())
     return f"{name}: {'; '.join(problems) or 'its pod runs'}"
 

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from ..common import layout, program
+from ..common import daemon_logs, layout, program
 from ..common.managed_file import HostError
 from ..shared import redact
 from . import next_start
@@ -170,14 +170,19 @@ def journal_tail(
 
     Lines before the time `since` are left out, because they are about former settings.
     """
-    lines = str(most)
-    command = ["journalctl", "--unit", unit, "--lines", lines, "--no-pager", "--output", "cat"]
+    command = ["journalctl", "--unit", unit, "--no-pager", "--output", "cat"]
     if since:
         command.append(f"--since=@{since:.3f}")
     if until:
         command.append(f"--until=@{until:.3f}")
+
+    def read(lines: int) -> str:
+        argv = [*command, "--lines", str(lines)]
+        done = subprocess.run(argv, capture_output=True, timeout=_SECONDS, check=False)
+        return done.stdout.decode("utf-8", "replace")
+
     try:
-        done = subprocess.run(command, capture_output=True, timeout=_SECONDS, check=False)
+        text = daemon_logs.tail(read, most)
     except (OSError, subprocess.TimeoutExpired):
         return "its journal could not be read"
-    return redact.redact(done.stdout.decode("utf-8", "replace").strip()) or "its journal is empty"
+    return redact.redact(text) or "its journal is empty"

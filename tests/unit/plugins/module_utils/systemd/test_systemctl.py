@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from unittest.mock import Mock
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
@@ -101,3 +102,33 @@ def test_the_time_starts_after_the_commands_before_a_start(
     clock = iter(range(0, 10_000, 50))
     monkeypatch.setattr(systemctl.time, "monotonic", lambda: float(next(clock)))
     assert systemctl.wait_running(["u"], 60, Script(*[STARTING] * 9, RUNNING_UNIT)) == {}
+
+
+TRIMMING = [
+    "-1 sync log trim: WARNING: Cluster is is misconfigured!  Zonegroup s3  has no endpoints!",
+    "-1 sync log trim: ERROR: Cluster is is misconfigured!  Zone s3  has no endpoints!",
+    "-1 sync log trim: ERROR: Cluster is is misconfigured! Refusing to trim.",
+    "-1 sync log trim: Bailing out of trim thread!",
+]
+CAUSE = ["-1 failed to use ssl_certificate=/a.pem", "-1 ERROR: failed initializing frontend"]
+
+
+@pytest.mark.parametrize(
+    ("journal", "quoted"),
+    [
+        (["old", "started", *CAUSE], ["started", *CAUSE]),
+        (["old", "started", *TRIMMING, *CAUSE], ["started", *CAUSE]),
+        (["old", "started", *CAUSE, *TRIMMING], ["started", *CAUSE]),
+        (TRIMMING, ["its journal is empty"]),
+    ],
+)
+def test_an_rgws_complaints_about_endpoints_give_way_to_the_cause(
+    monkeypatch: pytest.MonkeyPatch, journal: list[str], quoted: list[str]
+) -> None:
+    def journalctl(command: list[str], **_: object) -> Mock:
+        count = int(command[command.index("--lines") + 1])
+        return Mock(stdout="\n".join(journal[-count:]).encode())
+
+    monkeypatch.setattr(systemctl.subprocess, "run", journalctl)
+
+    assert systemctl.journal_tail("u", most=3).splitlines() == quoted
