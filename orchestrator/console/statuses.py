@@ -115,6 +115,11 @@ def _count_text(type_summary: Mapping[str, Any], state: str) -> str:
     running, wanted = type_summary.get("running", "?"), type_summary.get("wanted")
     if wanted is None:
         return f"{running} {state}"
+    down = len(type_summary.get("down", ()))
+    existing = type_summary.get("running", 0) + down
+    # The list `down` includes surplus daemons, and is cut off at MOST_NAMES.
+    if existing > wanted and 0 < down < overview.MOST_NAMES:
+        return f"{running} of {existing} {state}, {wanted or 'none'} wanted"
     if type_summary.get("running", 0) > wanted:
         return f"{running} {state}, {wanted or 'none'} wanted"
     return f"{running} of {wanted} {state}"

@@ -184,3 +184,22 @@ def test_the_health_check_notices_that_the_last_mgr_has_gone_and_is_back():
     back = status.after_health_check(HEALTHY.cluster, gone, datetime.now(UTC))
 
     assert (gone["mgr"]["available"], back["mgr"]["available"]) == (False, True)
+
+
+@pytest.mark.parametrize(
+    ("wanted", "running", "down", "line"),
+    [
+        (1, 1, ["b"], "mds 1 of 2 serving, 1 wanted; down: mds.b"),
+        (2, 1, ["b", "c"], "mds 1 of 3 serving, 2 wanted; down: mds.b, mds.c"),
+        (1, 2, ["c"], "mds 2 of 3 serving, 1 wanted; down: mds.c"),
+        (1, 2, [], "mds 2 serving, 1 wanted"),
+        (2, 1, ["b"], "mds 1 of 2 serving; down: mds.b"),
+    ],
+)
+def test_the_count_includes_a_surplus_daemon_that_is_listed_as_down(wanted, running, down, line):
+    stored = stored_status(HEALTHY)
+    stored["overview"]["daemons"] = [
+        {"type": "mds", "wanted": wanted, "running": running, "down": down}
+    ]
+
+    assert line in printed_lines(stored)
