@@ -6,6 +6,7 @@ This module does no I/O.
 from dataclasses import dataclass, replace
 from enum import StrEnum
 
+from orchestrator.model.outcome import status_text
 from orchestrator.reconcile.one_round import Result
 from orchestrator.status import format_reason
 
@@ -60,7 +61,7 @@ def _classify_result(result: Result) -> PassResult:
     if result.outcome and result.outcome.canceled:
         return PassResult(ending=Ending.CANCELED)
     if result.failed and result.outcome:
-        text = "; ".join(str(failure) for failure in result.outcome.failures)
+        text = status_text(result.outcome.failures)
         return PassResult(ending=Ending.FAILED, backoff=True, text=text)
     if result.plan.steps:
         return PassResult(ending=Ending.BLOCKED, requeue_after=TRANSIENT_SECONDS)

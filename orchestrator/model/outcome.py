@@ -13,6 +13,11 @@ NOT_EMPTY, REFUSED, TOO_LATE = "NotEmpty", "Refused", "TooLate"
 OK_TO_STOP_TASK = "Make sure that Ceph allows the restart"
 """The task that ends a playbook if its last check of `ceph osd ok-to-stop` says no."""
 
+OPERATOR = HostName("the-operator")
+"""In Kubernetes, the Ansible host of the tasks that talk to Ceph or to the API server."""
+CONTROLLER = HostName("localhost")
+"""The host of a failure of Ansible itself."""
+
 
 @dataclass(frozen=True, slots=True)
 class Cause:
@@ -54,6 +59,14 @@ class Failure:
 
     def __str__(self) -> str:
         return f"{self.host}: {self.message}"
+
+
+def status_text(failures: Iterable[Failure]) -> str:
+    """Join the failures for a status or an Event, whose readers know only the cluster's hosts."""
+    return "; ".join(
+        failure.message if failure.host in {OPERATOR, CONTROLLER} else str(failure)
+        for failure in failures
+    )
 
 
 def causes_of(failures: Iterable[Failure]) -> tuple[Cause, ...]:

@@ -35,7 +35,7 @@ from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.formats.raw import mapping_at
 from orchestrator.model.formats.times import timestamp
 from orchestrator.model.mons import mon_outages
-from orchestrator.model.outcome import Outcome
+from orchestrator.model.outcome import Outcome, status_text
 from orchestrator.model.plan import (
     AbsentStep,
     AddonStep,
@@ -232,7 +232,7 @@ def _with_alarm(condition: Condition, plan: Plan, code: str, cause: Cause) -> Co
 
 def _pass_condition(plan: Plan, outcome: Outcome | None, *, deleting: bool) -> Condition:
     failed = bool(outcome and not outcome.ok)
-    failures = "; ".join(str(failure) for failure in outcome.failures) if outcome else ""
+    failures = status_text(outcome.failures) if outcome else ""
     if deleting:
         blocker = ""
         if failed:

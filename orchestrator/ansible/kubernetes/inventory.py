@@ -16,8 +16,8 @@ from typing import Any
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.inventories.inventory import TARGETS
 from orchestrator.model.names import HostName
+from orchestrator.model.outcome import OPERATOR
 
-OPERATOR = HostName("the-operator")
 CONTAINER = "provision"
 
 

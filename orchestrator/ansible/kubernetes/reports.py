@@ -12,7 +12,7 @@ from orchestrator.ansible.kubernetes.disk_notes import NO_SCAN, CachedScan
 from orchestrator.ansible.kubernetes.disks import disk_fields
 from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import HostName
-from orchestrator.model.outcome import Failure, Outcome
+from orchestrator.model.outcome import CONTROLLER, Failure, Outcome
 
 FACTS_PLAYBOOK = "facts.yml"
 """The playbook name that marks an Outcome as the result of gathering facts.
@@ -140,5 +140,5 @@ def missing_pod_outcome(
 
 def failed_outcome(playbook: str, message: str) -> Outcome:
     """Return the Outcome of a run that failed before it had any result."""
-    failure = Failure(host=HostName("localhost"), task="", message=message)
+    failure = Failure(host=CONTROLLER, task="", message=message)
     return Outcome(ok=False, run="", playbook=playbook, failures=(failure,))

@@ -59,7 +59,7 @@ from orchestrator.model.formats.raw import Raw, mapping_at, text_at, value_at
 from orchestrator.model.mons import mon_objects
 from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings
-from orchestrator.model.outcome import Failure, Outcome
+from orchestrator.model.outcome import OPERATOR, Failure, Outcome
 from orchestrator.model.thorough import is_thorough
 from orchestrator.planning.services import read_affinity
 from orchestrator.shared.secret_values import Secrets
@@ -407,7 +407,7 @@ class ClusterRunner:
         overlay = inventory.step_inventory(
             variables,
             read_affinity.remove_if_unsafe(self._cluster_object(), self._images.detected().version),
-            {**pods, inventory.OPERATOR: self._pod_for_ceph()} if is_request else pods,
+            {**pods, OPERATOR: self._pod_for_ceph()} if is_request else pods,
             allow_loop_devices=self._settings.allow_loop_devices,
             secrets=self._secrets(),
         )

@@ -18,6 +18,7 @@ from orchestrator.ansible.results.differences import secret_changes_summary, tas
 from orchestrator.model.facts import Lock
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import (
+    CONTROLLER,
     OK_TO_STOP_TASK,
     REFUSED,
     Cause,
@@ -273,7 +274,7 @@ class EventCollector:
             for host in sorted(self.unreachable_hosts - {failure.host for failure in failures})
         ]
         if rc != 0 and not canceled and not failures:
-            failures.append(Failure(host=HostName("localhost"), task="", message=_tail(output)))
+            failures.append(Failure(host=CONTROLLER, task="", message=_tail(output)))
         return Outcome(
             ok=rc == 0 and not canceled and not failures,
             run=self.run,

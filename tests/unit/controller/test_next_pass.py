@@ -8,6 +8,7 @@ from dataclasses import replace
 
 import pytest
 
+from orchestrator import status
 from orchestrator.controller import next_pass
 from orchestrator.controller.next_pass import Ending, PassResult
 from orchestrator.model.outcome import Failure, Outcome
@@ -82,3 +83,13 @@ def test_a_pause_of_the_upgrade_is_no_failure():
     pass_result = pass_result_for(Result(plan=Plan(blocked=(paused,)), outcome=make_outcome()))
 
     assert (pass_result.ending, pass_result.text) == (Ending.BLOCKED, "")
+
+
+@pytest.mark.parametrize(
+    ("host", "text"), [("n1", "n1: broken"), ("the-operator", "broken"), ("localhost", "broken")]
+)
+def test_a_failure_names_its_host_only_if_that_is_a_node(host, text):
+    outcome = make_outcome(ok=False, failures=(Failure(host=host, task="", message="broken"),))
+
+    assert pass_result_for(Result(plan=Plan(), outcome=outcome)).text == text
+    assert status.end_of_pass_condition(Plan(), outcome).message == text

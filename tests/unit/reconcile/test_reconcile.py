@@ -199,9 +199,7 @@ def test_a_look_without_any_answer_plans_nothing(dependencies, machines, monkeyp
     assert result.failed
     assert result.outcome is broken
     assert result.step is None
-    assert dependencies.statuses.status["message"] == (
-        "canceled" if canceled else "localhost: ERROR!"
-    )
+    assert dependencies.statuses.status["message"] == ("canceled" if canceled else "ERROR!")
 
 
 def test_a_cluster_that_is_gone_needs_nothing(dependencies, machines):
