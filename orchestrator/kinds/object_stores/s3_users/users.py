@@ -280,12 +280,7 @@ def _blocking_reasons(
         text += "unknown; bring the RGW's host back, or set its rgw_zone"
         yield Reason(code="ObjectUserImpossible", message=text)
     elif usability_by_store[spec.store] is not Usability.USABLE:
-        text = planning.waiting_text(label, store, facts)
-        yield Reason(
-            code="ObjectUserWaits",
-            message=text,
-            transient=usability_by_store[spec.store] is Usability.COMING,
-        )
+        yield _waiting_reason(child, store, usability_by_store[spec.store], facts)
     else:
         for text in user_namespaces.blockers(child, store, wanted, facts):
             yield Reason(code="ObjectUserImpossible", message=f"{label}: {text}")
@@ -299,6 +294,25 @@ def _blocking_reasons(
         text = f"{label}: spec.opMask: [] is not built yet, so the user is not made. "
         text += "Without this field, a new user may read, write and delete"
         yield Reason(code="ObjectUserNotBuilt", message=text)
+
+
+def _waiting_reason(
+    child: Child[ObjectStoreUserSpec],
+    store: Child[ObjectStoreSpec],
+    usability: Usability,
+    facts: Facts,
+) -> Reason:
+    """Say that the user waits for its store, and whether its clients are affected meanwhile."""
+    name = child.key.name
+    text = planning.waiting_text(f"user {name}", store, facts)
+    if usability is Usability.REFUSED:
+        text += "; the store is blocked, and its own message says why"
+    is_ours = facts.cluster is not None and (
+        stored_records(facts.cluster).get(record_key(child), NEW_MARK) != NEW_MARK
+    )
+    if is_ours and contents.is_gone(name, contents.store_contents(store.key.name, facts).users):
+        text += "; the user is gone from Ceph, and its keys do not work until it is made again"
+    return Reason(code="ObjectUserWaits", message=text, transient=usability is Usability.COMING)
 
 
 def _account_of(child: Child[ObjectStoreUserSpec], wanted: Objects) -> accounts.Account | None:

@@ -153,3 +153,19 @@ def test_a_guest_is_let_in_again():
     assert claim_plan(bucket=Bucket(owner="bob", policy=policy), granted=True).changes == ()
     plan = claim_plan(bucket=Bucket(owner="bob"), granted=True)
     assert plan.roles["buckets"]["buckets_wanted"][0]["grant_again"] is True
+
+
+@pytest.mark.parametrize(
+    ("present", "is_gone"), [({}, False), ({"alice": ALICE}, False), ({"alice": None}, True)]
+)
+def test_a_user_that_waits_for_a_blocked_store_says_so_and_whether_it_is_gone(present, is_gone):
+    store = make_store("objects", {**MINIMAL_STORE_SPEC, "zone": {"name": "paris"}})
+    facts = facts_with_store_contents(store_facts(*STORE_POOLS), users=present)
+    made = {users.record_key(user_alice()): f"hash-{META_POOL.id}"}
+    facts = replace(facts, cluster=replace(facts.cluster, made=made))
+
+    plan = users.plan(Objects(cluster=make_ceph_cluster(), children=(store, user_alice())), facts)
+
+    (reason,) = plan.blocked
+    assert "waits for its object store objects; the store is blocked" in reason.message
+    assert ("the user is gone from Ceph" in reason.message) == is_gone
