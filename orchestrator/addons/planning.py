@@ -18,6 +18,7 @@ from orchestrator.model.daemons import overview, supervisor
 from orchestrator.model.daemons.packages import PackageRequest
 from orchestrator.model.deltas import Delta
 from orchestrator.model.derived import grouped
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import DaemonType, Facts, FoundAddon, HeldPort, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Child, Objects
@@ -244,7 +245,9 @@ def _held_proxies(view: View, group: Group) -> Iterator[Reason]:
         is_serving = addon.name.startswith("haproxy.") and installed and installed.running
         if is_serving and addon.host.reachable and _change(addon) and not _may_change(view, addon):
             cause = f"{addon.host.name} may not be changed now"
-            yield postponed_edits.reason(f"{addon.name} on {addon.host.name}", cause)
+            why = postponed_edits.reason(f"{addon.name} on {addon.host.name}", cause)
+            hosts = {request.host for request in decommissioning.maintenances(view)}
+            yield replace(why, awaits_maintenance=addon.host.name in hosts)
 
 
 def _with_port_conflicts(group: Group, reserved: Mapping[HostName, Sequence[HeldPort]]) -> Group:

@@ -132,6 +132,7 @@ class Reason:
     - `missing`: the kind and name of each resource that such a reference may mean
     - `is_isolated`: `host` or one of its disks is broken, and the work on other hosts goes on
     - `awaits_upgrade`: it passes only when the upgrade goes on
+    - `awaits_maintenance`: it passes only when a host's maintenance ends
     - `is_consequence`: it only follows from other work, whose reasons tell whether waiting helps
     """
 
@@ -145,12 +146,18 @@ class Reason:
     missing: tuple[tuple[str, str], ...] = field(default=(), compare=False)
     is_isolated: bool = field(default=False, compare=False)
     awaits_upgrade: bool = field(default=False, compare=False)
+    awaits_maintenance: bool = field(default=False, compare=False)
     is_consequence: bool = field(default=False, compare=False)
 
     @property
     def is_harmless(self) -> bool:
         """Whether nothing is wrong: the problem passes by itself, or the admin wants the wait."""
         return self.transient or self.code in WANTED_WAITS
+
+    @property
+    def repeats_failure(self) -> bool:
+        """Whether it only says that this run leaves out a step or a host that has failed."""
+        return self.code in {"StepFailed", "HostFailed"}
 
 
 WAITS_ON_TERMS = frozenset({"ApprovalNeeded", "OutsideRestartHours", "RolloutLimited"})
@@ -799,6 +806,7 @@ class Plan:
     - `resources`: the changes and reasons of each resource, if only resources were planned
     - `approvals`: the parts of `postponed` that wait for approval
     - `replan_seconds`: plan again after this many seconds, even if nothing changes; None if unknown
+    - `maintenance_needs_admin`: hosts are in maintenance, and only a person can end that
     - `mons`, `admin_host`: the mons, and the host on which `ceph` commands run. The steps for pools
       and other resources also use these two values. Both are empty if unknown.
     """
@@ -818,6 +826,7 @@ class Plan:
     resources: Mapping[ObjectKey, ObjectPlan] = field(default_factory=dict)
     approvals: tuple[Approval, ...] = ()
     replan_seconds: float | None = None
+    maintenance_needs_admin: bool = False
     mons: tuple[PlacedMon, ...] = ()
     admin_host: HostName | None = None
 
@@ -835,10 +844,19 @@ class Plan:
 
     @property
     def worth_waiting_for(self) -> tuple[Reason, ...]:
-        """The blockers that time alone can end. It does not end the pause of an upgrade."""
-        goes_on = self.upgrade is not None and all(why.transient for why in self.upgrade.blockers)
+        """The blockers that can end without a person, unlike the pause of an upgrade."""
+        stuck = [
+            why for why in self.blocked if why.awaits_maintenance and self.maintenance_needs_admin
+        ]
+        upgrade_goes_on = (
+            self.upgrade is not None
+            and all(why.transient for why in self.upgrade.blockers)
+            and all(why.code != "UpgradeWaits" for why in stuck)
+        )
         return tuple(
-            why for why in self.causes if why.transient and (goes_on or not why.awaits_upgrade)
+            why
+            for why in self.causes
+            if why.transient and why not in stuck and (upgrade_goes_on or not why.awaits_upgrade)
         )
 
     @property

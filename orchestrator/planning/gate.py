@@ -308,9 +308,10 @@ class Gate:
                 *(f"osd.{number}" for number in request.osds),
             )
             why = f"{host.name} is in maintenance, and may be switched off at any moment"
-            outages |= dict.fromkeys(
-                names, _transient_reason(code="HostInMaintenance", host=host.name, message=why)
+            outage = _transient_reason(
+                code="HostInMaintenance", host=host.name, message=why, awaits_maintenance=True
             )
+            outages |= dict.fromkeys(names, outage)
         return outages
 
     @cached_property

@@ -38,6 +38,7 @@ from orchestrator.planning import (
     skipped_steps,
     stretch,
 )
+from orchestrator.planning.decommissioning import host_steps
 from orchestrator.planning.deletion import deletion_order
 from orchestrator.planning.handover import first_step, from_cephadm, release
 from orchestrator.planning.inputs import Inputs, Planner
@@ -195,7 +196,7 @@ def _plan_all(objects: Objects, facts: Facts, memory: Memory) -> Plan:
     full_plan = proposals.combine(proposed, inputs.layout)
     for run_pass in passes:
         full_plan = run_pass(full_plan, inputs)
-    return full_plan
+    return replace(full_plan, maintenance_needs_admin=host_steps.maintenance_needs_admin(view))
 
 
 def _must_resources_wait(objects: Objects, facts: Facts) -> bool:

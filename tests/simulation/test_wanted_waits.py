@@ -6,6 +6,7 @@ import pytest
 
 from orchestrator.addons import alerts
 from orchestrator.controller import next_pass
+from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.workstation import metrics_files
 from orchestrator.workstation.watching.pass_metrics import PassMetrics
 from tests.simulation.lives import Crush, maps, parse_events
@@ -85,3 +86,38 @@ def test_a_run_does_not_wait_for_a_restart_that_a_paused_upgrade_holds():
 
     assert any("rgw.objects.a does not restart" in why.message for why in result.plan.blocked)
     assert result.plan.worth_waiting_for == ()
+
+
+PAUSED = "upgrade killed_run:8 pause_upgrade"
+
+
+@pytest.mark.parametrize(
+    ("events", "waits"),
+    [
+        ("maintenance:2 edit_osds", False),
+        ("maintenance:2 edit_mons", False),
+        ("maintenance:2 convert", False),
+        ("maintenance:2 rotate_keys", False),
+        ("maintenance:2 upgrade", False),
+        ("maintenance:2 upgrade edit_gateway_port", False),
+        ("maintenance:0 edit_gateway_port", False),
+        ("restart_mon:0 maintenance:2", False),
+        (f"{PAUSED} edit_gateway_port", False),
+        (f"{PAUSED} edit_servers:1", False),
+        (f"{PAUSED} rotate_keys", False),
+        ("maintenance:2 host_fails:2 edit_mons", True),  # the host may be rebooting
+        ("killed_reboot:1 edit_mons", True),  # `host reboot` ends its own maintenance
+    ],
+)
+def test_a_run_waits_only_for_what_can_end_without_a_person(events, waits):
+    life = WithServers(3, 1, 3, gently=False)
+    life.play(parse_events(events))
+    life.run()
+    dependencies = life.dependencies()
+    sleep = mock.Mock(side_effect=life.ceph.wait)
+
+    limit = WaitLimit(seconds=10, sleep=sleep, clock=life.ceph.time)
+    result = converge(dependencies.specs.cluster.key, dependencies, limit)
+
+    assert result.plan.blocked
+    assert sleep.called == waits, result.plan.blocked

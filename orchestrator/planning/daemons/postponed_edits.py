@@ -8,7 +8,7 @@ A daemon is skipped while it is suspended, or pinned to its version.
 
 from collections.abc import Callable, Iterable, Iterator
 
-from orchestrator.model.daemons.directive import Directive
+from orchestrator.model.daemons.directive import Directive, Suspension
 from orchestrator.model.facts import Daemon, DaemonType, Host
 from orchestrator.model.plan import Reason
 from orchestrator.model.view import View
@@ -52,7 +52,11 @@ def reason(subject: str, cause: str) -> Reason:
     """Return the message that the change of `subject` is postponed."""
     text = f"the change of {subject} waits, because {cause}"
     return Reason(
-        code="RestartWaits", message=text, transient=True, awaits_upgrade=cause == UPGRADE_ORDER
+        code="RestartWaits",
+        message=text,
+        transient=True,
+        awaits_upgrade=cause == UPGRADE_ORDER,
+        awaits_maintenance=cause == Suspension.MAINTENANCE,
     )
 
 

@@ -40,6 +40,19 @@ def is_back(request: HostRequest, facts: Facts) -> bool:
     return rebooted or _request_state(request, facts).restarted
 
 
+def maintenance_needs_admin(facts: Facts) -> bool:
+    """Return whether hosts are in maintenance, and none of them can leave it without a person.
+
+    A host that does not answer may be rebooting, and `host reboot` ends what it has begun.
+    """
+    requests = decommissioning.maintenances(facts)
+    reachable = {host.name for host in facts.hosts.values() if host.reachable} if requests else ()
+    return bool(requests) and all(
+        request.host in reachable and not request.for_reboot and not is_back(request, facts)
+        for request in requests
+    )
+
+
 def _request_state(request: HostRequest, facts: Facts) -> RequestState:
     states = facts.cluster.request_states if facts.cluster else {}
     return states.get(request.key, RequestState())

@@ -333,8 +333,9 @@ class Rotation:
         """The reason why a key rotation must not begin now, or None."""
         if why := releases.why_too_old(self.cluster) or self._key_type_error():
             return Reason(code="KeyRotationRefused", message=f"{FIELD}: no key is rotated: {why}")
-        why = next(self._unstable_conditions(), "")
-        return _waiting_reason(f"no further key is rotated while {why}") if why else None
+        if waits := next(self._unstable_conditions(), None):
+            return replace(waits, message=f"no further key is rotated while {waits.message}")
+        return None
 
     def _key_type_error(self) -> str:
         accepted = self.cluster.ciphers
@@ -344,7 +345,7 @@ class Rotation:
         remedy = command if accepted else "upgrade to Ceph 19.2.6, 20.2.4 or later"
         return f"the mons accept no keys of the type {self._key_type}; remove keyType, or {remedy}"
 
-    def _unstable_conditions(self) -> Iterator[str]:
+    def _unstable_conditions(self) -> Iterator[Reason]:
         """Yield each temporary state of the cluster during which no rotation may begin."""
         cluster, facts = self.cluster, self.context.view
         running = releases.running_versions(cluster)
@@ -354,18 +355,20 @@ class Rotation:
             or cluster.failed_queries
             or not running
         ):
-            yield "Ceph does not answer all questions"
+            yield _waiting_reason("Ceph does not answer all questions")
         if len(running) > 1:
-            yield "the daemons run different versions of Ceph"
+            why = _waiting_reason("the daemons run different versions of Ceph")
+            yield replace(why, awaits_upgrade=facts.upgrade is not None)
         unreachable = {
             member.name for member in filter(self._may_be_on_unreachable_host, self._members)
         }
         for mon in cluster.mons:
             if mon.name not in cluster.quorum_names and f"mon.{mon.name}" not in unreachable:
-                yield f"mon.{mon.name} is out of quorum"
+                yield _waiting_reason(f"mon.{mon.name} is out of quorum")
         for request in decommissioning.host_requests(facts):
             if request.goal is HostGoal.MAINTENANCE:
-                yield f"{request.host} is in maintenance"
+                why = _waiting_reason(f"{request.host} is in maintenance")
+                yield replace(why, awaits_maintenance=True)
 
     @cached_property
     def _names_by_group(self) -> Mapping[str, Sequence[str]]:

@@ -87,7 +87,8 @@ def waiting_reasons(plan: Plan, facts: Facts) -> Iterator[Reason]:
     # A waiting run shows only the blockers that time can end, so this one must name the others.
     holds = (why for why in plan.blocked if why.code == "RestartWaits" and not why.transient)
     text += next((f" ({why.message})" for why in holds), "")
-    yield Reason(code="UpgradeWaits", message=text, transient=True)
+    is_held = any(why.awaits_maintenance for why in plan.blocked)
+    yield Reason(code="UpgradeWaits", message=text, transient=True, awaits_maintenance=is_held)
 
 
 def _causes(upgrade: Upgrade, facts: Facts) -> Iterator[str]:
