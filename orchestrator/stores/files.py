@@ -279,6 +279,11 @@ class FileLock:
         with _open_lock_file(path) as file:
             return not _try_lock(file, fcntl.LOCK_SH)
 
+    def holder(self, key: ClusterKey) -> str:
+        """Describe the process that has the lock, or return "" if none has it."""
+        path = self.home.cluster_folder(key) / "lock"
+        return _describe_lock_holder(path) if self.is_held(key) else ""
+
 
 def _write_pid(file: TextIO, path: Path) -> None:
     try:

@@ -1,8 +1,7 @@
 """Carries out `orchestrator restart`. `planning.requested_restarts` makes its decisions."""
 
 from collections.abc import Collection, Mapping
-from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from orchestrator.model.daemons import roster
 from orchestrator.model.disks import decommissioning
@@ -10,14 +9,14 @@ from orchestrator.model.facts import Facts, Restarts
 from orchestrator.model.names import OsdId
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Plan, Reason
-from orchestrator.planning import requested_restarts
+from orchestrator.planning import locks, requested_restarts
 from orchestrator.planning.decommissioning.request_change import RefusedError
 from orchestrator.planning.gate import Gate
 from orchestrator.reconcile import one_round, planner, start_checks, views
 from orchestrator.reconcile.converge import WaitLimit
 from orchestrator.reconcile.one_round import Result
 from orchestrator.shared.wording import join_limited
-from orchestrator.stores import BusyError
+from orchestrator.stores import BusyError, files
 from orchestrator.workstation.on_hosts import Workstation
 from orchestrator.workstation.procedures import mon_playbooks
 
@@ -74,7 +73,7 @@ def checked_restart_order(
     queue = requested_restarts.in_order(names, facts)
     gate = Gate(spec=cluster.spec, view=facts)
     if why := requested_restarts.why_blocked(gate, queue):
-        raise RefusedError(why)
+        raise RefusedError(f"{why}{_other_run_note(workstation, facts)}")
     _, first_daemon = queue[0]
     if osds := gate.osds_needing_ok_to_stop([first_daemon.name]):
         _check_placement_groups(workstation, osds[0])
@@ -97,7 +96,15 @@ def _check_placement_groups(workstation: Workstation, osd: OsdId) -> None:
         return
     for answer in facts.cluster.ok_to_stop or ():
         if not answer.ok:
-            raise RefusedError(f"osd.{osd} may not restart: {answer.reason}{maintenance_note}")
+            notes = f"{maintenance_note}{_other_run_note(workstation, facts)}"
+            raise RefusedError(f"osd.{osd} may not restart: {answer.reason}{notes}")
+
+
+def _other_run_note(workstation: Workstation, facts: Facts) -> str:
+    """Name the run that is at work, if any: it may have stopped the daemon that is missing."""
+    if holder := files.FileLock(workstation.home).holder(workstation.cluster.key):
+        return f"; {holder} is working on this cluster"
+    return "".join(f"; {why.message}" for why in locks.foreign_lock_reasons(facts))
 
 
 def follow(
@@ -113,12 +120,19 @@ def follow(
     """
     # In this mode, the planner plans only the requested restarts, and no edits of the manifest.
     workstation.dependencies.memory.mode = planner.Restarts()
+    other_run: tuple[Reason, ...] = ()
     if lock_seconds is not None:
-        with suppress(BusyError):  # another run holds the lock, and will do the restarts
+        try:
             result = workstation.run(timeout_seconds=wait_limit.seconds, lock_seconds=lock_seconds)
+        except BusyError as error:  # another run holds the lock, and will do the restarts
+            other_run = (Reason(code="Locked", message=str(error), transient=True),)
+            workstation.dependencies.on_wait(*other_run)
+        else:
             if result.failed or result.plan.blocked:
                 return result
     result = _wait_for_restarts(workstation, request.ages, wait_limit)
+    if result.plan.blocked and files.FileLock(workstation.home).is_held(workstation.cluster.key):
+        return replace(result, plan=Plan(blocked=(*other_run, *result.plan.blocked)))
     if result.plan.blocked or not (
         result.facts and request.not_restarted(result.facts, wait_limit.clock())
     ):
