@@ -84,10 +84,14 @@ def _converge_despite_failures(
             can_continue = _skip_failed_changes(result, dependencies, earlier_failures)
         if not can_continue:
             break
-        last_failed_outcome = result.outcome
+        last_failed = result
     if not failures:
         return result
-    outcome = result.outcome if result.failed else last_failed_outcome
+    outcome = result.outcome if result.failed else last_failed.outcome
+    if not result.failed and result.plan.admin_host is None:
+        # The failure has kept the planners from looking at the manifest again.
+        blocked = dict.fromkeys((*result.plan.blocked, *last_failed.plan.blocked))
+        result = replace(result, plan=replace(result.plan, blocked=tuple(blocked)))
     return replace(result, outcome=replace(outcome, failures=failures)) if outcome else result
 
 

@@ -587,7 +587,10 @@ def _run_first_step(
     if outcome.ok_to_stop_refusal and not outcome.canceled:
         return _end_round_refused(cluster, dependencies, plan, outcome.ok_to_stop_refusal)
     if not outcome.ok:
-        return _end_failed_round(cluster, dependencies, outcome, step)
+        failed = _end_failed_round(cluster, dependencies, outcome, step)
+        # No new plan may follow. What only needed time may have passed, but a refusal stands.
+        lasting = tuple(why for why in plan.blocked if not why.transient)
+        return replace(failed, plan=replace(failed.plan, blocked=lasting))
     if isinstance(step, OsdStep) and any(host.restarts for host in step.hosts):
         dependencies.cache.restarts_refused_since[cluster.key] = (
             None  # the waiting time starts again for each OSD

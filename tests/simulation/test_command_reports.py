@@ -1,6 +1,7 @@
 """What a command reports at its end, to the admin and to Prometheus, is true at that time."""
 
-from contextlib import suppress
+import os
+from contextlib import nullcontext, suppress
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -12,10 +13,12 @@ import pytest
 from orchestrator.cli import watch
 from orchestrator.cli.common import ending
 from orchestrator.cli.maintenance import decommissioning
-from orchestrator.model.outcome import Outcome
-from orchestrator.model.plan import Plan
+from orchestrator.model.outcome import Failure, Outcome
+from orchestrator.model.plan import Plan, Reason
 from orchestrator.planning import operations
 from orchestrator.planning.decommissioning import host_requests
+from orchestrator.planning.decommissioning.request_change import RefusedError
+from orchestrator.planning.proposals import Proposal
 from orchestrator.reconcile import planner
 from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.one_round import Result
@@ -204,3 +207,52 @@ def test_a_run_ends_the_status_of_an_unusable_manifest(life, monkeypatch):
     assert up_to_date() == "ManifestInvalid"
     converge(key, dependencies, limit_of(life))
     assert up_to_date() == "AsDescribed"
+
+
+@pytest.mark.parametrize("task", ["Apply", ""], ids=["a task", "Ansible itself"])
+@pytest.mark.parametrize("edit", ["edit_mons", "edit_osds", "add_disk"])
+def test_a_failed_run_names_what_is_refused_for_another_cause(life, monkeypatch, edit, task):
+    life.play(parse_events(edit))
+    refused = Reason(code="CertificateInvalid", message="its key does not match")
+    refuse = mock.Mock(return_value=Proposal(blocked=(refused,)))
+    monkeypatch.setattr(planner, "PLANNERS", (*planner.PLANNERS, refuse))
+    workstation = life.workstation()
+
+    def fail(_self, variables, **_options):
+        failures = (Failure(host=host, task=task, message="it broke") for host in variables.targets)
+        return Outcome(ok=False, run="1", playbook=variables.playbook, failures=tuple(failures))
+
+    monkeypatch.setattr(type(workstation.dependencies.ansible), "apply", fail)
+    result = converge(workstation.cluster.key, workstation.dependencies, limit_of(life))
+
+    code, lines = ending.exit_code_and_messages(workstation, result)
+    assert code == ending.FAILED
+    assert lines.count("blocked: CertificateInvalid: its key does not match") == 1
+    assert [line for line in lines if "it broke" in line] == [lines[0]]
+
+
+def test_a_restart_names_the_run_that_it_waits_for(life, tmp_path):
+    life.play(parse_events("restart_mon:0"))
+    workstation = replace(life.workstation(), home=files.Home(tmp_path))
+    workstation.dependencies.on_wait = mock.Mock()
+    request = restart.Request.of(["mon.a"], mon_playbooks.gather_facts(workstation), 0)
+
+    with files.FileLock(workstation.home).hold(workstation.cluster.key):
+        result = restart.follow(workstation, request, limit_of(life), 60)
+
+    first_wait = workstation.dependencies.on_wait.call_args_list[0].args[0]
+    assert f"pid {os.getpid()} is working on this cluster" in first_wait.message
+    assert first_wait in result.plan.blocked
+
+
+@pytest.mark.parametrize("is_busy", [True, False])
+def test_a_refused_restart_names_the_run_that_may_be_the_cause(life, tmp_path, is_busy):
+    life.play(parse_events("host_fails:2"))
+    workstation = replace(life.workstation(), home=files.Home(tmp_path))
+    facts = mon_playbooks.gather_facts(workstation)
+    lock = files.FileLock(workstation.home).hold(workstation.cluster.key)
+
+    with lock if is_busy else nullcontext(), pytest.raises(RefusedError) as refusal:
+        restart.checked_restart_order(workstation, facts, ["mon.a"])
+
+    assert (f"pid {os.getpid()} is working" in str(refusal.value)) == is_busy

@@ -5,7 +5,7 @@ from __future__ import annotations
 import errno
 import signal
 import sys
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from functools import wraps
 from typing import TYPE_CHECKING, NoReturn, ParamSpec, TypeVar
 
@@ -17,7 +17,7 @@ from orchestrator.shared.wording import join_limited
 
 if TYPE_CHECKING:
     from orchestrator.model.outcome import Outcome
-    from orchestrator.model.plan import Plan
+    from orchestrator.model.plan import Plan, Reason
     from orchestrator.reconcile.one_round import Result
     from orchestrator.workstation import on_hosts
     from orchestrator.workstation.procedures import FailedError
@@ -103,18 +103,6 @@ def _exit_after(error: FailedError) -> NoReturn:
     stop(FAILED, failure_text(error.outcome))
 
 
-SHOWN_AFTER_FAILURE = ("OsdNotBack", "MgrNotBack", "RestartWaits", "PortInUse", "TakeoverRefused")
-"""The reason codes that are still printed after a failed run.
-
-A plan lists the reasons why some work is blocked. After a failure, we print only these:
-
-- OsdNotBack and MgrNotBack: the run itself may have caused these problems.
-- RestartWaits and PortInUse: they say which daemons were left as they are.
-- TakeoverRefused: a run fails if it is not allowed to take over an existing S3 user. The
-  admin should then see all other refused takeovers too.
-"""
-
-
 def exit_if_no_facts(workstation: on_hosts.Workstation, outcome: Outcome | None) -> None:
     """Exit if the gathering of facts was cancelled, or if Ansible itself failed."""
     from orchestrator.workstation.procedures import FailedError, mon_playbooks
@@ -182,10 +170,7 @@ def exit_code_and_messages(
             if ansible_log.exists() or not state_notes
             else ()
         )
-        shown_reasons = (
-            reason for reason in result.plan.blocked if reason.code in SHOWN_AFTER_FAILURE
-        )
-        blocked = plans.blocked_lines(shown_reasons)
+        blocked = plans.blocked_lines(_other_blockers(result.plan, result.outcome))
         return FAILED, (failure_text(result.outcome), *blocked, *state_notes, *output)
     deleting = workstation.cluster.deleting or isinstance(
         workstation.dependencies.memory.mode, ObjectDeletion
@@ -204,6 +189,15 @@ def exit_code_and_messages(
     if result.plan.blocked:
         return BLOCKED, lines
     return CONVERGED, (*lines, *_success_lines(workstation))
+
+
+def _other_blockers(plan: Plan, outcome: Outcome) -> Iterator[Reason]:
+    """Yield the blockers of a failed run, except those that only repeat its failure."""
+    failed_hosts = {failure.host for failure in outcome.failures}
+    for why in plan.blocked:
+        is_unasked = why.code == "ClusterStateUnknown" and why.host in failed_hosts
+        if not (why.repeats_failure or is_unasked):
+            yield why
 
 
 def _success_lines(workstation: on_hosts.Workstation) -> list[str]:
