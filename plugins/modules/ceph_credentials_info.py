@@ -109,6 +109,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.ceph.ceph_client import CephError
 from ..module_utils.cluster import cluster
 from ..module_utils.cluster.mirroring import mirror_tokens
+from ..module_utils.cluster.rgw import object_users
 from ..module_utils.common.managed_file import HostError
 from ..module_utils.s3 import arguments
 from ..module_utils.sites import external, realm_keys, user_commands
@@ -128,7 +129,13 @@ def read_s3_keys(user: Mapping[str, str]) -> dict[str, str]:
     try:
         s3_keys = user_commands.read_user(user)["keys"]
     except HostError as error:
-        raise CephError(errno.ENOENT, str(error)) from error
+        message = str(error)
+        if object_users.UNKNOWN in message:
+            message = (
+                f"user {user['name']} does not exist in object store {user['store']}; "
+                "`orchestrator run` creates it, or says why it cannot"
+            )
+        raise CephError(errno.ENOENT, message) from error
     s3_keys = [key for key in s3_keys if key.get("active", True)]
     if not s3_keys:
         raise CephError(errno.ENOENT, f"user {user['name']} of {user['store']} has no key")

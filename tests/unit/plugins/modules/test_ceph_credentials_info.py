@@ -8,6 +8,7 @@ import json
 import os
 from types import SimpleNamespace
 
+import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephError,
 )
@@ -21,6 +22,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.plugin_utils import hand
 KEY = "AQAASYNTHETICMARKERAAAAAAAAAAAAAAAAAAAA=="
 FOUND = {"client.app": {"key": KEY}}
 ALICE = {"name": "alice", "store": "objects"}
+MISSING = (
+    "user alice does not exist in object store objects; "
+    "`orchestrator run` creates it, or says why it cannot"
+)
 
 
 def test_the_keys_of_the_named_users_are_read(run_module, ceph) -> None:
@@ -70,10 +75,18 @@ def test_a_user_of_an_object_store_has_two_keys(run_module, ceph, monkeypatch):
     assert (result["changed"], result["credentials"]) == (False, {"alice": keys})
 
 
-def test_an_unknown_user_is_an_error_in_ceph_s_words(run_module, ceph, monkeypatch):
+@pytest.mark.parametrize(
+    ("error", "message"),
+    [
+        ("radosgw-admin user info: rc 22: could not fetch user info: no user info saved", MISSING),
+        ("the RGW has no user info saved", MISSING),
+        ("radosgw-admin user info: rc 5: I/O error", "radosgw-admin user info: rc 5: I/O error"),
+    ],
+)
+def test_only_an_unknown_user_is_called_missing(run_module, ceph, monkeypatch, error, message):
     def refuse(_argv, _seconds):
-        raise HostError("no user info saved")
+        raise HostError(error)
 
     monkeypatch.setattr(program, "run", refuse)
     result = run_module(ceph_credentials_info, object_users=[ALICE])
-    assert (result["failed"], result["msg"]) == (True, "no user info saved")
+    assert (result["failed"], result["msg"]) == (True, message)
