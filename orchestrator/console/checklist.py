@@ -126,11 +126,9 @@ class Checklist:
         for key, begun in tuple(self._unfinished.items()):
             subject = begun.change.subject
             daemons = _daemons_that_must_serve(begun, osds)
-            is_followed = key in pending and _is_next_edit(pending[key], begun.change)
-            is_on_host = isinstance(begun.step, AddonStep) and addons.is_applied(
+            if isinstance(begun.step, AddonStep) and addons.is_applied(
                 begun.change, begun.step, result.facts
-            )
-            if is_on_host or (begun.applied and is_followed and daemons == []):
+            ):
                 self.total += key in pending  # its next change was counted as this one
                 yield from self._mark_done(begun, [])
                 continue
@@ -243,12 +241,6 @@ def _was_compared(begun: _BegunChange, plan: Plan) -> bool:
     if change.object and change.object.kind in {"CephBlockPool", "CephClient"}:  # need no daemon
         return all(why.code in {"NotServing", "RestartWaits"} for why in causes)
     return kind in {ObjectStep, ConfigStep} and not causes
-
-
-def _is_next_edit(pending: Change, applied: Change) -> bool:
-    """Return whether the same subject now differs only in other settings."""
-    before, after = ({delta.name for delta in change.differs} for change in (applied, pending))
-    return bool(before and after) and before.isdisjoint(after)
 
 
 def _key(change: Change) -> tuple[str, Action]:

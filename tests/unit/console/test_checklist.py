@@ -233,18 +233,3 @@ def test_a_gateway_that_failed_does_not_hold_up_the_line_of_a_block_pool(kind, t
         len(feed_facts_and_plan(checklist, blocked=(Reason(code="NotServing", message=""),)))
         == ticks
     )
-
-
-@pytest.mark.parametrize(
-    ("next_setting", "ticks"), [("gateway_port", ["[1/2]"]), ("secure_port", [])]
-)
-def test_an_edit_is_done_although_another_of_the_same_subject_waits(next_setting, ticks):
-    def edit(setting):
-        return replace(POOL, action=Action.UPDATE, differs=(Delta(setting, "2", "1"),))
-
-    checklist = checklist_after_playbook(edit("secure_port"))
-
-    lines = feed_facts_and_plan(checklist, postponed=(edit(next_setting),))
-
-    assert [line.split()[0] for line in lines] == ticks
-    assert bool(checklist.pending_labels) != bool(ticks)
