@@ -116,7 +116,6 @@ DELETING = "Deleting the CephCluster"
 _OUTAGES = frozenset({"NodeDrained", "NotServing"})
 """The codes of blockers and notices that are put at the start of the message of UpToDate."""
 _TOTAL_OUTAGES = frozenset({"NoQuorum", "ShutDown"})
-_FAILED_IN_THIS_RUN = frozenset({"StepFailed", "HostFailed"})
 _LAST_FAILURE = "; the last run has failed: "
 _ALARMS = {
     "ClaimDeleted": Cause.VOLUMES_AT_RISK,
@@ -251,7 +250,7 @@ def _pass_condition(plan: Plan, outcome: Outcome | None, *, deleting: bool) -> C
         text = "; ".join(map(format_reason, worst_first))
         if all(reason.is_harmless for reason in plan.blocked):
             return _progressing_condition(shortened(text), Cause.WAITING)
-        has_failed = any(reason.code in _FAILED_IN_THIS_RUN for reason in plan.blocked)
+        has_failed = any(reason.repeats_failure for reason in plan.blocked)
         return _error_condition(text, Cause.RUN_FAILED if has_failed else Cause.BLOCKED)
     refused = "; ".join(_unused_disk_messages(plan.devices))
     return Condition(
