@@ -240,6 +240,25 @@ def test_a_running_mgr_forgets_an_option_that_leaves_the_manifest(site: Site) ->
     eventually(lambda: not site.ssh("ceph-1", "ceph balancer pool ls").strip(), 30)
 
 
+def test_a_refused_option_holds_up_no_other_setting(site: Site) -> None:
+    config = yaml.safe_load(site.manifest.read_text())["spec"]["cephConfig"]
+    config["mon"] = {"mon_no_such_option": "1"}
+    manifest = site.write_manifest_with(
+        "typo",
+        cephConfig=config,
+        healthCheck=extra_spec_fields(site)["healthCheck"],
+        storage={**storage_section(site), **RATIOS},
+    )
+
+    result = site.orchestrator("run", manifest=manifest)
+
+    assert result.code == 1, result.text
+    assert "unrecognized config option 'mon_no_such_option'" in result.text
+    assert CODE in muted_codes(site)
+    assert full_ratios(site)[0] == RATIOS["nearFullRatio"]
+    assert_succeeded(site.orchestrator("run"))
+
+
 def test_a_module_that_is_newer_than_the_mgrs_is_turned_on(site: Site) -> None:
     folder, hosts = "/usr/share/ceph/mgr/latecomer", ("ceph-1", "ceph-2", "ceph-3")
     source = (

@@ -14,5 +14,10 @@ _config_removals: >-
 _config_changes: "{{ _config_removals + config_settings }}"
 # The Ceph users to update and to remove. The filter `absent_users` turns names into entries with `state: absent`.
 _config_users: "{{ config_users + (config_removed_users | ceph_orchestrator.ceph.absent_users) }}"
-# The options and users whose values must not be shown.
-_config_secret_entries: "{{ config_secret_settings + _config_users }}"
+
+# The messages of the tasks that have failed.
+_config_errors: >-
+  {{ [_config_settings_result, _config_secrets_result, _config_caps_result, _config_mutes_result,
+      _config_ratios_result, _config_release_result, _config_flag_result, _config_classes_result,
+      _config_weights_result]
+     | select('failed') | map(attribute='msg', default='a task has failed') | list }}
