@@ -14,6 +14,10 @@ from orchestrator.console.output import echo
 from orchestrator.model.daemons.upgrade import ORDER, PAUSE_ANNOTATION
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator, Sequence
+
+    from orchestrator.model.facts import Cluster
+    from orchestrator.model.plan import Plan
     from orchestrator.model.spec import CephCluster
 
 
@@ -32,7 +36,7 @@ def upgrade() -> None:
 def status(target: options.Target, output: str) -> NoReturn:
     """Show how far the upgrade is, and what it waits for."""
     from orchestrator.cli.common import reading, workstations
-    from orchestrator.console import documents, plans, upgrades
+    from orchestrator.console import documents, plans
     from orchestrator.planning.upgrades import former_pods, releases
     from orchestrator.planning.upgrades.upgrade_blockers import pauses
 
@@ -51,15 +55,9 @@ def status(target: options.Target, output: str) -> NoReturn:
     cluster = facts.cluster if facts else None
     all_pauses = list(pauses(workstation.cluster.annotations, cluster))
     running = releases.count_daemons_by_version(cluster, "overall")
+    last_stage = [] if plan.upgrade or len(running) > 1 else list(_left_of_last_stage(cluster))
     if output == "text":
-        if plan.upgrade:
-            lines = [*upgrades.progress_lines(plan)]
-        elif cluster is None and plan.blocked:  # without a blocker, it is yet to be created
-            lines = ["Ceph does not answer, so it is not known whether an upgrade is in progress"]
-        elif plan.blocked and len(running) > 1:
-            lines = [f"the daemons have different versions: {releases.describe_counts(running)}"]
-        else:
-            lines = ["no upgrade is in progress", *upgrades.new_image_lines(plan)]
+        lines = _stage_lines(plan, cluster, last_stage)
         if all(reason.code != "UpgradePaused" for reason in plan.blocked):
             lines += [
                 f"upgrades pause before the next {before or 'daemon'}; to end that, {remedy}"
@@ -74,12 +72,44 @@ def status(target: options.Target, output: str) -> NoReturn:
             shown["versions"] = {
                 releases.format_version(version): running[version] for version in sorted(running)
             }
+        if last_stage:
+            shown["lastStage"] = last_stage
         if all_pauses:
             shown["pauses"] = [
                 {"before": before, "remedy": remedy} for before, remedy in all_pauses
             ]
         echo(documents.dumps(shown, output))
     sys.exit(ending.BLOCKED if plan.blocked else ending.CONVERGED)
+
+
+def _stage_lines(plan: Plan, cluster: Cluster | None, last_stage: Sequence[str]) -> list[str]:
+    from orchestrator.console import upgrades
+    from orchestrator.planning.upgrades import releases
+
+    running = releases.count_daemons_by_version(cluster, "overall")
+    if plan.upgrade:
+        return [*upgrades.progress_lines(plan)]
+    if cluster is None and plan.blocked:  # without a blocker, it is yet to be created
+        return ["Ceph does not answer, so it is not known whether an upgrade is in progress"]
+    if plan.blocked and len(running) > 1:
+        return [f"the daemons have different versions: {releases.describe_counts(running)}"]
+    if last_stage:
+        return [
+            f"the daemons have one version: {releases.describe_counts(running)}",
+            f"left of the upgrade's last stage: {', '.join(last_stage)}",
+            "`orchestrator status` says what that waits for",
+        ]
+    return ["no upgrade is in progress", *upgrades.new_image_lines(plan)]
+
+
+def _left_of_last_stage(cluster: Cluster | None) -> Iterator[str]:
+    from orchestrator.planning.config import osd_release
+    from orchestrator.planning.upgrades import autoscaler
+
+    if release := osd_release.pending_release(cluster):
+        yield f"require-osd-release {release}"
+    if autoscaler.is_paused_by_us(cluster):
+        yield f"unset {autoscaler.FLAG}"
 
 
 @upgrade.command()

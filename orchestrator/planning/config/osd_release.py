@@ -15,24 +15,28 @@ from orchestrator.model.subjects import Noun, Subject
 _RELEASE = re.compile(r"ceph version \S+ \(\S*\) ([a-z]+)\b")
 
 
-def release_to_require(cluster: Cluster | None) -> str:
-    """Return the new value for `require-osd-release`, or "" to keep the current value.
+def pending_release(cluster: Cluster | None) -> str:
+    """Return the release of all running mons and OSDs if Ceph does not require it yet, or "".
 
-    All OSDs and mons must run the same release, and it must be newer than the current value.
     Release names are compared as strings, because they are alphabetical: reef, squid.
-
-    The current value is kept while an OSD is `in` but `down`. That OSD may have an older
-    release, and must be able to start again.
     """
     if cluster is None or not cluster.required_osd_release or "osds" in cluster.failed_queries:
         return ""
     osd_releases = _releases(cluster, "osd")
     if len(osd_releases) != 1 or _releases(cluster, "mon") != osd_releases:
         return ""
-    if any(osd.in_ and not osd.up for osd in cluster.osds):
-        return ""
     release = osd_releases.pop()
     return release if release > cluster.required_osd_release else ""
+
+
+def release_to_require(cluster: Cluster | None) -> str:
+    """Return the release that must be required now, or "" to keep the current one.
+
+    The current value is kept while an OSD is `in` but `down`. That OSD may have an older
+    release, and must be able to start again.
+    """
+    is_any_osd_down = cluster is not None and any(osd.in_ and not osd.up for osd in cluster.osds)
+    return "" if is_any_osd_down else pending_release(cluster)
 
 
 def changes(release: str, cluster: Cluster | None) -> Iterator[Change]:

@@ -11,7 +11,8 @@ from collections import Counter
 import pytest
 
 from orchestrator.model.outcome import Outcome
-from orchestrator.planning.upgrades import releases, target
+from orchestrator.planning.config import osd_release
+from orchestrator.planning.upgrades import autoscaler, releases, target
 from orchestrator.stores import files
 from tests.fakes.commands import CLUSTER_KEY, CLUSTER_MANIFEST, state_home
 
@@ -86,6 +87,28 @@ def test_the_status_without_an_upgrade(orchestrator_with_cluster):
         orchestrator_with_cluster("upgrade", "status", "-o", "json", *HOSTS).stdout
     )
     assert document == {"upgrade": None, "blocked": []}
+
+
+@pytest.mark.parametrize(
+    ("release", "is_held", "left"),
+    [
+        ("tentacle", True, ["require-osd-release tentacle", "unset noautoscale"]),
+        ("tentacle", False, ["require-osd-release tentacle"]),
+        ("", True, ["unset noautoscale"]),
+    ],
+)
+def test_an_upgrade_lasts_until_its_last_stage_is_done(
+    orchestrator_with_cluster, monkeypatch, release, is_held, left
+):
+    monkeypatch.setattr(osd_release, "pending_release", lambda _: release)
+    monkeypatch.setattr(autoscaler, "is_paused_by_us", lambda _: is_held)
+
+    shown = orchestrator_with_cluster("upgrade", "status", *HOSTS).stdout
+    document = orchestrator_with_cluster("upgrade", "status", "-o", "json", *HOSTS).stdout
+
+    assert "no upgrade" not in shown
+    assert f"left of the upgrade's last stage: {', '.join(left)}\n" in shown
+    assert json.loads(document)["lastStage"] == left
 
 
 @pytest.mark.parametrize("lost", [2, 3])
