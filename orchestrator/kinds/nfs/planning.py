@@ -18,7 +18,7 @@ from orchestrator.kinds.nfs.servers import KIND, NFS
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.kinds.object_stores import planning as stores
 from orchestrator.model.daemons import supervisor
-from orchestrator.model.facts import Facts
+from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, assign_to
 from orchestrator.model.subjects import Noun, Subject
@@ -195,7 +195,9 @@ class _ComparedNfs:
         has_exports = self._in_ceph.exports or exports.stored_hashes(self._name, view)
         if has_exports or not self._export_changes:
             return
-        if any(
+        # A server on an unreachable host may still run. NFS servers are upgraded last.
+        is_before_their_turn = view.upgrade and view.upgrade.current is not DaemonType.NFS
+        if (is_before_their_turn and self.servers.unreachable_ids) or any(
             server.serves
             and view.directive(host, server).is_pinned
             and not (server.image or supervisor.runs_image(host))

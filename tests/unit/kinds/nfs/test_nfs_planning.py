@@ -18,6 +18,7 @@ from orchestrator.kinds.nfs import planning, removal
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.model.daemons.directive import Directive
+from orchestrator.model.daemons.upgrade import Upgrade
 from orchestrator.model.facts import (
     AuthEntity,
     DaemonType,
@@ -391,4 +392,18 @@ def test_a_first_export_waits_for_a_server_that_is_older_than_its_packages(
     plan = plan_nfs(view, make_nfs(exports=(FILES, {**FILES, "pseudoPath": "/more"})))
 
     assert ("create export /more of shares" in change_lines(plan)) != waits
+    assert ("NfsExportWaits" in reason_codes(plan.blocked)) == waits
+
+
+@pytest.mark.parametrize(
+    ("turn", "waits"), [(DaemonType.OSD, True), (DaemonType.NFS, False), (None, False)]
+)
+def test_a_first_export_waits_for_a_silent_server_that_may_be_old(turn, waits):
+    seen = facts.with_changes(facts_with_nfs(), facts.unreachable_host("store-a"))
+    markers = {key: text for key, text in seen.cluster.made.items() if "Export" not in key}
+    upgrade = turn and Upgrade(sources=("18.2.7",), target="20.2.4", parts=(), current=turn)
+
+    plan = plan_nfs(replace(View.of(with_ceph_state(seen, made=markers)), upgrade=upgrade))
+
+    assert ("create export /files of shares" in change_lines(plan)) != waits
     assert ("NfsExportWaits" in reason_codes(plan.blocked)) == waits
