@@ -851,7 +851,7 @@ class Plan:
         upgrade_goes_on = (
             self.upgrade is not None
             and all(why.transient for why in self.upgrade.blockers)
-            and all(why.code != "UpgradeWaits" for why in stuck)
+            and not stuck  # what keeps one daemon from its restart also holds those after it
         )
         return tuple(
             why

@@ -100,6 +100,10 @@ PAUSED = "upgrade killed_run:8 pause_upgrade"
         ("maintenance:2 rotate_keys", False),
         ("maintenance:2 upgrade", False),
         ("maintenance:2 upgrade edit_gateway_port", False),
+        *(
+            (f"upgrade killed_run:{steps} maintenance:2 edit_gateway_port", False)
+            for steps in (4, 6, 8, 9)
+        ),
         ("maintenance:0 edit_gateway_port", False),
         ("restart_mon:0 maintenance:2", False),
         (f"{PAUSED} edit_gateway_port", False),

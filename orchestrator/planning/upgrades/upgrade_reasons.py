@@ -4,9 +4,10 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from orchestrator.model.daemons import roster
-from orchestrator.model.daemons.upgrade import Upgrade
+from orchestrator.model.daemons.upgrade import Part, Upgrade
 from orchestrator.model.derived import grouped
-from orchestrator.model.facts import Facts
+from orchestrator.model.disks import decommissioning
+from orchestrator.model.facts import Daemon, Facts, Host
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.model.view import View
 from orchestrator.planning.inputs import Inputs
@@ -87,8 +88,22 @@ def waiting_reasons(plan: Plan, facts: Facts) -> Iterator[Reason]:
     # A waiting run shows only the blockers that time can end, so this one must name the others.
     holds = (why for why in plan.blocked if why.code == "RestartWaits" and not why.transient)
     text += next((f" ({why.message})" for why in holds), "")
-    is_held = any(why.awaits_maintenance for why in plan.blocked)
+    is_held = any(why.awaits_maintenance for why in plan.blocked) or any(
+        decommissioning.is_in_maintenance(host, facts)
+        for host, _ in _waiting_daemons(upgrade, facts)
+    )
     yield Reason(code="UpgradeWaits", message=text, transient=True, awaits_maintenance=is_held)
+
+
+def _current_part(upgrade: Upgrade) -> Part:
+    return next(part for part in upgrade.parts if part.type is upgrade.current)
+
+
+def _waiting_daemons(upgrade: Upgrade, facts: Facts) -> Iterator[tuple[Host, Daemon]]:
+    """Yield the daemons whose turn it is, and that still have an old version."""
+    part = _current_part(upgrade)
+    names = set(part.waiting)
+    return ((host, daemon) for host, daemon in facts.daemons(part.type) if daemon.name in names)
 
 
 def _causes(upgrade: Upgrade, facts: Facts) -> Iterator[str]:
@@ -98,11 +113,11 @@ def _causes(upgrade: Upgrade, facts: Facts) -> Iterator[str]:
     is. `part.waiting` names the daemons that have an old version. `part.unseen` counts further old
     daemons that Ceph reports, for example on unreachable hosts.
     """
-    part = next(part for part in upgrade.parts if part.type is upgrade.current)
-    for host, daemon in facts.daemons(part.type):
-        if daemon.name not in part.waiting:
-            continue
-        if daemon.has_do_not_reconcile_label:
+    part = _current_part(upgrade)
+    for host, daemon in _waiting_daemons(upgrade, facts):
+        if decommissioning.is_in_maintenance(host, facts):
+            yield f"{daemon.name} ({host.name} is in maintenance)"
+        elif daemon.has_do_not_reconcile_label:
             yield f"{daemon.name} (it is marked to be left alone)"
         elif releases.parse_version(host.ceph_version) != releases.parse_version(upgrade.target):
             yield f"{daemon.name} ({host.name} has the packages of {host.ceph_version})"
@@ -110,6 +125,10 @@ def _causes(upgrade: Upgrade, facts: Facts) -> Iterator[str]:
             yield daemon.name
     without_version = parts.without_version(part.type, facts)
     yield from (f"{name} (its admin socket does not tell its version)" for name in without_version)
-    if part.unseen > len(without_version):
-        daemons = wording.pluralize(part.unseen - len(without_version), f"{part.type} daemon")
+    unseen = max(0, part.unseen - len(without_version))
+    # Ceph lists the old version of one of our daemons until its new process has registered.
+    if restarting := min(unseen, part.restarting):
+        yield f"the restart of {wording.pluralize(restarting, f'{part.type} daemon')}"
+    if unseen > restarting:
+        daemons = wording.pluralize(unseen - restarting, f"{part.type} daemon")
         yield f"{daemons} that only Ceph knows of (`ceph {part.type} metadata` names the hosts)"

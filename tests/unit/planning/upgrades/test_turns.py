@@ -196,6 +196,20 @@ def test_the_wait_names_what_holds_the_next_daemon(upgrade_facts):
     assert wait.message.endswith(f"({hold.message})")
 
 
+@pytest.mark.parametrize(
+    ("restarting", "words"), [(1, "the restart of 1 mgr daemon"), (0, "only Ceph knows of")]
+)
+def test_a_daemon_in_its_restart_is_not_called_foreign(upgrade_facts, restarting, words):
+    seen = with_upgraded(upgrade_facts, "mon")
+    upgrade = plan_upgrade(seen).upgrade
+    parts = tuple(replace(part, unseen=1, restarting=restarting) for part in upgrade.parts)
+
+    (wait,) = upgrade_reasons.waiting_reasons(Plan(upgrade=replace(upgrade, parts=parts)), seen)
+
+    assert words in wait.message
+    assert ("only Ceph" in wait.message) != restarting
+
+
 def test_an_old_mon_on_an_unreachable_host_holds_back_the_mgrs(upgrade_facts):
     plan = plan_upgrade(
         facts.with_changes(
