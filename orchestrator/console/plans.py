@@ -45,6 +45,8 @@ def _headline(key: ClusterKey, plan: Plan) -> str:
             else ""
         )
         return f"{key}: {changes} in {steps}{later}"
+    if plan.needs_ok_to_stop:
+        return f"{key}: OSDs restart next, if Ceph allows it"
     if plan.blocked:
         return f"{key}: nothing can be done now"
     if plan.postponed:

@@ -57,6 +57,11 @@ def test_nothing_to_do_is_one_line():
     assert plan_text(KEY, Plan()) == "rook-ceph/test: nothing to do"
 
 
+def test_a_plan_that_has_yet_to_ask_ceph_does_not_say_that_nothing_can_be_done():
+    text = plan_text(KEY, Plan(blocked=(HOST_UNREACHABLE,), needs_ok_to_stop=True))
+    assert text.startswith("rook-ceph/test: OSDs restart next, if Ceph allows it\n")
+
+
 def test_a_blocked_plan_says_that_nothing_can_be_done():
     assert plan_text(KEY, Plan(blocked=(HOST_UNREACHABLE,))) == (
         "rook-ceph/test: nothing can be done now\n\n"
