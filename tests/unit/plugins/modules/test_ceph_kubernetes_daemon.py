@@ -263,7 +263,7 @@ def scaled_gateways(instances):
     ],
 )
 def test_only_a_started_gateway_that_is_not_ready_is_replaced_for_new_options(
-    apply_daemons, server, monkeypatch, phase, is_ready, is_asked, is_replaced
+    apply_daemons, server, monkeypatch, *, phase, is_ready, is_asked, is_replaced
 ):
     monkeypatch.setattr(next_pod.NextPods, "blocker", lambda *_: None)
     apply_daemons(GATEWAYS)
