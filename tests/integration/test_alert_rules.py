@@ -132,6 +132,10 @@ CASES = {
     "the mgr collects": Case({COLLECTIONS: "1+4x10"}, 10),
     "the mgr has just started": Case({COLLECTIONS: "_x9 1"}, 9),
     "the mgr is a standby now": Case({COLLECTIONS: "1+4x3 13 stale"}, 5),
+    **{
+        f"Prometheus was off for {gap} minutes": Case({COLLECTIONS: f"1+4x3 _x{gap} 50"}, 4 + gap)
+        for gap in (2, 3, 4, 8)
+    },
     "the mgr's collector hangs": Case({COLLECTIONS: "1+4x3 13x3"}, 5, "CephMetricsFrozen"),
     "node-exporter is down": Case(up_series("node", 0), 5, "CephHostNotWatched"),
     "a standby mgr is down": Case(up_series("ceph-mgr", 0) | up_series("node", 1), 10),

@@ -102,12 +102,12 @@
     summary: '{{ or $labels.job "rook-ceph-probe" }} does not answer{{ with $labels.instance }} on {{ . }}{{ end }}'
 
 # While PGs are inactive, the mgr's collector can hang. The mgr then repeats its last metrics, such as HEALTH_OK.
+# After a gap in the scrapes, the window has one sample and so no change: only the earlier value tells.
 - alert: CephMetricsFrozen
   expr: >-
     max by (cluster, instance) (
       changes(ceph_prometheus_collect_duration_seconds_count{method="get_health"}[2m]) == 0
-      and ceph_prometheus_collect_duration_seconds_count
-      and ceph_prometheus_collect_duration_seconds_count offset 2m
+      and ceph_prometheus_collect_duration_seconds_count == ceph_prometheus_collect_duration_seconds_count offset 2m
     )
   labels: {severity: critical}
   annotations: {summary: "The mgr at {{ $labels.instance }} repeats old metrics, and so Ceph's alerts cannot fire"}
