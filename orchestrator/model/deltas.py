@@ -24,7 +24,8 @@ class Delta:
 
     @property
     def label(self) -> str:
-        return _LABELS.get(self.name, self.name)
+        label = _LABELS.get(self.name, self.name)
+        return label if self.wanted else label.removeprefix("new ")
 
     def __str__(self) -> str:
         before = "" if self.was is None else f", was {self.was or 'unset'}"

@@ -82,7 +82,7 @@ def setting_deltas(wanted: Mapping[str, str], stored: Mapping[str, str]) -> tupl
         if not stored and name in _IDENTITY_KEYS:
             continue  # the daemon's own name is no news
         if redact.is_secret(name):
-            differences.append(Delta(name, redact.UNSHOWN, was=None))
+            differences.append(Delta(name, redact.UNSHOWN if name in wanted else "", was=None))
         else:
             old_value = stored.get(name, "") if stored else None
             differences.append(Delta(_SHOWN_NAMES.get(name, name), wanted.get(name, ""), old_value))

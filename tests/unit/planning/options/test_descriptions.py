@@ -43,6 +43,8 @@ def update_reason(record, **daemon_fields):
             {"environment": {"GIVEN_SECRETS": "2"}},
             "new certificate or credentials (secret)",
         ),
+        ({"environment": {"GIVEN_SECRETS": "1"}}, {}, "certificate or credentials unset"),
+        ({"rgw_ldap_secret": "old"}, {}, "rgw_ldap_secret unset"),
     ],
 )
 def test_each_value_is_named_with_its_earlier_one(old, new, text):
