@@ -39,11 +39,14 @@ def table(rows: Sequence[Process]) -> Table:
     return result
 
 
+def _entry(row: Process) -> dict[str, Any]:
+    entry = {"name": row.name, **asdict(row), "type": str(row.type), "ports": list(row.ports)}
+    entry.pop("pods_refusing_tls", None)  # each pod has its own row, with `serves`
+    return entry
+
+
 def document(rows: Sequence[Process], facts: Facts) -> dict[str, Any]:
     return {
-        "daemons": [
-            {"name": row.name, **asdict(row), "type": str(row.type), "ports": list(row.ports)}
-            for row in rows
-        ],
+        "daemons": [_entry(row) for row in rows],
         "silent_hosts": [host.name for host in facts.hosts.values() if not host.reachable],
     }

@@ -60,12 +60,14 @@ class Row(Process):
     """A Ceph daemon. `host` is None if Ceph lists the daemon but no reachable host has it.
 
     `adopted_by` is the name of the filesystem or object store whose manifest has adopted it.
+    `pods_refusing_tls` names the pods of a gateway that are ready, but serve no HTTPS.
     """
 
     type: DaemonType
     cephadm_service: str = ""
     zone: str = ""
     adopted_by: str = ""
+    pods_refusing_tls: tuple[str, ...] = ()
 
     @property
     def set_name(self) -> str:
@@ -340,6 +342,7 @@ def _row(
         or (_role(host, daemon, facts) if is_running else ""),
         version="" if daemon.own_image else daemon.version,
         cephadm_service=host.containers.services.get(daemon.name, ""),
+        pods_refusing_tls=daemon.pods_refusing_tls,
         # `runs_image` means that the host runs its daemons in pods, which have no unit.
         unit="" if supervisor.runs_image(host) else supervisor.unit_name(daemon),
         ports=tuple(sorted(ports)),

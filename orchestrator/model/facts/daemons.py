@@ -81,7 +81,7 @@ class Daemon(Supervised, Configured):
     For gateways in Kubernetes:
 
     - `ready_pods`: how many pods of the Deployment get requests from the Service
-    - `pods_refusing_tls`: how many of these pods turn a TLS handshake down
+    - `pods_refusing_tls`: the names of those that turn a TLS handshake down
     - `served_ports`: the Service's ports on which all these pods listen, as `http` and `https`
     - `served_secret`: the Secret with the certificate of these pods
     - `presented_certificates`: the Secret of each PEM that they present; empty if one was silent
@@ -149,7 +149,7 @@ class Daemon(Supervised, Configured):
     own_image: str = ""
     stuck: bool = False
     ready_pods: int = 0
-    pods_refusing_tls: int = 0
+    pods_refusing_tls: tuple[str, ...] = ()
     served_ports: Mapping[str, int] = field(default_factory=dict, hash=False)
     served_secret: str = ""
     presented_certificates: Mapping[str, str] = field(default_factory=dict, hash=False)
@@ -180,7 +180,7 @@ class Daemon(Supervised, Configured):
     @property
     def serving_pods(self) -> int:
         """How many pods of a gateway serve. Kubernetes calls one ready that has lost HTTPS."""
-        return self.ready_pods - self.pods_refusing_tls
+        return self.ready_pods - len(self.pods_refusing_tls)
 
     @property
     def serves_clients(self) -> bool:

@@ -142,16 +142,18 @@ class PodShell:
                 state = text_at(status, "state", "waiting", "reason")
                 # The row's state may be that of another pod, such as an evicted one's successor.
                 state = state or (_state_without_process(pod) if len(pods) > 1 else row.state)
-            is_ready = state == "running" and kube_objects.is_pod_ready(pod)
+            refuses_tls = pod["metadata"]["name"] in row.pods_refusing_tls
+            is_ready = state == "running" and kube_objects.is_pod_ready(pod) and not refuses_tls
             # Ceph's view covers all pods of one name. With several, each pod's readiness counts,
             # but it proves nothing while Ceph does not answer.
             pod_serves = None if is_ready and row.serves is None else is_ready
+            is_about_other_pods = is_ready and bool(row.pods_refusing_tls)
             yield replace(
                 row,
                 host=node,
                 state=state,
                 serves=pod_serves if len(pods) > 1 else row.serves,
-                detail=row.detail if began or not row.serves else "",
+                detail=row.detail if (began or not row.serves) and not is_about_other_pods else "",
                 version=version,
                 ports=_ports(pod),
                 memory_bytes=self._memory.get(pod["metadata"]["uid"]) or None,

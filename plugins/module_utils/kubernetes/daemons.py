@@ -437,7 +437,7 @@ def _server_facts(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any]) 
         if presented := gateway_tls.presented_certificates(pods, snapshot.handshakes):
             facts["presented_certificates"] = presented
         if refusing := gateway_tls.refusing_pods(pods, snapshot.handshakes):
-            facts["pods_refusing_tls"] = len(refusing)
+            facts["pods_refusing_tls"] = refusing
             facts["not_serving"] = facts["not_serving"] or gateway_tls.outage(refusing)
     elif kind == "nfs" and (image := kubernetes_nfs.own_image(_pod_spec(deployment))):
         facts["own_image"] = image

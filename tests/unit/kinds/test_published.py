@@ -463,7 +463,7 @@ def test_a_pod_that_refuses_tls_does_not_serve(ready, refusing, serving, down, h
         facts.gateway_pods("s3", https=443),
         served_secret=HTTPS["sslCertificateRef"],
         ready_pods=ready,
-        pods_refusing_tls=refusing,
+        pods_refusing_tls=("pod-1", "pod-2")[:refusing],
         not_serving="" if serving == 2 else "HTTPS fails",
     )
     note = {"digest": "d", "secret": "web", "expires": certificates.read(OLD).expires}
@@ -615,7 +615,7 @@ def test_gateways_are_not_called_out_of_service_while_a_pod_serves(ready, refusi
     gateways = replace(
         in_pods.running_gateway_pods(),
         ready_pods=ready,
-        pods_refusing_tls=refusing,
+        pods_refusing_tls=("pod-1", "pod-2")[:refusing],
         served_ports={"http": 80},
         not_serving="not all is well",
     )

@@ -94,6 +94,16 @@ def test_a_daemon_that_only_its_pod_reveals_is_listed(shell_with_pods_on):
     assert (row.name, row.host, row.state) == ("osd.0", "off", "unknown")
 
 
+def test_only_the_pod_that_refuses_tls_does_not_serve(shell_with_pods_on):
+    shell = shell_with_pods_on("up", "up")
+    vars(shell)["_daemon_pods"][1]["metadata"]["name"] = "broken"
+    row = replace(OSD, serves=False, detail="HTTPS fails", pods_refusing_tls=("broken",))
+
+    rows = shell.add_details([row])
+
+    assert [(row.serves, row.detail) for row in rows] == [(True, ""), (False, "HTTPS fails")]
+
+
 def test_a_ready_pod_is_not_said_to_serve_while_ceph_does_not_answer(shell_with_pods_on):
     assert [row.serves for row in shell_with_pods_on("up", "off").add_details([OSD])] == [
         None,

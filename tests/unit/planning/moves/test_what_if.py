@@ -342,7 +342,8 @@ def test_a_pod_that_would_get_an_unusable_certificate_does_not_survive(problem, 
     [(1, 0, ()), (2, 1, ()), (1, 1, ("rgw.s3",)), (0, 0, ("rgw.s3",))],
 )
 def test_a_store_serves_while_one_of_its_pods_does(ready, refusing, stopped):
-    pods = {"ready_pods": ready, "pods_refusing_tls": refusing, "not_serving": "not all pods"}
+    names = ("pod-1",)[:refusing]
+    pods = {"ready_pods": ready, "pods_refusing_tls": names, "not_serving": "not all pods"}
     gateway = facts.daemon(DaemonType.RGW, "s3.a", running_seconds=9, **pods)
     cluster_facts = with_store_c(facts_with_racks(), daemons=(facts.mon("c"), gateway))
     nodes = (replace(host, pods=True) for host in cluster_facts.hosts.values())
