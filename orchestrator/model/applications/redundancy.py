@@ -144,7 +144,8 @@ def condition(pools: Iterable[Pool], cluster: Cluster) -> tuple[str, bool, str, 
             redundancy = replace(redundancy, size=max(redundancy.needed, placed))
             risks = ", and ".join(_risks(pool, redundancy))
             if placed < pool.size:
-                risks += f" (a PG may have only {placed} of {pool.size} replicas now)"
+                parts = "chunks" if pool.erasure_coded else "replicas"
+                risks += f" (a PG may have only {placed} of {pool.size} {parts} now)"
             groups.setdefault((redundancy.survives_one_failure, risks), []).append(pool.name)
     if not groups:
         return None
