@@ -159,7 +159,8 @@ def _probe_pod(cluster: CephCluster, image: str) -> Object:
             "runAsUser": _NOBODY_UID,
             "seccompProfile": {"type": "RuntimeDefault"},
         },
-        **({"tolerations": tolerations} if tolerations else {}),
+        # Without the probe, no alert tells which services the loss of its node has stopped.
+        **kube_objects.add_fast_eviction({"tolerations": tolerations}),
         "containers": [container],
         "volumes": [{"name": "files", "configMap": {"name": PROBE}}],
     }

@@ -7,6 +7,26 @@ from typing import TYPE_CHECKING, Any
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
+_UNREACHABLE_TOLERATION = {
+    "key": "node.kubernetes.io/unreachable",
+    "operator": "Exists",
+    "effect": "NoExecute",
+    "tolerationSeconds": 5,
+}
+
+
+def add_fast_eviction(placement: dict[str, Any]) -> dict[str, Any]:
+    """Return the placement with a toleration that evicts the pod from an unreachable node.
+
+    The eviction happens after 5 seconds, and not after Kubernetes' five minutes. As in Rook, this
+    is for pods that can run on any node. A placement that already has a toleration for unreachable
+    nodes is returned unchanged.
+    """
+    tolerations = placement.get("tolerations") or []
+    if any(toleration.get("key") == _UNREACHABLE_TOLERATION["key"] for toleration in tolerations):
+        return placement
+    return {**placement, "tolerations": [*tolerations, _UNREACHABLE_TOLERATION]}
+
 
 def hostname(node: Mapping[str, Any], label: str) -> str:
     """Return the name that manifests and nodeSelectors use for this node."""

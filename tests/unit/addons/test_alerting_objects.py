@@ -4,6 +4,7 @@ import pytest
 
 from orchestrator.addons import alerting_objects
 from orchestrator.addons.probe import Target
+from tests.fakes.clusters import make_ceph_cluster
 
 PODS = {"app": "rook-ceph-nfs", "ceph_nfs": "files", "ceph_daemon_id": "files-a"}
 
@@ -57,3 +58,14 @@ def test_a_service_stays_watched_when_its_deployment_is_gone():
 
     assert list(alerting_objects.probe_targets([], services)) == [lost]
     assert list(alerting_objects.probe_targets([starting], services)) == []
+
+
+@pytest.mark.parametrize("own", [[], [{"key": "storage", "operator": "Exists"}]])
+def test_the_probe_leaves_a_lost_node_as_fast_as_the_daemons_do(own):
+    cluster = make_ceph_cluster(placement={"all": {"tolerations": own}})
+
+    _, deployment, _ = alerting_objects.probe_objects(cluster, "image", [], [])
+
+    *kept, added = deployment["spec"]["template"]["spec"]["tolerations"]
+    assert kept == own
+    assert (added["key"], added["tolerationSeconds"]) == ("node.kubernetes.io/unreachable", 5)

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ...shared import daemon_types
+from ...shared import daemon_types, kube_objects
 from . import pod as kubernetes_pod
 from . import scheduling as kubernetes_scheduling
 
@@ -36,7 +36,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
     volume_mounts = [*kubernetes_pod.mounts(keyring), {"name": _DATA_VOLUME, "mountPath": data_dir}]
     resources = kubernetes_pod.resources(cluster, "mds")
     pod = {
-        **kubernetes_scheduling.add_fast_eviction(kubernetes_scheduling.placement(cluster, "mds")),
+        **kube_objects.add_fast_eviction(kubernetes_scheduling.placement(cluster, "mds")),
         **kubernetes_pod.network(cluster),
         **kubernetes_scheduling.priority(cluster, "mds"),
         "serviceAccountName": "rook-ceph-default",

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ...shared import daemon_types, stored
+from ...shared import daemon_types, kube_objects, stored
 from .. import cluster as kubernetes_cluster
 from . import pod as kubernetes_pod
 from . import scheduling as kubernetes_scheduling
@@ -57,7 +57,7 @@ def deployment(
     if has_standby and sidecar_source:
         sidecars.append(_watch_active_sidecar(cluster, mgr, fsid, volume_mounts, sidecar_source))
     pod: Object = {
-        **kubernetes_scheduling.add_fast_eviction(kubernetes_scheduling.placement(cluster, "mgr")),
+        **kube_objects.add_fast_eviction(kubernetes_scheduling.placement(cluster, "mgr")),
         **kubernetes_pod.network(cluster, host_network),
         **kubernetes_scheduling.priority(cluster, "mgr"),
         "serviceAccountName": "rook-ceph-mgr",

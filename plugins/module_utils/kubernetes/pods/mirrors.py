@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ...shared import daemon_types
+from ...shared import daemon_types, kube_objects
 from . import pod as kubernetes_pod
 from . import scheduling as kubernetes_scheduling
 
@@ -34,7 +34,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
     mounted = kubernetes_pod.mounts(keyring)
     resources = kubernetes_pod.resources(cluster, kind)
     pod = {
-        **kubernetes_scheduling.add_fast_eviction(kubernetes_scheduling.placement(cluster, kind)),
+        **kube_objects.add_fast_eviction(kubernetes_scheduling.placement(cluster, kind)),
         **kubernetes_pod.network(cluster),
         **kubernetes_scheduling.priority(cluster, kind),
         "serviceAccountName": "rook-ceph-default",

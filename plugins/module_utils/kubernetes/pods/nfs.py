@@ -9,7 +9,7 @@ import hashlib
 from typing import TYPE_CHECKING, Any
 
 from ...nfs import ganesha_conf
-from ...shared import daemon_types
+from ...shared import daemon_types, kube_objects
 from .. import cluster as kubernetes_cluster
 from . import nfs_security as kubernetes_nfs_security
 from . import pod as kubernetes_pod
@@ -49,7 +49,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
     server = daemon["object"]["server"]
     network = kubernetes_pod.network(cluster, server.get("host_network"))
     pod = {
-        **kubernetes_scheduling.add_fast_eviction(kubernetes_scheduling.placement(cluster, "nfs")),
+        **kube_objects.add_fast_eviction(kubernetes_scheduling.placement(cluster, "nfs")),
         **network,
         **kubernetes_scheduling.priority(cluster, "nfs"),
         # All servers have the same host name, so that they can share one Kerberos principal.

@@ -12,6 +12,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from ...ceph import owned
+from ...shared import kube_objects
 from .. import cluster as kubernetes_cluster
 from .. import identity as kubernetes_identity
 from . import pod as kubernetes_pod
@@ -157,7 +158,7 @@ def _pod(owner: Cluster, workload: Mapping[str, Any], fsid: str) -> Object:
     }
     return {
         "topologySpreadConstraints": [spread],
-        **kubernetes_scheduling.add_fast_eviction(kubernetes_scheduling.placement(owner, _TYPE)),
+        **kube_objects.add_fast_eviction(kubernetes_scheduling.placement(owner, _TYPE)),
         **kubernetes_scheduling.priority(owner, _TYPE),
         **kubernetes_pod.network(owner, settings["host_network"]),
         "hostname": name,

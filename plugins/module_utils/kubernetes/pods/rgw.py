@@ -12,7 +12,7 @@ import mimetypes
 from typing import TYPE_CHECKING, Any
 
 from ...common.managed_file import HostError
-from ...shared import arguments, daemon_types, rgw_frontends
+from ...shared import arguments, daemon_types, kube_objects, rgw_frontends
 from ...shared.well_known import RGW_POD_PORT
 from .. import cluster as kubernetes_cluster
 from . import pod as kubernetes_pod
@@ -95,7 +95,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
     # These pod fields are empty unless the gateway uses the host network.
     network = kubernetes_pod.network(cluster, gateway.get("host_network"))
     pod = {
-        **kubernetes_scheduling.add_fast_eviction(kubernetes_scheduling.placement(cluster, "rgw")),
+        **kube_objects.add_fast_eviction(kubernetes_scheduling.placement(cluster, "rgw")),
         **network,
         **kubernetes_scheduling.priority(cluster, "rgw"),
         "serviceAccountName": "rook-ceph-rgw",

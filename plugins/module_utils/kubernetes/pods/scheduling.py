@@ -20,16 +20,6 @@ if TYPE_CHECKING:
 
 _ARBITER = "arbiter"
 _ZONE_LABEL = "topology.kubernetes.io/zone"
-_UNREACHABLE_TOLERATION = {
-    "key": "node.kubernetes.io/unreachable",
-    "operator": "Exists",
-    "effect": "NoExecute",
-    "tolerationSeconds": 5,
-}
-"""This toleration evicts a pod from an unreachable node after 5 seconds, as in Rook.
-
-The Kubernetes default is five minutes.
-"""
 
 
 def placement(cluster: Cluster, daemon_type: str) -> Object:
@@ -112,18 +102,6 @@ def mon_placement(cluster: Cluster, arguments: str) -> Object:
     if mon_zone in arbiters and _ARBITER in cluster.section("placement"):
         return placement(cluster, _ARBITER)
     return placement(cluster, "mon")
-
-
-def add_fast_eviction(placement: Object) -> Object:
-    """Return the placement with a toleration that evicts the pod from an unreachable node.
-
-    The eviction happens after 5 seconds. As in Rook, this is for pods that can run on any node. A
-    placement that already has a toleration for unreachable nodes is returned unchanged.
-    """
-    tolerations = placement.get("tolerations") or []
-    if any(toleration.get("key") == _UNREACHABLE_TOLERATION["key"] for toleration in tolerations):
-        return placement
-    return {**placement, "tolerations": [*tolerations, _UNREACHABLE_TOLERATION]}
 
 
 def add_anti_affinity(
