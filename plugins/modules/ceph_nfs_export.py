@@ -71,7 +71,9 @@ options:
         type: bool
         default: false
       servers:
-        description: How many running servers must mount its filesystem. The module waits for them.
+        description:
+          - How many running servers must mount its filesystem. The module waits for them.
+          - If fewer servers watch the list of exports, a restart request is stored.
         type: int
         default: 0
       new_filesystem:

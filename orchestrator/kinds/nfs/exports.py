@@ -104,9 +104,9 @@ def has_export_waiting_for_filesystem(
 
 
 def to_remove(
-    name: str, wanted_exports: Collection[Export], facts: Facts
+    name: str, wanted_exports: Collection[Export], facts: Facts, serving: int = 0
 ) -> Iterator[ExportChange]:
-    """Yield a change for each export that was removed from the manifest."""
+    """Yield a change for each export that left the manifest. `serving` servers must drop it."""
     wanted = {export.pseudo_path for export in wanted_exports}
     in_ceph = facts.cluster.files.nfs.get(name) if facts.cluster else None
     for path, record in stored_hashes(name, facts).items():
@@ -117,7 +117,8 @@ def to_remove(
             elif in_ceph and path not in in_ceph.exports:
                 action, reason = Action.RELEASE, "it is no longer wanted, and Ceph does not have it"
             change = Change(action=action, subject=_subject(name, path), reason=reason)
-            yield ExportChange(change, {"cluster": name, "pseudo_path": path, "state": "absent"})
+            entry = {"cluster": name, "pseudo_path": path, "state": "absent"}
+            yield ExportChange(change, {**entry, **({"servers": serving} if serving else {})})
 
 
 def missing_filesystem_blockers(

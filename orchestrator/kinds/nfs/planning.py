@@ -165,7 +165,8 @@ class _ComparedNfs:
         serving = self._count_serving_if_settled()
         self._export_changes = tuple(exports.to_write(child, facts, filesystems, serving))
         if not exports.has_export_waiting_for_filesystem(child, facts, filesystems):
-            self._export_changes += tuple(exports.to_remove(self._name, child.spec.exports, facts))
+            removals = exports.to_remove(self._name, child.spec.exports, facts, serving)
+            self._export_changes += tuple(removals)
         purpose = f"each export of CephNFS {self._name}"
         self._module_blockers = failed_modules.blocking_reasons(facts, MODULE, purpose)
         self._upgrade_blockers = tuple(self._waits_for_upgrade(facts))

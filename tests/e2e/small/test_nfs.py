@@ -104,6 +104,19 @@ def test_exports_change_without_a_restart_and_those_of_ceph_nfs_stay(
     assert nfs_cluster.orchestrator("plan", documents=[FILESYSTEM, TWO_EXPORTS]).code == 0
 
 
+def test_an_edit_reaches_a_server_that_has_lost_its_watch(nfs_cluster: SmallCluster) -> None:
+    nfs_cluster.ssh("ceph osd pause; sleep 45; ceph osd unpause")
+    assert nfs_cluster.ssh("rados -p .nfs -N shares listwatchers conf-nfs.shares").strip() == ""
+    client = Client(nfs_cluster)
+    assert "NFS4ERR_ACCESS" in client.read("/reports/may")
+
+    nfs_cluster.run([FILESYSTEM, SMALLEST])
+
+    assert "NFS4ERR_NOENT" in client.wait_for("/reports/may", "NOENT")
+    assert client.wait_for("/files/greeting", "hello") == "hello"
+    nfs_cluster.run([FILESYSTEM, TWO_EXPORTS])
+
+
 def test_an_export_moves_and_another_one_leaves(nfs_cluster: SmallCluster) -> None:
     moved = {"pseudoPath": "/files", "filesystemName": "files", "path": "/teams"}
 

@@ -6,6 +6,7 @@ WANTED_EXPORT is the desired export /files, and LISTED_EXPORT is that export as 
 import errno
 import json
 
+import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephError,
 )
@@ -60,3 +61,25 @@ def test_a_security_type_that_ceph_19_2_3_lists_as_text_comes_back_as_a_list(mon
     list(export_changes.Exports(mgr, "shares", check=False).reconcile([moved]))
 
     assert [export["sectype"] for export in mgr.exports] == [["krb5"]]
+
+
+@pytest.mark.parametrize("state", ["present", "absent"])
+@pytest.mark.parametrize(
+    ("servers", "watchers", "restarts"), [(1, 0, True), (2, 1, True), (2, 2, False), (0, 0, False)]
+)
+def test_servers_that_hear_of_no_change_are_restarted(
+    monkeypatch, *, state, servers, watchers, restarts
+):
+    monkeypatch.setattr("time.sleep", lambda _: None)
+    listing = "watcher=10.0.0.1:0/1 client.4 cookie=9\n" * watchers
+    monkeypatch.setattr(export_changes.program, "run", lambda *_: listing)
+    records = []
+    monkeypatch.setattr(
+        export_changes.managed_resources, "write_record", lambda _, kind, *__: records.append(kind)
+    )
+    export = WANTED_EXPORT | {"path": "/smb", "take_over": False}
+
+    exports = export_changes.Exports(RefusingMgr(), "shares", check=False)
+    list(exports.reconcile([export | {"state": state, "servers": servers}]))
+
+    assert (export_changes.REMOUNT in records) == restarts
