@@ -253,8 +253,8 @@ def refresh_status(key: ClusterKey, dependencies: Dependencies) -> Outcome | Non
     if cluster and not (gathering and (gathering.canceled or failed_before_any_result(gathering))):
         facts, plan = compute_plan(cluster, dependencies, facts)
         plan = planning.locks.block_if_locked(plan, facts)
-        condition = status.end_of_pass_condition(plan, None, deleting=cluster.deleting)
-        condition = status.with_last_failure(condition, dependencies.statuses.get(key))
+        previous = dependencies.statuses.get(key)
+        condition = status.refresh_condition(plan, previous, deleting=cluster.deleting)
         _write_status(cluster, dependencies, facts, condition, plan)
     return gathering
 

@@ -117,6 +117,8 @@ _OUTAGES = frozenset({"NodeDrained", "NotServing"})
 """The codes of blockers and notices that are put at the start of the message of UpToDate."""
 _TOTAL_OUTAGES = frozenset({"NoQuorum", "ShutDown"})
 _LAST_FAILURE = "; the last run has failed: "
+_NEXT_IN_PLAN = "next in the plan of `orchestrator run`: "
+"""Starts the message of a step that was only planned. Nobody is known to carry it out."""
 _ALARMS = {
     "ClaimDeleted": Cause.VOLUMES_AT_RISK,
     "UnmanagedDaemonDown": Cause.DAEMONS_LEFT_DOWN,
@@ -186,7 +188,19 @@ def end_of_pass_condition(
     Temporary blockers such as a mon election count as progress, not as an error. While a cluster
     is being deleted, the condition stays Deleting.
     """
-    condition = _pass_condition(plan, outcome, deleting=deleting)
+    return _with_notices(_pass_condition(plan, outcome, deleting=deleting), plan)
+
+
+def refresh_condition(plan: Plan, previous: Mapping[str, Any], *, deleting: bool) -> Condition:
+    """Return the condition to report after a refresh, which plans but runs no step."""
+    condition = _pass_condition(plan, None, deleting=deleting)
+    if condition.cause is Cause.CHANGES_PENDING:
+        condition = replace(condition, message=shortened(_NEXT_IN_PLAN + condition.message))
+    return _with_last_failure(_with_notices(condition, plan), previous)
+
+
+def _with_notices(condition: Condition, plan: Plan) -> Condition:
+    """Add the plan's alarms, losses and outages to the condition."""
     for code, cause in _ALARMS.items():
         condition = _with_alarm(condition, plan, code, cause)
     # `lost` lists the objects, such as pools, that vanished from Ceph and that the plan recreates.
@@ -205,7 +219,7 @@ def end_of_pass_condition(
     return replace(condition, remaining_problem=shortened("; ".join(up_to_date_messages)))
 
 
-def with_last_failure(condition: Condition, previous: Mapping[str, Any]) -> Condition:
+def _with_last_failure(condition: Condition, previous: Mapping[str, Any]) -> Condition:
     """Add to a condition about pending work why the last run has failed, if it has.
 
     A refresh of the status runs no step, so it cannot find that cause again.
@@ -353,7 +367,7 @@ def mark_no_active_run(previous: Mapping[str, Any], now: datetime) -> dict[str, 
     """Return the status to show while no run is active.
 
     The stored status may still have a progress message, such as "Configuring Ceph OSDs". Such
-    a message gets the prefix "no run is active".
+    a message gets the prefix "no run is active". So does one that names the next step of a plan.
     """
     message = str(previous.get("message", ""))
     up_to_date = condition_times.find_condition(previous, "UpToDate")
@@ -361,12 +375,32 @@ def mark_no_active_run(previous: Mapping[str, Any], now: datetime) -> dict[str, 
     # Rook's state is "Creating" during any step, not only for a new cluster.
     if previous.get("state") != "Creating" or cause != Cause.CHANGES_PENDING:
         return dict(previous)
-    text = f"no run is active; `orchestrator run` continues with this: {message}"
+    continuation = (
+        "" if message.startswith(_NEXT_IN_PLAN) else "`orchestrator run` continues with this: "
+    )
+    text = f"no run is active; {continuation}{message}"
     lacking = str(up_to_date.get("message", message))
     idle = _error_condition(text, Cause.CHANGES_PENDING)
     if lacking != message:  # it has more detail, such as a daemon that does not serve
         idle = replace(idle, remaining_problem=lacking)
     return {**previous, **condition_times.status_fields(idle, previous, now)}
+
+
+def mark_active_command(previous: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the status to show while a command has the lock.
+
+    A message that this command has stored stays. One from a refresh only names the next step,
+    and the command may be doing something else, such as a restart.
+    """
+    message = str(previous.get("message", ""))
+    if not message.startswith(_NEXT_IN_PLAN):
+        return dict(previous)
+    text = f"a command is at work; {message}"
+    conditions = [
+        {**entry, "message": text} if entry.get("message") == message else entry
+        for entry in previous.get("conditions") or ()
+    ]
+    return {**previous, "message": text, "conditions": conditions}
 
 
 def build_status(

@@ -325,14 +325,16 @@ def _why_keys_are_unreadable(access: Access, cluster: Cluster) -> str:
 
 
 def last_status(home: files.Home, key: ClusterKey) -> dict[str, Any]:
-    """Return the last stored status of the cluster.
+    """Return the last stored status of the cluster, with whether a command is at work.
 
     A killed run leaves an outdated message behind, such as "Configuring Ceph OSDs". In that
     case, the status is corrected to say that no run is active.
     """
     stored = files.StatusFile(home).get(key)
-    if not stored or files.FileLock(home).is_held(key):
+    if not stored:
         return stored
+    if files.FileLock(home).is_held(key):
+        return status.mark_active_command(stored)
     return status.mark_no_active_run(stored, datetime.now(UTC))
 
 

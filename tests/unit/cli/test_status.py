@@ -7,7 +7,9 @@ its `runs` lists the playbooks that ran.
 """
 
 import json
+from contextlib import nullcontext
 
+import pytest
 import yaml
 
 from orchestrator.model.names import ClusterKey
@@ -57,17 +59,30 @@ def test_the_status_is_yaml(orchestrator_with_cluster):
     )
 
 
-def test_a_status_with_an_inventory_looks_first(orchestrator_with_cluster, fake_runner):
+@pytest.mark.parametrize(
+    ("is_locked", "activity"), [(False, "no run is active"), (True, "a command is at work")]
+)
+def test_a_look_names_the_next_step_and_does_not_say_that_it_has_begun(
+    orchestrator_with_cluster, fake_runner, tmp_path, is_locked, activity
+):
     fake_runner.machines.machines["store-3"].units["mon.c"].active = "failed"
     fake_runner.machines.runs.clear()
 
-    result = orchestrator_with_cluster("status", "-f", "F", "-i", "I", "-o", "json")
+    with files.FileLock(state_home(tmp_path)).hold(CLUSTER_KEY) if is_locked else nullcontext():
+        looked = orchestrator_with_cluster("status", "-f", "F", "-i", "I", "-o", "json")
+        saved = orchestrator_with_cluster("status", "-f", "F", "-o", "json")
 
     assert fake_runner.machines.runs == ["facts.yml"]
-    assert result.exit_code == 0
-    assert json.loads(result.stdout)["status"]["message"] == (
-        "no run is active; `orchestrator run` continues with this: Configuring Ceph Mons"
-    )
+    expected = f"{activity}; next in the plan of `orchestrator run`: Configuring Ceph Mons"
+    for result in (looked, saved):
+        assert result.exit_code == 0
+        status = json.loads(result.stdout)["status"]
+        messages = {entry["type"]: entry["message"] for entry in status["conditions"]}
+        assert (status["phase"], status["state"]) == (
+            "Progressing",
+            "Creating" if is_locked else "Error",
+        )
+        assert {status["message"], messages["Progressing"], messages["UpToDate"]} == {expected}
 
 
 def test_status_waits_for_health_and_exits_with_1_after_the_timeout(

@@ -212,7 +212,9 @@ def test_a_look_changes_nothing_but_facts_and_status(dependencies, machines):
 
     assert outcome.ok
     assert machines.runs == ["facts.yml"]
-    assert dependencies.statuses.status["message"] == "Configuring the Ceph cluster"
+    assert dependencies.statuses.status["message"] == (
+        "next in the plan of `orchestrator run`: Configuring the Ceph cluster"
+    )
     assert dependencies.identities.made == 0
 
 
