@@ -8,7 +8,7 @@ from typing import Any
 
 from orchestrator.model.applications import mds_outages, pool_outages
 from orchestrator.model.daemons import overview, survival
-from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.planning.moves.what_if import LossEvaluator, LossResult
 from orchestrator.shared.wording import join_limited
 
@@ -50,7 +50,7 @@ def summary(facts: Facts, cluster: Cluster) -> dict[str, Any]:
         ]
         results_by_level[level] = results or [without_loss]
     widest_survived, unknown = _widest_survived_level(results_by_level)
-    warnings = list(_present_outages(cluster, without_loss))
+    warnings = list(_present_outages(facts, cluster, without_loss))
     levels_without_quorum = []
     for level, results in results_by_level.items():
         warnings += _warnings(evaluator, level, results, without_loss)
@@ -64,7 +64,7 @@ def summary(facts: Facts, cluster: Cluster) -> dict[str, Any]:
     }
 
 
-def _present_outages(cluster: Cluster, without_loss: LossResult) -> Iterator[str]:
+def _present_outages(facts: Facts, cluster: Cluster, without_loss: LossResult) -> Iterator[str]:
     """Yield what stops clients already. No loss makes that worse, so the level does not show it."""
     if of_pools := pool_outages.describe(cluster.pools or (), cluster):
         yield of_pools
@@ -74,8 +74,20 @@ def _present_outages(cluster: Cluster, without_loss: LossResult) -> Iterator[str
     if filesystems:
         yield f"CephFS lacks an active MDS already: {join_limited(filesystems)}"
     # The daemons of an unreachable host may still serve.
-    if names := join_limited(sorted(_stopped_services(without_loss) - {*filesystems})):
+    doubtful = {*_stopped_services(without_loss), *_filesystems_on_silent_hosts(facts, cluster)}
+    if names := join_limited(sorted(doubtful - {*filesystems})):
         yield f"not known to serve now: {names}"
+
+
+def _filesystems_on_silent_hosts(facts: Facts, cluster: Cluster) -> list[str]:
+    """Return the filesystems with an active MDS that may be on an unreachable host.
+
+    Ceph lists such an MDS as active for up to a minute, and no standby serves before that ends.
+    """
+    if all(host.reachable for host in facts.hosts.values()):
+        return []
+    seen = {mds.id for host, mds in facts.daemons(DaemonType.MDS) if host.reachable}
+    return [each.name for each in cluster.filesystems or () if not seen.issuperset(each.active)]
 
 
 def _stopped_services(result: LossResult) -> set[str]:

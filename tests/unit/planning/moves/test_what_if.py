@@ -387,6 +387,30 @@ def test_the_summary_names_a_filesystem_that_has_stopped_already(active, warns):
     assert ("lacks an active MDS already: files" in warning) is warns
 
 
+@pytest.mark.parametrize(
+    ("active", "is_reachable", "warns"),
+    [("files-c", False, True), ("files-a", False, False), ("files-c", True, False)],
+)
+def test_a_standby_does_not_serve_until_it_has_replaced_the_mds_of_a_silent_host(
+    active, is_reachable, warns
+):
+    states = {"files-a": "up:standby", "files-c": "up:standby", active: "up:active"}
+    files = Filesystem(
+        name="files", metadata_pool="data", ranks=1, active=(active,), mds_states=states
+    )
+    state = with_ceph_state(three_host_facts(3), filesystems=(files,))
+    for letter in "ac":
+        host = state.hosts[f"store-{letter}"]
+        mds = facts.daemon(DaemonType.MDS, f"files-{letter}", running_seconds=9)
+        state = facts.with_changes(state, replace(host, daemons=(*host.daemons, mds)))
+    if not is_reachable:
+        state = facts.with_changes(state, facts.unreachable_host("store-c"))
+
+    warning = survived.summary(state, state.cluster)["warning"]
+
+    assert ("not known to serve now: files" in warning) is warns
+
+
 def test_what_has_stopped_already_hides_no_other_warning():
     state = three_host_facts(3)
     cluster = replace(
