@@ -113,7 +113,7 @@ def test_an_edit_reaches_a_server_that_has_lost_its_watch(nfs_cluster: SmallClus
     nfs_cluster.run([FILESYSTEM, SMALLEST])
 
     assert "NFS4ERR_NOENT" in client.wait_for("/reports/may", "NOENT")
-    assert client.wait_for("/files/greeting", "hello") == "hello"
+    wait_for_greeting(nfs_cluster)
     nfs_cluster.run([FILESYSTEM, TWO_EXPORTS])
 
 
