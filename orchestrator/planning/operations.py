@@ -22,6 +22,7 @@ from orchestrator.model.stored_requests.records import KeyRecord
 from orchestrator.model.stored_requests.retirements import HostGoal, OsdGoal, Source
 from orchestrator.model.view import View
 from orchestrator.planning import budgets, requested_restarts, shutdown
+from orchestrator.planning.config import osd_release
 from orchestrator.planning.decommissioning import (
     decommission_plan,
     in_service,
@@ -33,9 +34,8 @@ from orchestrator.planning.keys import members, rotation
 from orchestrator.planning.moves import power_off
 from orchestrator.planning.packages import conversions
 from orchestrator.planning.upgrades import (
-    autoscaler,
-    directives,
     releases,
+    remainder,
     target,
     upgrade_blockers,
     upgrade_reasons,
@@ -46,6 +46,7 @@ from orchestrator.shared.wording import join_limited, pluralize
 _RUN_COMMAND = "orchestrator run"
 _RESUME_MOVE_COMMAND = "orchestrator move resume"
 _MANIFEST = "the manifest"
+_NOBODY = "nobody"
 _OWNERS = {
     Source.HOST_DRAIN: "host drain",
     Source.ANNOTATION: "an annotation",
@@ -232,38 +233,41 @@ def _reboots(state: _State) -> Iterator[Operation]:
 
 def _upgrade(state: _State) -> Iterator[Operation]:
     """Yield the upgrade, if one is under way, or the mixed versions that no upgrade will end."""
+    left = remainder.find(state.spec, state.view)
+    if not left.is_unfinished:
+        return
     planned_upgrade = state.view.upgrade
-    is_autoscaler_paused = autoscaler.is_paused_by_us(state.cluster)
-    running = releases.count_daemons_by_version(state.cluster, "overall")
-    if planned_upgrade or is_autoscaler_paused or len(running) > 1:
-        autoscaler_note = "; it holds the autoscaler" if is_autoscaler_paused else ""
-        operation = Operation(
-            kind="upgrade",
-            subject=f"Ceph {planned_upgrade.target}" if planned_upgrade else "Ceph",
-            progress=f"daemons: {releases.describe_counts(running)}{autoscaler_note}",
-            owner=_MANIFEST,
-            cancel="orchestrator upgrade pause",
-            blocks_release=is_autoscaler_paused or planned_upgrade is not None,
+    autoscaler_note = "; it holds the autoscaler" if left.holds_autoscaler else ""
+    operation = Operation(
+        kind="upgrade",
+        subject=f"Ceph {planned_upgrade.target}" if planned_upgrade else "Ceph",
+        progress=f"daemons: {releases.describe_counts(left.running)}{autoscaler_note}",
+        owner=_MANIFEST,
+        cancel="orchestrator upgrade pause",
+        blocks_release=left.holds_autoscaler or planned_upgrade is not None,
+    )
+    is_image_unknown = state.view.platform.has_one_image and not target.image_version(state.view)
+    # What another tool has left undone is shown, but no alert watches it.
+    is_inherited = bool(left.last_stage) and not remainder.is_ours(left, state.cluster)
+    has_begun = left.holds_autoscaler or left.is_mixed or left.last_stage
+    if has_begun and (refusal := next(_version_refusals(state, left.upgrade), "")):
+        progress = f"{operation.progress}; it cannot go on: {refusal}"
+        owner = _NOBODY if is_inherited else "an earlier manifest"
+        yield replace(operation, progress=progress, owner=owner, resume="", cancel="")
+    elif left.last_stage:
+        is_due = left.holds_autoscaler or not osd_release.awaited_osds(state.cluster)
+        yield replace(
+            operation,
+            progress="; ".join((operation.progress, *remainder.last_stage_waits(state.view))),
+            owner=_NOBODY if is_inherited else _MANIFEST,
+            resume=_RUN_COMMAND if is_due and not is_inherited else "",
+            cancel="",
         )
-        # The status is written from a view that no plan has marked.
-        upgrade = (
-            planned_upgrade or directives.mark_daemons_for_upgrade(state.spec, state.view).upgrade
-        )
-        is_image_unknown = state.view.platform.has_one_image and not target.image_version(
-            state.view
-        )
-        is_unfinished = is_autoscaler_paused or len(running) > 1
-        if is_unfinished and (refusal := next(_version_refusals(state, upgrade), "")):
-            progress = f"{operation.progress}; it cannot go on: {refusal}"
-            owner = "an earlier manifest"
-            yield replace(operation, progress=progress, owner=owner, resume="", cancel="")
-        elif upgrade or is_autoscaler_paused or is_image_unknown:
-            yield _with_pause(operation, upgrade, state)
-        else:
-            progress = (
-                f"{operation.progress}; the versions are mixed, but no upgrade is in progress"
-            )
-            yield replace(operation, progress=progress, owner="nobody", resume="", cancel="")
+    elif left.upgrade or left.holds_autoscaler or is_image_unknown:
+        yield _with_pause(operation, left.upgrade, state)
+    else:
+        progress = f"{operation.progress}; the versions are mixed, but no upgrade is in progress"
+        yield replace(operation, progress=progress, owner=_NOBODY, resume="", cancel="")
 
 
 def _version_refusals(state: _State, upgrade: Upgrade | None) -> Iterator[str]:

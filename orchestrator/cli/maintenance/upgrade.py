@@ -14,11 +14,10 @@ from orchestrator.console.output import echo
 from orchestrator.model.daemons.upgrade import ORDER, PAUSE_ANNOTATION
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
     from orchestrator.model.facts import Cluster
     from orchestrator.model.plan import Plan
     from orchestrator.model.spec import CephCluster
+    from orchestrator.planning.upgrades.remainder import Remainder
 
 
 @click.group()
@@ -37,7 +36,7 @@ def status(target: options.Target, output: str) -> NoReturn:
     """Show how far the upgrade is, and what it waits for."""
     from orchestrator.cli.common import reading, workstations
     from orchestrator.console import documents, plans
-    from orchestrator.planning.upgrades import former_pods, releases
+    from orchestrator.planning.upgrades import former_pods, releases, remainder
     from orchestrator.planning.upgrades.upgrade_blockers import pauses
 
     workstation = workstations.build_workstation(target, reading.quiet_progress_view(), warn=False)
@@ -54,10 +53,9 @@ def status(target: options.Target, output: str) -> NoReturn:
         plan = replace(plan, upgrade=progress, blocked=(*plan.blocked, *waits))
     cluster = facts.cluster if facts else None
     all_pauses = list(pauses(workstation.cluster.annotations, cluster))
-    running = releases.count_daemons_by_version(cluster, "overall")
-    last_stage = [] if plan.upgrade or len(running) > 1 else list(_left_of_last_stage(cluster))
+    left = remainder.find(workstation.cluster.spec, facts) if facts else remainder.Remainder()
     if output == "text":
-        lines = _stage_lines(plan, cluster, last_stage)
+        lines = _stage_lines(plan, cluster, left)
         if all(reason.code != "UpgradePaused" for reason in plan.blocked):
             lines += [
                 f"upgrades pause before the next {before or 'daemon'}; to end that, {remedy}"
@@ -68,12 +66,13 @@ def status(target: options.Target, output: str) -> NoReturn:
     else:
         document = documents.plan_document(plan)
         shown = {key: document.get(key) for key in ("upgrade", "blocked")}
-        if len(running) > 1:  # a refused image leaves no stages, although the upgrade is unfinished
+        if left.is_mixed:  # a refused image leaves no stages, although the upgrade is unfinished
             shown["versions"] = {
-                releases.format_version(version): running[version] for version in sorted(running)
+                releases.format_version(version): count
+                for version, count in sorted(left.running.items())
             }
-        if last_stage:
-            shown["lastStage"] = last_stage
+        if left.last_stage and not plan.upgrade:
+            shown["lastStage"] = list(left.last_stage)
         if all_pauses:
             shown["pauses"] = [
                 {"before": before, "remedy": remedy} for before, remedy in all_pauses
@@ -82,34 +81,26 @@ def status(target: options.Target, output: str) -> NoReturn:
     sys.exit(ending.BLOCKED if plan.blocked else ending.CONVERGED)
 
 
-def _stage_lines(plan: Plan, cluster: Cluster | None, last_stage: Sequence[str]) -> list[str]:
+def _stage_lines(plan: Plan, cluster: Cluster | None, left: Remainder) -> list[str]:
     from orchestrator.console import upgrades
     from orchestrator.planning.upgrades import releases
 
-    running = releases.count_daemons_by_version(cluster, "overall")
+    counts = releases.describe_counts(left.running)
     if plan.upgrade:
         return [*upgrades.progress_lines(plan)]
     if cluster is None and plan.blocked:  # without a blocker, it is yet to be created
         return ["Ceph does not answer, so it is not known whether an upgrade is in progress"]
-    if plan.blocked and len(running) > 1:
-        return [f"the daemons have different versions: {releases.describe_counts(running)}"]
-    if last_stage:
+    if plan.blocked and left.is_mixed:
+        return [f"the daemons have different versions: {counts}"]
+    if left.last_stage:
         return [
-            f"the daemons have one version: {releases.describe_counts(running)}",
-            f"left of the upgrade's last stage: {', '.join(last_stage)}",
+            f"the daemons have one version: {counts}"
+            if counts
+            else "Ceph did not tell its versions",
+            f"left of the upgrade's last stage: {', '.join(left.last_stage)}",
             "`orchestrator status` says what that waits for",
         ]
     return ["no upgrade is in progress", *upgrades.new_image_lines(plan)]
-
-
-def _left_of_last_stage(cluster: Cluster | None) -> Iterator[str]:
-    from orchestrator.planning.config import osd_release
-    from orchestrator.planning.upgrades import autoscaler
-
-    if release := osd_release.pending_release(cluster):
-        yield f"require-osd-release {release}"
-    if autoscaler.is_paused_by_us(cluster):
-        yield f"unset {autoscaler.FLAG}"
 
 
 @upgrade.command()

@@ -7,7 +7,7 @@ cannot use the features of the new release, and Ceph shows the warning OSD_UPGRA
 import re
 from collections.abc import Iterator
 
-from orchestrator.model.facts import Cluster
+from orchestrator.model.facts import Cluster, Osd
 from orchestrator.model.formats.raw import mapping_at
 from orchestrator.model.plan import Action, Change
 from orchestrator.model.subjects import Noun, Subject
@@ -29,14 +29,17 @@ def pending_release(cluster: Cluster | None) -> str:
     return release if release > cluster.required_osd_release else ""
 
 
-def release_to_require(cluster: Cluster | None) -> str:
-    """Return the release that must be required now, or "" to keep the current one.
+def awaited_osds(cluster: Cluster | None) -> list[Osd]:
+    """Return the OSDs that are `in` but `down`, for which the current value is kept.
 
-    The current value is kept while an OSD is `in` but `down`. That OSD may have an older
-    release, and must be able to start again.
+    Such an OSD may have an older release, and must be able to start again.
     """
-    is_any_osd_down = cluster is not None and any(osd.in_ and not osd.up for osd in cluster.osds)
-    return "" if is_any_osd_down else pending_release(cluster)
+    return [osd for osd in cluster.osds if osd.in_ and not osd.up] if cluster else []
+
+
+def release_to_require(cluster: Cluster | None) -> str:
+    """Return the release that must be required now, or "" to keep the current one."""
+    return "" if awaited_osds(cluster) else pending_release(cluster)
 
 
 def changes(release: str, cluster: Cluster | None) -> Iterator[Change]:

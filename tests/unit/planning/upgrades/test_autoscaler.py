@@ -98,7 +98,10 @@ def test_the_hold_stays_while_the_version_of_the_image_is_unknown():
 def test_status_shows_the_hold_and_a_release_waits_for_it(upgrade_facts):
     cluster_facts = with_upgraded(upgrade_facts, *CORE_TYPES, intents=NOTE, osd_flags=FLAG)
     (upgrade,) = operations.find_open(facts.make_spec(), cluster_facts)
-    assert upgrade.progress == "daemons: 8 of 20.2.4; it holds the autoscaler"
+    assert upgrade.progress == (
+        "daemons: 8 of 20.2.4; it holds the autoscaler; require-osd-release tentacle is set next; "
+        "noautoscale is unset next"
+    )
     assert operations.unfinished(facts.make_spec(), cluster_facts) == ["upgrade of Ceph"]
 
 
