@@ -246,8 +246,8 @@ def _held_proxies(view: View, group: Group) -> Iterator[Reason]:
         if is_serving and addon.host.reachable and _change(addon) and not _may_change(view, addon):
             cause = f"{addon.host.name} may not be changed now"
             why = postponed_edits.reason(f"{addon.name} on {addon.host.name}", cause)
-            hosts = {request.host for request in decommissioning.maintenances(view)}
-            yield replace(why, awaits_maintenance=addon.host.name in hosts)
+            is_held = decommissioning.is_in_maintenance(addon.host, view)
+            yield replace(why, awaits_maintenance=is_held)
 
 
 def _with_port_conflicts(group: Group, reserved: Mapping[HostName, Sequence[HeldPort]]) -> Group:
