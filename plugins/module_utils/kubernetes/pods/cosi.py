@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from ...shared import kube_objects
 from .. import cluster as kubernetes_cluster
 from . import scheduling as kubernetes_scheduling
 
@@ -56,7 +57,7 @@ def objects(cluster: Cluster, workload: Mapping[str, Any]) -> list[Object]:
 def _pod(owner: Cluster, settings: Mapping[str, Any]) -> Object:
     driver = _container(COMPONENT, settings["image"], "--driver-prefix=rook-ceph")
     return {
-        **kubernetes_scheduling.placement(owner, "cosi"),
+        **kube_objects.add_fast_eviction(kubernetes_scheduling.placement(owner, "cosi")),
         "serviceAccountName": "objectstorage-provisioner",
         "containers": [
             {**driver, "resources": dict(owner.section("resources", "cosi"))},

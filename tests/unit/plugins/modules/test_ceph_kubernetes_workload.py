@@ -110,3 +110,15 @@ def test_a_lost_object_and_a_new_key_of_the_admin_are_reported(fake_api):
     del fake_api["ConfigMap", f"{A}-config"]
     fake_api["Secret", "rook-ceph-admin-keyring"] = {"data": {"keyring": base64.b64encode(b"new")}}
     assert drifted() == [f"ConfigMap {A}-config: missing", "the admin's key has changed"]
+
+
+@pytest.mark.parametrize("document", [DRIVER, GATEWAYS], ids=["COSI", "NVMe-oF"])
+@pytest.mark.parametrize(("own_seconds", "seconds"), [(None, 5), (60, 60)])
+def test_the_pod_leaves_a_lost_node_soon(fake_api, document, own_seconds, seconds):
+    key = "node.kubernetes.io/unreachable"
+    own = {"key": key, "operator": "Exists", "tolerationSeconds": own_seconds}
+    apply_workload(document, placement={"tolerations": [own] if own_seconds else []})
+
+    (deployment,) = (body for (kind, _), body in fake_api.items() if kind == "Deployment")
+    (toleration,) = deployment["spec"]["template"]["spec"]["tolerations"]
+    assert (toleration["key"], toleration["tolerationSeconds"]) == (key, seconds)
