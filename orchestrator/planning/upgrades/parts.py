@@ -13,7 +13,7 @@ Only the daemons that we have set up have a config hash.
 
 from collections.abc import Iterator, Sequence
 
-from orchestrator.model.daemons import supervisor
+from orchestrator.model.daemons import overview, supervisor
 from orchestrator.model.daemons.upgrade import Duration, Part
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host, Osd
 from orchestrator.model.view import View
@@ -38,6 +38,24 @@ def without_version(kind: DaemonType, facts: Facts) -> list[str]:
         if daemon.config_hash and not supervisor.runs_image(host)
     )
     return [daemon.name for daemon in managed if daemon.running and not daemon.version]
+
+
+def are_all_ours(kind: DaemonType, facts: Facts) -> bool:
+    """Return whether Ceph's maps name only daemons that we manage. False if they are unknown.
+
+    `ceph versions` has no names, so it cannot tell a former process from a foreign daemon.
+    """
+    if facts.cluster is None:
+        return False
+    if kind is DaemonType.MDS:
+        filesystems = facts.cluster.filesystems or ()
+        names = {name for filesystem in filesystems for name in filesystem.mds_states or ()}
+    else:
+        listed = overview.serving_by_maps(facts.cluster).get(kind, {})
+        # Ceph counts the version of a mon that is down, but not that of an OSD.
+        names = {name for name, is_up in listed.items() if is_up or kind is not DaemonType.OSD}
+    ours = {daemon.id for host, daemon in facts.daemons(kind) if is_managed(host, daemon)}
+    return bool(names) and names <= ours
 
 
 def died_before_upgrade(osd: Osd, view: View) -> bool:

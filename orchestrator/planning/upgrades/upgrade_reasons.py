@@ -126,9 +126,13 @@ def _causes(upgrade: Upgrade, facts: Facts) -> Iterator[str]:
     without_version = parts.without_version(part.type, facts)
     yield from (f"{name} (its admin socket does not tell its version)" for name in without_version)
     unseen = max(0, part.unseen - len(without_version))
-    # Ceph lists the old version of one of our daemons until its new process has registered.
-    if restarting := min(unseen, part.restarting):
+    # Ceph counts the old process of one of our daemons for a while, even beside the new process.
+    restarting = unseen if parts.are_all_ours(part.type, facts) else min(unseen, part.restarting)
+    if restarting:
         yield f"the restart of {wording.pluralize(restarting, f'{part.type} daemon')}"
     if unseen > restarting:
         daemons = wording.pluralize(unseen - restarting, f"{part.type} daemon")
-        yield f"{daemons} that only Ceph knows of (`ceph {part.type} metadata` names the hosts)"
+        whose = "only Ceph knows of"
+        if unreachable := [host.name for host in facts.hosts.values() if not host.reachable]:
+            whose = f"may be on an unreachable host: {wording.join_limited(unreachable)}"
+        yield f"{daemons} that {whose} (`ceph {part.type} metadata` names the hosts)"

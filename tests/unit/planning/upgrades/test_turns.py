@@ -200,7 +200,8 @@ def test_the_wait_names_what_holds_the_next_daemon(upgrade_facts):
     ("restarting", "words"), [(1, "the restart of 1 mgr daemon"), (0, "only Ceph knows of")]
 )
 def test_a_daemon_in_its_restart_is_not_called_foreign(upgrade_facts, restarting, words):
-    seen = with_upgraded(upgrade_facts, "mon")
+    with_foreign_mgr = replace(upgrade_facts.cluster.mgr, standbys=("b", "by-hand"))
+    seen = with_upgraded(upgrade_facts, "mon", mgr=with_foreign_mgr)
     upgrade = plan_upgrade(seen).upgrade
     parts = tuple(replace(part, unseen=1, restarting=restarting) for part in upgrade.parts)
 
@@ -208,6 +209,35 @@ def test_a_daemon_in_its_restart_is_not_called_foreign(upgrade_facts, restarting
 
     assert words in wait.message
     assert ("only Ceph" in wait.message) != restarting
+
+
+@pytest.mark.parametrize("kind", ["mon", "mgr", "osd", "mds"])
+@pytest.mark.parametrize(
+    ("case", "words"),
+    [
+        ("ours", "the restart of 1 {} daemon"),
+        ("foreign", "1 {} daemon that only Ceph knows of"),
+        ("unreachable", "1 {} daemon that may be on an unreachable host: store-d"),
+    ],
+)
+def test_only_a_name_that_is_not_ours_makes_a_daemon_foreign(upgrade_facts, kind, case, words):
+    """Ceph counts an old process, although all our daemons of the type have the new version."""
+    states = {"files-a": "up:active", "files-b": "up:standby"}
+    done = (*CORE_TYPES, "mds")[: (*CORE_TYPES, "mds").index(kind) + 1]
+    seen = with_upgraded(with_filesystem(upgrade_facts, mds_states=states), *done)
+    seen.cluster.versions[kind][TEXTS[OLD]] += 1
+    if case != "ours":  # Ceph's maps still name the daemon that no host reports
+        host, daemon = list(seen.daemons(DaemonType(kind)))[-1]
+        others = tuple(other for other in host.daemons if other is not daemon)
+        seen = facts.with_changes(seen, replace(host, daemons=others))
+        seen.cluster.versions[kind][TEXTS[NEW]] -= 1
+    if case == "unreachable":
+        seen = facts.with_changes(seen, facts.unreachable_host("store-d"))
+
+    (wait,) = upgrade_reasons.waiting_reasons(Plan(upgrade=plan_upgrade(seen).upgrade), seen)
+
+    assert f"waits for {words.format(kind)}" in wait.message
+    assert ("only Ceph" in wait.message) == (case == "foreign")
 
 
 def test_an_old_mon_on_an_unreachable_host_holds_back_the_mgrs(upgrade_facts):
