@@ -7,9 +7,9 @@ from orchestrator.audit.findings import CheckInputs, Problem, Severity
 from orchestrator.audit.remedies import ceph_command
 from orchestrator.model.derived import grouped
 from orchestrator.model.formats.numbers import is_whole
-from orchestrator.planning.config import osd_faults, osd_release
+from orchestrator.planning.config import osd_faults
 from orchestrator.planning.options import option_values
-from orchestrator.planning.upgrades import known_versions, releases
+from orchestrator.planning.upgrades import known_versions, osd_release, releases
 
 _SERIOUS_FAULTS = (
     *known_versions.BAD_VERSIONS,

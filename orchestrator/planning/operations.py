@@ -22,7 +22,6 @@ from orchestrator.model.stored_requests.records import KeyRecord
 from orchestrator.model.stored_requests.retirements import HostGoal, OsdGoal, Source
 from orchestrator.model.view import View
 from orchestrator.planning import budgets, requested_restarts, shutdown
-from orchestrator.planning.config import osd_release
 from orchestrator.planning.decommissioning import (
     decommission_plan,
     in_service,
@@ -34,6 +33,7 @@ from orchestrator.planning.keys import members, rotation
 from orchestrator.planning.moves import power_off
 from orchestrator.planning.packages import conversions
 from orchestrator.planning.upgrades import (
+    osd_release,
     releases,
     remainder,
     target,

@@ -38,7 +38,6 @@ from orchestrator.planning.config import (
     mclock,
     moved_options,
     osd_faults,
-    osd_release,
     overruled,
     secrets,
 )
@@ -56,7 +55,7 @@ from orchestrator.planning.options import (
 from orchestrator.planning.options.option_names import option_key
 from orchestrator.planning.osds import osd_updates
 from orchestrator.planning.services import host_services
-from orchestrator.planning.upgrades import autoscaler
+from orchestrator.planning.upgrades import autoscaler, osd_release
 from orchestrator.planning.users import caps, csi_users
 from orchestrator.shared import redact
 

@@ -12,8 +12,7 @@ from orchestrator.model.daemons.upgrade import Upgrade
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
-from orchestrator.planning.config import osd_release
-from orchestrator.planning.upgrades import autoscaler, directives, releases
+from orchestrator.planning.upgrades import autoscaler, directives, osd_release, releases
 from orchestrator.planning.upgrades.releases import Version
 from orchestrator.shared.wording import join_limited
 

@@ -11,8 +11,7 @@ from collections import Counter
 import pytest
 
 from orchestrator.model.outcome import Outcome
-from orchestrator.planning.config import osd_release
-from orchestrator.planning.upgrades import autoscaler, releases, target
+from orchestrator.planning.upgrades import autoscaler, osd_release, releases, target
 from orchestrator.stores import files
 from tests.fakes.commands import CLUSTER_KEY, CLUSTER_MANIFEST, state_home
 

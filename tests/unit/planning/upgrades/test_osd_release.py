@@ -8,7 +8,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator.model.plan import ConfigStep
-from orchestrator.planning.config import osd_release
+from orchestrator.planning.upgrades import osd_release
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
