@@ -71,11 +71,15 @@ options:
         type: bool
         default: false
       servers:
-        description:
-          - How many running servers must mount its filesystem. The module waits for them.
-          - If fewer servers watch the list of exports, a restart request is stored.
+        description: How many running servers must mount its filesystem. The module waits for them.
         type: int
         default: 0
+      lost_watch:
+        description:
+          - Whether a server no longer watches the list of exports. After a change, a restart
+            request is then stored for the servers.
+        type: bool
+        default: false
       new_filesystem:
         description:
           - Whether the export's filesystem was deleted and recreated. A restart request is then
@@ -131,6 +135,7 @@ _EXPORT: dict[str, dict[str, Any]] = {
     "record": {"type": "str", "default": ""},
     "take_over": {"type": "bool", "default": False},
     "servers": {"type": "int", "default": 0},
+    "lost_watch": {"type": "bool", "default": False},
     "new_filesystem": {"type": "bool", "default": False},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
 }

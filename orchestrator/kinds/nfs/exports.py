@@ -8,7 +8,7 @@ begins with `taken-` (`TAKEN_PREFIX`) if somebody else created the export and we
 """
 
 from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from orchestrator.kinds import known, takeover
@@ -104,9 +104,9 @@ def has_export_waiting_for_filesystem(
 
 
 def to_remove(
-    name: str, wanted_exports: Collection[Export], facts: Facts, serving: int = 0
+    name: str, wanted_exports: Collection[Export], facts: Facts
 ) -> Iterator[ExportChange]:
-    """Yield a change for each export that left the manifest. `serving` servers must drop it."""
+    """Yield a change for each export that was removed from the manifest."""
     wanted = {export.pseudo_path for export in wanted_exports}
     in_ceph = facts.cluster.files.nfs.get(name) if facts.cluster else None
     for path, record in stored_hashes(name, facts).items():
@@ -117,8 +117,15 @@ def to_remove(
             elif in_ceph and path not in in_ceph.exports:
                 action, reason = Action.RELEASE, "it is no longer wanted, and Ceph does not have it"
             change = Change(action=action, subject=_subject(name, path), reason=reason)
-            entry = {"cluster": name, "pseudo_path": path, "state": "absent"}
-            yield ExportChange(change, {**entry, **({"servers": serving} if serving else {})})
+            yield ExportChange(change, {"cluster": name, "pseudo_path": path, "state": "absent"})
+
+
+def with_restart(export: ExportChange) -> ExportChange:
+    """Return the change for servers that have lost their watch: only a restart shows it to them."""
+    if export.change.action is Action.RELEASE:
+        return export
+    reason = f"{export.change.reason}; the servers restart afterwards, or one would not notice"
+    return ExportChange(replace(export.change, reason=reason), {**export.entry, "lost_watch": True})
 
 
 def missing_filesystem_blockers(

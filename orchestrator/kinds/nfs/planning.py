@@ -165,8 +165,10 @@ class _ComparedNfs:
         serving = self._count_serving_if_settled()
         self._export_changes = tuple(exports.to_write(child, facts, filesystems, serving))
         if not exports.has_export_waiting_for_filesystem(child, facts, filesystems):
-            removals = exports.to_remove(self._name, child.spec.exports, facts, serving)
-            self._export_changes += tuple(removals)
+            self._export_changes += tuple(exports.to_remove(self._name, child.spec.exports, facts))
+        self._has_lost_watch = servers.has_lost_watch(child, facts)
+        if self._has_lost_watch and serving:  # servers with an edit may restart anyway
+            self._export_changes = tuple(map(exports.with_restart, self._export_changes))
         purpose = f"each export of CephNFS {self._name}"
         self._module_blockers = failed_modules.blocking_reasons(facts, MODULE, purpose)
         self._upgrade_blockers = tuple(self._waits_for_upgrade(facts))
@@ -291,6 +293,13 @@ class _ComparedNfs:
         if 0 < self.servers.unplaced_count < self._child.spec.server.active:
             yield from self._placement_problems()
         yield from self.servers.notices
+        if self._has_lost_watch:
+            text = (
+                f"a server of CephNFS {self._name} no longer hears of changes to its exports, so "
+                "it lacks new ones and still serves removed ones. Restart the servers with "
+                f"`orchestrator restart nfs.{self._name}`"
+            )
+            yield Reason(code="NfsWatchLost", message=text)
         export_hashes = exports.stored_hashes(self._name, self._facts)
         yield from self._in_ceph.notices(self._child.spec.exports, export_hashes)
 

@@ -15,6 +15,7 @@ from orchestrator.kinds.daemon_sets.on_hosts import HostSet
 from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, SetPlan, by_resource
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.model import addon_requests, names
+from orchestrator.model.applications import pool_outages
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
 from orchestrator.model.objects import Child
@@ -27,6 +28,8 @@ from orchestrator.planning.options.config_hashes import hash_with_settings
 
 KIND = "CephNFS"
 NFS = DaemonType.NFS
+_SECONDS_TO_WATCH = 60
+"""A younger server may have begun to watch its exports only after the watchers were counted."""
 
 
 def belongs_to(name: str, server_id: str) -> bool:
@@ -64,18 +67,35 @@ def unreachable_ids(name: str, facts: Facts) -> list[str]:
     return list(on_hosts.unreachable_ids(ids_with_keys(name, facts), existing(name, facts), facts))
 
 
-def count_serving(child: Child[NfsSpec], facts: Facts) -> int:
-    """Count the servers that should have loaded the exports.
+def count_serving(child: Child[NfsSpec], facts: Facts, min_seconds: float = 0) -> int:
+    """Count the servers that should have loaded the exports, and have run for `min_seconds`.
 
     With failover, only the server whose host has the virtual address counts. The others stand by,
     and load no exports.
     """
     servers = existing(child.key.name, facts).values()
-    hosts = [host for host, server in servers if host.reachable and server.serves]
+    hosts = [
+        host
+        for host, server in servers
+        if host.reachable and server.serves and server.running_seconds >= min_seconds
+    ]
     if _has_failover(child, facts):
         address = addon_requests.address(child.annotations)
         return int(any(addon_requests.has_virtual_ip(host, address) for host in hosts))
     return len(hosts)
+
+
+def has_lost_watch(child: Child[NfsSpec], facts: Facts) -> bool:
+    """Return whether a server is known to hear of no changes to the exports.
+
+    A server loses its watch on their list if the pool does not answer for 30 seconds, and never
+    asks for a new one. During a pause of I/O, a restarted server could not start.
+    """
+    cluster = facts.cluster
+    in_ceph = cluster.files.nfs.get(child.key.name) if cluster else None
+    if not (cluster and in_ceph) or in_ceph.watchers is None or pool_outages.pause(cluster):
+        return False
+    return in_ceph.watchers < count_serving(child, facts, _SECONDS_TO_WATCH)
 
 
 def _has_failover(child: Child[NfsSpec], facts: Facts) -> bool:

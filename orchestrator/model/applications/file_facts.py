@@ -46,11 +46,13 @@ class NfsCluster:
     - `exports`: by pseudo path
     - `servers`: the ids in the grace database. No other server can start.
     - `is_whole`: whether the list of exports exists, and every export that it names
+    - `watchers`: how many clients Ceph tells of changes to that list; None if unknown
     """
 
     exports: Mapping[str, NfsExport] = field(default_factory=dict)
     servers: tuple[str, ...] = ()
     is_whole: bool = True
+    watchers: int | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -105,10 +105,19 @@ def test_exports_change_without_a_restart_and_those_of_ceph_nfs_stay(
 
 
 def test_an_edit_reaches_a_server_that_has_lost_its_watch(nfs_cluster: SmallCluster) -> None:
-    nfs_cluster.ssh("ceph osd pause; sleep 45; ceph osd unpause")
+    nfs_cluster.ssh("ceph osd pause; sleep 60; ceph osd unpause")
     assert nfs_cluster.ssh("rados -p .nfs -N shares listwatchers conf-nfs.shares").strip() == ""
     client = Client(nfs_cluster)
     assert "NFS4ERR_ACCESS" in client.read("/reports/may")
+    before = nfs_server_pid(nfs_cluster)
+
+    done = nfs_cluster.orchestrator("run", documents=[FILESYSTEM, TWO_EXPORTS])
+
+    assert_succeeded(done)
+    assert "orchestrator restart nfs.shares" in " ".join(done.text.split())
+    assert nfs_server_pid(nfs_cluster) == before
+    check = ("restart", "nfs.shares", "--check")
+    assert "nfs.shares.a" in nfs_cluster.orchestrator(*check).text
 
     nfs_cluster.run([FILESYSTEM, SMALLEST])
 

@@ -23,7 +23,6 @@ from operator import methodcaller
 from typing import TYPE_CHECKING, Any
 
 from ...ceph.ceph_client import CephError
-from ...common import program
 from ...common.failure import ANY_ERROR, Failure, describe
 from ...nfs import exports, ganesha_conf, rados_objects
 from ...shared.nfs_root import ROOT, Root
@@ -71,15 +70,15 @@ class Exports:
         wanted = [export for export in requested if export["state"] == "present"]
         wanted.sort(key=lambda export: export["pseudo_path"])  # parents before nested exports
         unwanted = [export for export in requested if export["state"] == "absent"]
-        servers = max((export.get("servers", 0) for export in requested), default=0)
-        if servers and not self._check and self._count_watchers() < servers:
-            self._request_restart()
         failures = dict(self._apply_to_each(self._ensure, wanted))
         if unexported_paths := [path for path in failures if path not in self._in_mgr]:
             reason = f"it stays until {unexported_paths[0]} is exported, which may be its successor"
             failures.update((export["pseudo_path"], reason) for export in unwanted)
         else:
             failures.update(self._apply_to_each(self._remove, unwanted))
+        # A refused export is tried in every pass, so only a change that was made costs a restart.
+        if self.change_log and any(export.get("lost_watch") for export in requested):
+            self._request_restart()
         if not self._check and not self._awaits_restart:
             written = [export for export in wanted if export["pseudo_path"] not in failures]
             failures.update(self._wait_for_servers(written))
@@ -254,18 +253,6 @@ class Exports:
         """Store a new random value, which makes the orchestrator restart the NFS servers."""
         self._store_record(REMOUNT, self._cluster, uuid.uuid4().hex)
         self._awaits_restart = True
-
-    def _count_watchers(self) -> int:
-        """Count the servers that Ceph tells of changed exports.
-
-        A server loses its watch if the pool does not answer for 30 seconds, and never asks for a
-        new one. It then serves its former exports until it restarts.
-        """
-        place = ["--pool", ganesha_conf.POOL, "--namespace", self._cluster]
-        index = ganesha_conf.index_object_name(self._cluster)
-        return program.run(["rados", *place, "listwatchers", index], _LOAD_SECONDS).count(
-            "watcher="
-        )
 
     def _wait_for_servers(self, written: Sequence[Export]) -> Iterator[tuple[str, str]]:
         """Make the servers reload, and return the path and the reason of each export that fails.

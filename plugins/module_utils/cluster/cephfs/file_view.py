@@ -8,10 +8,13 @@ pool was deleted.
 from __future__ import annotations
 
 import time
+from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from ...ceph.ceph_client import CephError
+from ...common import program
+from ...common.managed_file import HostError
 from ...nfs import exports, ganesha_conf, rados_objects
 from .. import managed_resources
 from . import file_trees
@@ -23,6 +26,7 @@ if TYPE_CHECKING:
 
 _SECONDS_IN_OUTAGE = 3.0
 """The timeout while PGs are inactive. Reads may then hang, and must not delay the repair."""
+_SECONDS_FOR_WATCHERS = 3.0
 
 
 def query(client: CephClient, answers: Mapping[str, Any], seconds: float) -> dict[str, Any]:
@@ -68,7 +72,24 @@ class _FactGatherer:
                 section["trees"][name] = self._call(read)
             except CephError as error:
                 section["tree_errors"][name] = error.message
+        self._add_watchers(section["nfs"])
         return {name: part for name, part in section.items() if part}
+
+    def _add_watchers(self, clusters: Mapping[str, dict[str, Any]]) -> None:
+        """Count who watches each list of exports. A count that fails or is late stays unknown.
+
+        `clusters` is empty unless the pool has just answered. Python's binding of librados cannot
+        list watchers, so this runs `rados`.
+        """
+        deadline = min(self._deadline, time.monotonic() + _SECONDS_FOR_WATCHERS)
+        for name, cluster in clusters.items():
+            seconds = deadline - time.monotonic()
+            if seconds <= 0:
+                return
+            place = ["--pool", ganesha_conf.POOL, "--namespace", name]
+            argv = ["rados", *place, "listwatchers", ganesha_conf.index_object_name(name)]
+            with suppress(HostError):
+                cluster["watchers"] = program.run(argv, seconds).count("watcher=")
 
     def _nfs_clusters(self) -> dict[str, Any]:
         names = self._managed_names("CephNFS/")

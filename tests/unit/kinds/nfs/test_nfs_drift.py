@@ -138,3 +138,51 @@ def test_the_plan_says_that_the_exports_were_lost_with_their_pool(is_made_again)
         change.reason for change in plan_nfs(with_ceph_state(facts, pools=pools), SHARES).changes
     ]
     assert [why for why in reasons if "was deleted with all exports" in why]
+
+
+def facts_with_watchers(watchers, *, pods=False, flags=(), **server):
+    """Return facts with this many watchers of the exports. `server` has facts of the server."""
+    facts = facts_with_nfs(SHARES, pods=pods, **{"running_seconds": 600.0, **server})
+    nfs = NfsCluster(exports={"/docs": STORED_EXPORT}, servers=("shares.a",), watchers=watchers)
+    files = Files(nfs={"shares": nfs}, trees={"files": TREE})
+    return with_ceph_state(facts, files=files, osd_flags={"": flags})
+
+
+@pytest.mark.parametrize("pods", [False, True])
+@pytest.mark.parametrize(
+    ("watchers", "state", "is_lost"),
+    [
+        (0, {}, True),
+        (1, {}, False),
+        (2, {}, False),  # the watch of a killed process lasts for 30 seconds
+        (None, {}, False),
+        (0, {"running_seconds": 9.0}, False),
+        (0, {"running_seconds": -1.0}, False),
+        (0, {"not_serving": "it does not listen on port 2049"}, False),
+        (0, {"flags": ("pausewr",)}, False),
+    ],
+)
+def test_a_lost_watch_is_named_and_only_a_change_of_exports_restarts_for_it(
+    watchers, state, is_lost, pods
+):
+    facts = facts_with_watchers(watchers, pods=pods, **state)
+
+    plan = plan_nfs(facts, SHARES)
+
+    assert ("NfsWatchLost" in reason_codes(plan.notices)) is is_lost
+    if is_lost:
+        assert (plan.changes, plan.blocked) == ((), ())
+        assert "`orchestrator restart nfs.shares`" in plan.notices[0].message
+    for exports in ([], [DOCS | {"readOnly": True}]):
+        edit = plan_nfs(facts, make_nfs(exports=exports))
+        (entry,) = edit.roles["nfs"]["nfs_exports"]
+        assert entry.get("lost_watch", False) is is_lost
+        assert ("the servers restart afterwards" in edit.changes[0].reason) is is_lost
+
+
+@pytest.mark.parametrize("pods", [False, True])
+def test_a_lost_watch_is_named_while_a_server_has_an_edit_and_asks_for_no_second_restart(pods):
+    plan = plan_nfs(facts_with_watchers(0, pods=pods), make_nfs(exports=[], logLevel="NIV_DEBUG"))
+
+    assert reason_codes(plan.notices) == ["NfsWatchLost"]
+    assert "lost_watch" not in plan.roles["nfs"]["nfs_exports"][0]

@@ -63,23 +63,37 @@ def test_a_security_type_that_ceph_19_2_3_lists_as_text_comes_back_as_a_list(mon
     assert [export["sectype"] for export in mgr.exports] == [["krb5"]]
 
 
-@pytest.mark.parametrize("state", ["present", "absent"])
 @pytest.mark.parametrize(
-    ("servers", "watchers", "restarts"), [(1, 0, True), (2, 1, True), (2, 2, False), (0, 0, False)]
+    ("lost_watch", "is_refused", "restarts"),
+    [(True, False, True), (False, False, False), (True, True, False)],
 )
-def test_servers_that_hear_of_no_change_are_restarted(
-    monkeypatch, *, state, servers, watchers, restarts
+def test_servers_that_have_lost_their_watch_restart_only_for_a_change_that_was_made(
+    monkeypatch, *, lost_watch, is_refused, restarts
 ):
-    monkeypatch.setattr("time.sleep", lambda _: None)
-    listing = "watcher=10.0.0.1:0/1 client.4 cookie=9\n" * watchers
-    monkeypatch.setattr(export_changes.program, "run", lambda *_: listing)
+    """A refused export is tried in every pass, and must not restart the servers each time."""
     records = []
     monkeypatch.setattr(
         export_changes.managed_resources, "write_record", lambda _, kind, *__: records.append(kind)
     )
-    export = WANTED_EXPORT | {"path": "/smb", "take_over": False}
+    mgr = RefusingMgr()
+    mgr.exports = []
+    export = WANTED_EXPORT | {"state": "present", "take_over": False, "servers": 0, "record": "1"}
+    export |= {"path": "/smb" if is_refused else "/", "lost_watch": lost_watch}
 
-    exports = export_changes.Exports(RefusingMgr(), "shares", check=False)
-    list(exports.reconcile([export | {"state": state, "servers": servers}]))
+    failures = list(export_changes.Exports(mgr, "shares", check=False).reconcile([export]))
 
-    assert (export_changes.REMOUNT in records) == restarts
+    assert (bool(failures), export_changes.REMOUNT in records) == (is_refused, restarts)
+
+
+@pytest.mark.parametrize("lost_watch", [False, True])
+def test_a_removal_restarts_servers_that_have_lost_their_watch(monkeypatch, lost_watch):
+    records = []
+    resources = export_changes.managed_resources
+    monkeypatch.setattr(resources, "write_record", lambda _, kind, *__: records.append(kind))
+    monkeypatch.setattr(resources, "parse_records", lambda _: {"NfsExport/shares/files": "1-0"})
+    mgr = RefusingMgr()
+    removal = {"pseudo_path": "/files", "state": "absent", "lost_watch": lost_watch}
+
+    failures = list(export_changes.Exports(mgr, "shares", check=False).reconcile([removal]))
+
+    assert (failures, mgr.exports, export_changes.REMOUNT in records) == ([], [], lost_watch)
