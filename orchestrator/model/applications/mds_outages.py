@@ -12,7 +12,7 @@ def describe(name: str, facts: Facts) -> str:
     """Return a text if the filesystem exists, and one of its ranks has no MDS that serves."""
     filesystems = (facts.cluster.filesystems if facts.cluster else None) or ()
     filesystem = next((each for each in filesystems if each.name == name), None)
-    if filesystem is None or not lacks_mds(filesystem, _dead_mds(facts)):
+    if filesystem is None or not lacks_mds(filesystem, _doubtful_mds(facts)):
         return ""
     return f"filesystem {name} has a rank that no MDS is known to serve"
 
@@ -25,6 +25,19 @@ def lacks_mds(filesystem: Filesystem, dead_mds: Container[str] = ()) -> bool:
 
 
 @derived
-def _dead_mds(facts: Facts) -> frozenset[str]:
+def on_silent_hosts(facts: Facts) -> frozenset[str]:
+    """Return the active MDS that may be on an unreachable host.
+
+    Ceph lists such an MDS as active for up to a minute, and no standby serves before that ends.
+    """
+    if facts.cluster is None or all(host.reachable for host in facts.hosts.values()):
+        return frozenset()
+    seen = {mds.id for host, mds in facts.daemons(DaemonType.MDS) if host.reachable}
+    filesystems = facts.cluster.filesystems or ()
+    return frozenset(name for each in filesystems for name in each.active if name not in seen)
+
+
+@derived
+def _doubtful_mds(facts: Facts) -> frozenset[str]:
     serving = overview.serving(facts)[DaemonType.MDS]
-    return frozenset(name for name, serves in serving.items() if not serves)
+    return on_silent_hosts(facts) | {name for name, serves in serving.items() if not serves}

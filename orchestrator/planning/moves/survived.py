@@ -8,7 +8,7 @@ from typing import Any
 
 from orchestrator.model.applications import mds_outages, pool_outages
 from orchestrator.model.daemons import overview, survival
-from orchestrator.model.facts import Cluster, DaemonType, Facts
+from orchestrator.model.facts import Cluster, Facts
 from orchestrator.planning.moves.what_if import LossEvaluator, LossResult
 from orchestrator.shared.wording import join_limited
 
@@ -74,20 +74,11 @@ def _present_outages(facts: Facts, cluster: Cluster, without_loss: LossResult) -
     if filesystems:
         yield f"CephFS lacks an active MDS already: {join_limited(filesystems)}"
     # The daemons of an unreachable host may still serve.
-    doubtful = {*_stopped_services(without_loss), *_filesystems_on_silent_hosts(facts, cluster)}
+    silent = mds_outages.on_silent_hosts(facts)
+    doubtful = _stopped_services(without_loss)
+    doubtful |= {each.name for each in cluster.filesystems or () if silent & {*each.active}}
     if names := join_limited(sorted(doubtful - {*filesystems})):
         yield f"not known to serve now: {names}"
-
-
-def _filesystems_on_silent_hosts(facts: Facts, cluster: Cluster) -> list[str]:
-    """Return the filesystems with an active MDS that may be on an unreachable host.
-
-    Ceph lists such an MDS as active for up to a minute, and no standby serves before that ends.
-    """
-    if all(host.reachable for host in facts.hosts.values()):
-        return []
-    seen = {mds.id for host, mds in facts.daemons(DaemonType.MDS) if host.reachable}
-    return [each.name for each in cluster.filesystems or () if not seen.issuperset(each.active)]
 
 
 def _stopped_services(result: LossResult) -> set[str]:

@@ -9,6 +9,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator.console import what_if_answers
+from orchestrator.model.applications import mds_outages
 from orchestrator.model.daemons.containers import Containers, OtherContainer
 from orchestrator.model.disks.forecast import Damage, Forecast, Healing
 from orchestrator.model.facts import Certificate, CrushRule, DaemonType, Filesystem, Taint
@@ -409,6 +410,7 @@ def test_a_standby_does_not_serve_until_it_has_replaced_the_mds_of_a_silent_host
     warning = survived.summary(state, state.cluster)["warning"]
 
     assert ("not known to serve now: files" in warning) is warns
+    assert bool(mds_outages.describe("files", state)) is warns
 
 
 def test_what_has_stopped_already_hides_no_other_warning():
