@@ -28,3 +28,10 @@
   ansible.builtin.include_tasks: dashboard.yml
   when: mgr_dashboard | length > 0
   tags: mgr_run
+
+- name: Report the mgr modules that failed
+  ansible.builtin.fail:
+    msg: "{{ _mgr_modules_result.msg | default('a mgr module could not be enabled or disabled') }}"
+  run_once: true
+  when: _mgr_modules_result is failed
+  tags: mgr_run
