@@ -3,7 +3,7 @@
 The manifest cannot tell that, because an edit of its ports may be waiting, or have failed.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -148,6 +148,18 @@ def ports_on_host(host: Host, gateway: Daemon, store: Store) -> dict[str, int]:
     """Return the gateway's present ports as `http` and `https`; 0 or missing if it has none."""
     scheme, _, port = listener(host, gateway, store.spec)
     return {"https": min(_tls_ports(host, gateway), default=0), scheme: port}
+
+
+def ending_https_ports(store: Store, existing: Iterable[tuple[Host, Daemon]]) -> set[int]:
+    """Return the HTTPS ports of our gateways, if the manifest no longer asks for HTTPS."""
+    if store.spec.gateway.secure_port or options.custom_frontends(store.spec):
+        return set()
+    started = (
+        gateway.served_ports.get("https")
+        or ports.stored_port(gateway.hashed_settings, "securePort")
+        for _, gateway in existing
+    )
+    return {port for port in started if port}
 
 
 def _is_advertised_endpoint_served(

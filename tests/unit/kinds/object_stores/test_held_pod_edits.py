@@ -111,6 +111,24 @@ def test_pods_with_another_certificate_than_the_secret_get_a_note(is_other):
     assert ("CertificateNotLoaded" in [notice.code for notice in plan.notices]) is is_other
 
 
+@pytest.mark.parametrize(
+    ("before", "after", "ends"),
+    [(443, 0, True), (443, 8443, False), (0, 0, False), (0, 443, False)],
+)
+def test_an_edit_that_ends_https_gets_a_note(before, after, ends):
+    def fields(port):
+        return {"securePort": port, "sslCertificateRef": TLS} if port else {}
+
+    spec = spec_with_gateway(**fields(before))
+    pods = replace(running_gateway_pods(spec), served_ports={"http": 80, "https": before})
+    facts = node_facts(*POD_STORE_POOLS, daemons=[pods], config=GATEWAY_OPTIONS, users=[USER])
+
+    plan = plan_edit(fields(after), facts)
+
+    notes = [notice.message for notice in plan.notices if notice.code == "HttpsEnds"]
+    assert ["HTTPS on port 443" in note for note in notes] == [True] * ends
+
+
 def test_after_a_refused_downgrade_no_rgw_is_said_to_wait_for_its_turn():
     facts = facts_with_pods(spec_with_gateway(), ready_pods=2, version="20.2.4")
     hosts = {name: replace(host, ceph_version="18.2.7") for name, host in facts.hosts.items()}
