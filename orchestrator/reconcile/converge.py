@@ -84,6 +84,7 @@ def _converge_despite_failures(
             can_continue = _skip_failed_changes(result, dependencies, earlier_failures)
         if not can_continue:
             break
+        failures = tuple(dict.fromkeys(failures))  # a refused object fails each step that has it
         last_failed = result
     if not failures:
         return result
@@ -144,15 +145,16 @@ def _skip_failed_changes(
 
     Return whether anything was added.
 
-    Add nothing if all of the step's errors are already in `earlier_failures`. Repeated errors
-    point to a general problem, such as a lost connection, and not to a fault in these changes.
+    Add nothing if all of the step's errors are already in `earlier_failures`, and name none of its
+    changes. Such errors point to a general problem, such as a lost connection.
     Nor is a failed step skipped if Ansible itself failed, or if the step changes mons.
     """
     step = result.step
     outcome = result.outcome
     if step is None or outcome is None or outcome.canceled:
         return False
-    if set(outcome.failures) <= set(earlier_failures):
+    refused = [change for change in step.changes if _own_errors(change, outcome.failures)]
+    if not refused and set(outcome.failures) <= set(earlier_failures):
         return False
     is_skippable = _only_tasks_failed(outcome) and not skipped_steps.changes_mons(step)
     if not (result.is_planned_again or is_skippable):
@@ -187,17 +189,20 @@ def _created_daemons(step: Step, result: Result) -> set[skipped_steps.ChangeKey]
     }
 
 
-def _error_of(change: Change, failures: Sequence[Failure]) -> str:
-    """Return the errors that name this change's resource, or all errors if none names it.
+def _own_errors(change: Change, failures: Sequence[Failure]) -> list[str]:
+    """Return the errors that name this change's resource.
 
     `lineage` has the resource and those that contain it, such as a group and its filesystem.
     """
-    messages_about_resource = [
+    return [
         cause.message for cause in causes_of(failures) if cause.object in change.subject.lineage
     ]
-    return "; ".join(
-        dict.fromkeys(messages_about_resource or (failure.message for failure in failures))
-    )
+
+
+def _error_of(change: Change, failures: Sequence[Failure]) -> str:
+    """Return the errors that name this change's resource, or all errors if none names it."""
+    messages = _own_errors(change, failures) or [failure.message for failure in failures]
+    return "; ".join(dict.fromkeys(messages))
 
 
 def _only_tasks_failed(outcome: Outcome) -> bool:
