@@ -12,9 +12,14 @@ def describe(name: str, facts: Facts) -> str:
     """Return a text if the filesystem exists, and one of its ranks has no MDS that serves."""
     filesystems = (facts.cluster.filesystems if facts.cluster else None) or ()
     filesystem = next((each for each in filesystems if each.name == name), None)
-    if filesystem is None or not lacks_mds(filesystem, _doubtful_mds(facts)):
+    if filesystem is None or not is_in_doubt(filesystem, facts):
         return ""
     return f"filesystem {name} has a rank that no MDS is known to serve"
+
+
+def is_in_doubt(filesystem: Filesystem, facts: Facts) -> bool:
+    """Return whether a rank has no MDS that is known to serve."""
+    return lacks_mds(filesystem, _doubtful_mds(facts))
 
 
 def lacks_mds(filesystem: Filesystem, dead_mds: Container[str] = ()) -> bool:
@@ -25,7 +30,7 @@ def lacks_mds(filesystem: Filesystem, dead_mds: Container[str] = ()) -> bool:
 
 
 @derived
-def on_silent_hosts(facts: Facts) -> frozenset[str]:
+def _on_silent_hosts(facts: Facts) -> frozenset[str]:
     """Return the active MDS that may be on an unreachable host.
 
     Ceph lists such an MDS as active for up to a minute, and no standby serves before that ends.
@@ -40,4 +45,4 @@ def on_silent_hosts(facts: Facts) -> frozenset[str]:
 @derived
 def _doubtful_mds(facts: Facts) -> frozenset[str]:
     serving = overview.serving(facts)[DaemonType.MDS]
-    return on_silent_hosts(facts) | {name for name, serves in serving.items() if not serves}
+    return _on_silent_hosts(facts) | {name for name, serves in serving.items() if not serves}

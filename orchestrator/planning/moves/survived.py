@@ -74,9 +74,10 @@ def _present_outages(facts: Facts, cluster: Cluster, without_loss: LossResult) -
     if filesystems:
         yield f"CephFS lacks an active MDS already: {join_limited(filesystems)}"
     # The daemons of an unreachable host may still serve.
-    silent = mds_outages.on_silent_hosts(facts)
     doubtful = _stopped_services(without_loss)
-    doubtful |= {each.name for each in cluster.filesystems or () if silent & {*each.active}}
+    doubtful |= {
+        each.name for each in cluster.filesystems or () if mds_outages.is_in_doubt(each, facts)
+    }
     if names := join_limited(sorted(doubtful - {*filesystems})):
         yield f"not known to serve now: {names}"
 

@@ -413,6 +413,17 @@ def test_a_standby_does_not_serve_until_it_has_replaced_the_mds_of_a_silent_host
     assert bool(mds_outages.describe("files", state)) is warns
 
 
+def test_the_summary_names_a_filesystem_whose_active_mds_has_stopped_unnoticed():
+    files = Filesystem(name="files", metadata_pool="data", ranks=1, active=("files-a",))
+    stopped = facts.daemon(DaemonType.MDS, "files-a", active="inactive")
+    standby = facts.daemon(DaemonType.MDS, "files-b", running_seconds=9)
+    state = with_ceph_state(three_host_facts(3), filesystems=(files,))
+    state = with_store_c(state, daemons=(facts.mon("c"), stopped, standby))
+
+    assert "not known to serve now: files" in survived.summary(state, state.cluster)["warning"]
+    assert mds_outages.describe("files", state)
+
+
 def test_what_has_stopped_already_hides_no_other_warning():
     state = three_host_facts(3)
     cluster = replace(
