@@ -9,6 +9,7 @@ from orchestrator.controller.guard import ChildRunner
 from orchestrator.controller.object_changes import cluster_view, must_cancel_pass
 from orchestrator.controller.resources.tenant_reads import TenantReads
 from orchestrator.controller.tokens import Cancellation, Token
+from orchestrator.model.facts import Facts
 from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import ClusterKey
 from orchestrator.reconcile.one_round import Dependencies
@@ -35,6 +36,8 @@ class ManagedCluster:
     """The token of the pass that began the last step, and the nodes where it stops daemons."""
     unready_generations: dict[str, int] = field(default_factory=dict)
     """The generation of each resource that is not ready, by uid. Its status does not have it."""
+    _resource_facts: tuple[Facts | None, Facts | None] = (None, None)
+    """The facts of the last pass over the resources, and those that the cache had at that time."""
 
     @property
     def key(self) -> ClusterKey:
@@ -43,6 +46,17 @@ class ManagedCluster:
     @property
     def uid(self) -> str:
         return self.source.uid
+
+    def note_resource_facts(self, facts: Facts) -> None:
+        """Remember what a pass over the resources has seen. The cache does not get these facts."""
+        self._resource_facts = (facts, self.dependencies.cache.facts.get(self.key))
+
+    @property
+    def newest_facts(self) -> Facts | None:
+        """The facts that either kind of pass has seen last. They may lack the disks."""
+        cached = self.dependencies.cache.facts.get(self.key)
+        of_resources, cached_then = self._resource_facts
+        return of_resources if cached is cached_then else cached
 
     def cancel_pass_if_outdated(self, raw: Raw) -> bool:
         """Cancel the running reconcile pass if an edit of the CephCluster has made it outdated.

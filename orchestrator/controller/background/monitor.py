@@ -157,7 +157,9 @@ class Monitor:
 
         def updated(before: dict[str, Any]) -> dict[str, Any]:
             after = status.after_health_check(cluster, before, now, why)
-            return survived.into_status(after, facts) if facts else after
+            if cluster and (newest := self.managed.newest_facts):
+                return survived.into_status(after, replace(newest, cluster=cluster))
+            return after
 
         self.managed.statuses.change(key, updated)
         if facts or cluster is None:  # the cache is empty while a pass gathers facts

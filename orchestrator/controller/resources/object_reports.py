@@ -22,6 +22,7 @@ from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Objects
 from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.plan import ObjectPlan, Plan, Step
+from orchestrator.planning.moves import survived
 from orchestrator.reconcile.one_round import Result
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER
 from orchestrator.stores.kubernetes.events import WARNING
@@ -58,7 +59,8 @@ class Reporter:
             self.progress_view.on_result(Result(plan=plan, facts=facts, step=step, outcome=outcome))
 
     def write_counts(self, wanted: Objects, facts: Facts) -> None:
-        """Write to the CephCluster's status how many daemons of the resources serve."""
+        """Write to the CephCluster's status how many daemons serve, and what clients survive."""
+        self.managed.note_resource_facts(facts)
         wanted_counts = {
             daemon_type: None if overview.SETS[daemon_type][0] in self.unplanned_kinds else count
             for daemon_type, count in overview.wanted_by_resources(wanted).items()
@@ -69,7 +71,7 @@ class Reporter:
         def with_new_counts(old: dict[str, Any]) -> dict[str, Any]:
             new = overview.with_counts(old, facts, wanted_counts, stamp, dashboard_certificate)
             is_unchanged = overview.comparable_counts(new) == overview.comparable_counts(old)
-            return old if is_unchanged else new
+            return survived.into_status(old if is_unchanged else new, facts)
 
         self.managed.statuses.change(self.managed.key, with_new_counts)
 

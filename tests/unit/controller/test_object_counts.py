@@ -32,6 +32,7 @@ def test_only_new_numbers_change_the_status_and_the_command_line_gets_the_plan()
     status_history, results = [{"overview": {}}], []
     managed = SimpleNamespace(
         key=CLUSTER_KEY,
+        note_resource_facts=lambda _facts: None,
         dependencies=SimpleNamespace(
             now=lambda: datetime(2030, 1, len(status_history), tzinfo=UTC),
             ask_start_blockers=lambda _question: {},
