@@ -7,8 +7,10 @@ from typing import Self
 _MAX_LISTED = 6
 GIVEN_SECRETS = "environment.GIVEN_SECRETS"
 """The setting with the hash of the Secrets that a pod reads at its start."""
+_ANY_EDIT = " added, renewed or removed"
+"""One hash covers all Secrets of a daemon, so a new hash does not tell which of these it was."""
 _LABELS = {
-    GIVEN_SECRETS: "new certificate or credentials",
+    GIVEN_SECRETS: f"certificate or credentials{_ANY_EDIT}",
     "minAvailable": "minAvailable (used with managePodBudgets)",
 }
 """Display names. The original names must not change: they are in JSON output and config hashes."""
@@ -25,7 +27,7 @@ class Delta:
     @property
     def label(self) -> str:
         label = _LABELS.get(self.name, self.name)
-        return label if self.wanted else label.removeprefix("new ")
+        return label if self.wanted else label.removesuffix(_ANY_EDIT)
 
     def __str__(self) -> str:
         before = "" if self.was is None else f", was {self.was or 'unset'}"

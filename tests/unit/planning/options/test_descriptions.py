@@ -41,7 +41,17 @@ def update_reason(record, **daemon_fields):
         (
             {"environment": {"GIVEN_SECRETS": "1"}},
             {"environment": {"GIVEN_SECRETS": "2"}},
-            "new certificate or credentials (secret)",
+            "certificate or credentials added, renewed or removed (secret)",
+        ),
+        (
+            {"environment": {"GIVEN_SECRETS": "1"}, "tls": "default"},
+            {"environment": {"GIVEN_SECRETS": "2"}},
+            "certificate or credentials added, renewed or removed (secret); tls unset, was default",
+        ),
+        (
+            {},
+            {"environment": {"GIVEN_SECRETS": "1"}},
+            "certificate or credentials added, renewed or removed (secret)",
         ),
         ({"environment": {"GIVEN_SECRETS": "1"}}, {}, "certificate or credentials unset"),
         ({"rgw_ldap_secret": "old"}, {}, "rgw_ldap_secret unset"),
