@@ -266,7 +266,8 @@ class ComparedStore:
             gateways = (gateway for _, gateway in self.gateways.existing)
             yield from self.secrets.former_certificate_notices(gateways)
         if https_ports := served.ending_https_ports(self._child, self.gateways.existing):
-            text = f"object store {self.name} has no `gateway.securePort`, so its RGWs stop "
+            missing = "sslCertificateRef" if self.spec.gateway.secure_port else "securePort"
+            text = f"object store {self.name} has no `gateway.{missing}`, so its RGWs stop "
             text += f"serving HTTPS on port {min(https_ports)} when they get this edit"
             yield Reason(code="HttpsEnds", message=text)
         yield from self.pools_plan.notices

@@ -152,7 +152,8 @@ def ports_on_host(host: Host, gateway: Daemon, store: Store) -> dict[str, int]:
 
 def ending_https_ports(store: Store, existing: Iterable[tuple[Host, Daemon]]) -> set[int]:
     """Return the HTTPS ports of our gateways, if the manifest no longer asks for HTTPS."""
-    if store.spec.gateway.secure_port or options.custom_frontends(store.spec):
+    has_https = store.spec.gateway.secure_port and options.certificate_secret_name(store.spec)
+    if has_https or options.custom_frontends(store.spec):
         return set()
     started = (
         gateway.served_ports.get("https")

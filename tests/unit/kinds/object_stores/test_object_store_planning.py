@@ -288,3 +288,19 @@ def test_annotations_of_gateways_may_be_templates_of_other_programs():
     """`{{ }}` is accepted in annotations, although Ansible's templates use it too."""
     annotated = {"annotations": {"vault": "{{ with secret }}"}}
     assert texts.check_strings({"spec": {"gateway": {**annotated, "service": annotated}}}) == ()
+
+
+@pytest.mark.parametrize("missing", ["securePort", "sslCertificateRef"])
+def test_a_note_says_that_https_ends_without_either_of_its_fields(missing):
+    gateway = {"port": 80, "instances": 1, "securePort": 8443, "sslCertificateRef": "tls"}
+    running = running_gateway("objects.a", {**MINIMAL_STORE_SPEC, "gateway": gateway})
+    edited = {name: value for name, value in gateway.items() if name != missing}
+
+    plan = plan_store(
+        store_facts(*STORE_POOLS, a=[running]), {**MINIMAL_STORE_SPEC, "gateway": edited}
+    )
+
+    (note,) = (notice.message for notice in plan.notices if notice.code == "HttpsEnds")
+    assert f"no `gateway.{missing}`, so its RGWs stop serving HTTPS on port 8443" in note
+    assert plan.changes
+    assert not plan.blocked
