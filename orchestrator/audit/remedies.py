@@ -93,7 +93,8 @@ def _min_size_blocker(pool: Pool, min_size: int, cluster: Cluster) -> str:
     is_unsure = rules.damage_today or state.count_pgs(cluster, "unknown") or has_unexplained_gaps
     if not (rules.damage(()).may_stop or is_unsure):
         return ""
-    repair = f"bring back {state.list_osds(down)}" if down else "let all PGs get their replicas"
+    parts = "chunks" if pool.erasure_coded else "replicas"
+    repair = f"bring back {state.list_osds(down)}" if down else f"let all PGs get their {parts}"
     return f"{repair}, or the pool's clients can stop at once"
 
 

@@ -71,16 +71,17 @@ def _check_failure_domains(name: str, spec: PoolSpec, cluster: Cluster) -> tuple
     wanted, minimum = _required_domain_counts(spec)
     available_text = _describe_available(len(domains), spec)
     needed = wording.pluralize(wanted, "failure domain")
+    parts = "chunks" if spec.is_erasure_coded else "replicas"
     if len(domains) < minimum:
         text = (
             f"pool {name} needs {needed} of the type {spec.failure_domain}, and "
-            f"{available_text}: nothing could be written. Add disks, or use fewer replicas or a "
+            f"{available_text}: nothing could be written. Add disks, or use fewer {parts} or a "
             "narrower failureDomain"
         )
         return (Reason(code="PoolImpossible", message=text),), ()
     if len(domains) < wanted:
         text = (
-            f"with its size in the manifest, pool {name} lacks replicas until there are {needed} "
+            f"with its size in the manifest, pool {name} lacks {parts} until there are {needed} "
             f"of the type {spec.failure_domain}; {available_text}"
         )
         return (), (Reason(code="PoolUndersized", message=text),)

@@ -237,3 +237,12 @@ def test_a_new_pool_needs_failure_domains_for_its_min_size(layout, min_size, cod
     )
     blocked, _ = feasible.check_pool("four", spec, replace(cluster, crush_hosts=hosts))
     assert [why.code for why in blocked] == codes
+
+
+def test_an_erasure_coded_pool_lacks_chunks_and_not_replicas():
+    cluster = facts_with_pools(crush_rules=RULES).cluster
+    hosts = {osd.host: {"root": "default"} for osd in cluster.osds}
+    coded = replace(IMAGES_POOL, size=4, min_size=3, erasure_coded=True, data_chunks=2)
+    text = redundancy.condition([coded], replace(cluster, crush_hosts=hosts))[3]
+    assert "a PG may have only 3 of 4 chunks now" in text
+    assert "replica" not in text
