@@ -11,8 +11,6 @@ from collections import Counter
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, replace
 
-from orchestrator.model.daemons import overview
-from orchestrator.model.facts import DaemonType
 from orchestrator.model.names import ClusterKey, HostName
 from orchestrator.model.outcome import Failure, Outcome, causes_of
 from orchestrator.model.plan import Action, Change, ConfigStep, MoveStep, ObjectStep, Step
@@ -71,6 +69,7 @@ def _converge_despite_failures(
     dependencies.memory.failed_changes.clear()
     dependencies.memory.refused_stops.clear()
     failures: tuple[Failure, ...] = ()
+    spared: set[skipped_steps.ChangeKey] = set()
     while True:
         result = _repeat_rounds(key, dependencies, timeout)
         if not (result.failed and result.outcome):
@@ -81,7 +80,7 @@ def _converge_despite_failures(
         failures = (*earlier_failures, *result.outcome.failures)
         can_continue = _skip_failed_hosts(result, dependencies)
         if not can_continue:
-            can_continue = _skip_failed_changes(result, dependencies, earlier_failures)
+            can_continue = _skip_failed_changes(result, dependencies, earlier_failures, spared)
         if not can_continue:
             break
         failures = tuple(dict.fromkeys(failures))  # a refused object fails each step that has it
@@ -139,11 +138,15 @@ def _skip_failed_hosts(result: Result, dependencies: Dependencies) -> bool:
 
 
 def _skip_failed_changes(
-    result: Result, dependencies: Dependencies, earlier_failures: Sequence[Failure]
+    result: Result,
+    dependencies: Dependencies,
+    earlier_failures: Sequence[Failure],
+    spared: set[skipped_steps.ChangeKey],
 ) -> bool:
     """Remember the changes of a failed step, so that they are not tried again.
 
-    Return whether anything was added.
+    A change that only shares the step with a refused resource may need a second round. It is added
+    to `spared` instead, but only once, so that the run ends. Return whether anything was added.
 
     Add nothing if all of the step's errors are already in `earlier_failures`, and name none of its
     changes. Such errors point to a general problem, such as a lost connection.
@@ -171,21 +174,23 @@ def _skip_failed_changes(
     }
     if causes.keys() <= dependencies.memory.failed_changes.keys():
         return False
-    done = _created_daemons(failed_step, result)
-    dependencies.memory.failed_changes.update({key: causes[key] for key in causes.keys() - done})
+    newly_spared = _of_other_resources(failed_step, refused) - spared
+    spared.update(newly_spared)
+    dependencies.memory.failed_changes.update(
+        {key: cause for key, cause in causes.items() if key not in newly_spared}
+    )
     return True
 
 
-def _created_daemons(step: Step, result: Result) -> set[skipped_steps.ChangeKey]:
-    """Return the step's new daemons that serve. Their later changes have not been tried."""
-    serving = overview.serving(result.facts) if result.facts else {}
-    still_new = {change.subject for change in result.plan.changes if change.action is Action.CREATE}
+def _of_other_resources(step: Step, refused: Sequence[Change]) -> set[skipped_steps.ChangeKey]:
+    """Return the changes of the resources that no error names, if the errors name any."""
+    if not (refused and isinstance(step, ObjectStep)):
+        return set()
+    refused_resources = {change.object for change in refused}
     return {
         key
         for key, change in zip(skipped_steps.change_keys(step), step.changes, strict=True)
-        if change.action is Action.CREATE and change.subject not in still_new
-        if isinstance(kind := change.subject.noun, DaemonType)
-        if serving.get(kind, {}).get(change.subject.name)
+        if change.object not in refused_resources
     }
 
 

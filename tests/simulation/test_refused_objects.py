@@ -70,3 +70,39 @@ def test_all_other_changes_are_made(events):
     ]
     assert result.outcome.failures == (FAILURE,)
     promises.check_applied(life.ceph, life.servers)
+
+
+def run_with_a_new_gateway_that_stops(times):
+    """Add a gateway beside the refused pool. It stops after each of its first `times` starts."""
+    life = WithRefusedPool(3, 1, 3, gently=False)
+    life.play(parse_events("edit_server_count:1"))
+    life.has_refused_pool = True
+    starts = []
+
+    def apply(ceph, variables, real=Refusing.apply):
+        outcome = real(ceph, variables)
+        if any(host.get("rgw_daemons") for host in variables.hosts.values()):
+            starts.append(variables)
+            assert len(starts) < 10, "the run does not end"
+            if len(starts) <= times:
+                (unit,) = (unit for _, unit in ceph.units("rgw") if unit.id == "objects.c")
+                unit.active = "inactive"
+                ceph.settle()
+        return outcome
+
+    with mock.patch.object(Refusing, "apply", apply):
+        result = life.run()
+    failed = [why.subject for why in result.plan.blocked if why.code == "StepFailed"]
+    return failed, len(starts)
+
+
+@pytest.mark.parametrize(
+    ("stops", "failed", "starts"),
+    [
+        (0, ["pool refused"], 1),
+        (1, ["pool refused"], 2),
+        (99, ["pool refused", "rgw.objects.c"], 2),
+    ],
+)
+def test_a_change_of_another_resource_gets_a_second_round(stops, failed, starts):
+    assert run_with_a_new_gateway_that_stops(stops) == (failed, starts)

@@ -10,16 +10,13 @@ from types import SimpleNamespace
 
 import pytest
 
-from orchestrator.model.facts import DaemonType, Lock
+from orchestrator.model.facts import Lock
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Cause, Failure, Outcome
-from orchestrator.model.phases import Phase
-from orchestrator.model.plan import Action, Change, CreationStep, ObjectStep, Plan, Reason
-from orchestrator.model.subjects import Subject
-from orchestrator.reconcile.converge import WaitLimit, _skip_failed_changes, converge
+from orchestrator.model.plan import Action, Change, CreationStep, Plan, Reason
+from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.reconcile.one_round import Result
 from tests.fakes.clusters import make_ceph_cluster, simulated_hosts
-from tests.fakes.facts import healthy_cluster
 from tests.fakes.machines import Disk, daemons
 from tests.fakes.stores import make_dependencies
 
@@ -531,26 +528,3 @@ def test_an_osd_that_cannot_start_does_not_make_the_run_skip_its_host(dependenci
     assert [(reason.code, reason.subject) for reason in result.plan.blocked] == [
         ("StepFailed", "osd.0")
     ]
-
-
-@pytest.mark.parametrize(("daemon_id", "is_given_up"), [("a", False), ("z", True)])
-def test_a_daemon_that_a_failed_step_has_created_may_still_be_changed(
-    dependencies, daemon_id, is_given_up
-):
-    creation = Change(
-        action=Action.CREATE, subject=Subject(DaemonType.MGR, daemon_id), reason="new"
-    )
-    step = ObjectStep(
-        phase=Phase.RESOURCES,
-        changes=(creation,),
-        fsid=None,
-        mons=(),
-        admin_host="store-1",
-        roles={},
-    )
-    failure = Failure(host="store-1", task="Write and remove exports", message="timed out")
-    outcome = Outcome(ok=False, run="1", playbook="objects.yml", failures=(failure,))
-    result = Result(plan=Plan(), facts=healthy_cluster(), step=step, outcome=outcome)
-
-    assert _skip_failed_changes(result, dependencies, ())
-    assert bool(dependencies.memory.failed_changes) == is_given_up
