@@ -11,6 +11,8 @@ description:
   - An OSD in the CRUSH map keeps its weight, because somebody may have changed it on purpose. Only
     O(osds[].weight) replaces it.
   - Sets primary affinities that differ.
+  - If the cluster refuses one OSD, the others are still processed. The module then fails, and
+    names each refused OSD.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
 options:
   osds:
@@ -62,6 +64,12 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+failures:
+  description: What has failed, each with C(object), C(code) and C(message).
+  returned: if single objects have failed
+  type: list
+  elements: dict
+  sample: [{object: osd.3, code: Failed, message: weight must be in the range 0 to 1}]
 weights:
   description: The weights that were set, by the OSD's number.
   returned: always
@@ -82,9 +90,10 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph.ceph_client import CephClient, CephError
 from ..module_utils.cluster import cluster
+from ..module_utils.common.failure import Failure, report
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Callable, Mapping, Sequence
 
 
 _TOLERANCE = 1e-4  # Ceph stores weights and affinities in steps of 1/65536
@@ -164,25 +173,59 @@ def _differs(wanted: float, current: float) -> bool:
     return abs(wanted - current) > _TOLERANCE
 
 
-def apply(client: CephClient, changes: Changes, crush_location: str) -> None:
+def apply(
+    client: CephClient, changes: Changes, crush_location: str
+) -> tuple[Changes, list[tuple[int, CephError]]]:
+    """Return the changes that were made, and each refusal with the id of its OSD."""
     location = crush_location.replace(",", " ").replace(";", " ").split()
-    for osd_id, weight in changes.initial_weights.items():
-        client.command("osd crush create-or-move", id=osd_id, weight=weight, args=location)
-    for osd_id, weight in changes.changed_weights.items():
-        client.command("osd crush reweight", name=f"osd.{osd_id}", weight=weight)
-    for osd_id, affinity in changes.affinities.items():
-        client.command("osd primary-affinity", id=osd_id, weight=affinity)
+    refusals: list[tuple[int, CephError]] = []
+
+    def send(
+        prefix: str, values: Mapping[int, float], arguments: Callable[[int], dict[str, Any]]
+    ) -> dict[int, float]:
+        accepted = {}
+        for osd_id, value in values.items():
+            try:
+                client.command(prefix, weight=value, **arguments(osd_id))
+                accepted[osd_id] = value
+            except CephError as error:  # noqa: PERF203 - each OSD fails alone
+                if not error.is_refusal:
+                    raise  # each further OSD would wait for the same timeout
+                refusals.append((osd_id, error))
+        return accepted
+
+    made = Changes(
+        initial_weights=send(
+            "osd crush create-or-move",
+            changes.initial_weights,
+            lambda osd_id: {"id": osd_id, "args": location},
+        ),
+        changed_weights=send(
+            "osd crush reweight", changes.changed_weights, lambda osd_id: {"name": f"osd.{osd_id}"}
+        ),
+        affinities=send("osd primary-affinity", changes.affinities, lambda osd_id: {"id": osd_id}),
+    )
+    return made, refusals
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     if module.check_mode and cluster.lacks_connection_files():
         return {"changed": False, "weights": {}, "affinities": {}}
+    refusals: list[tuple[int, CephError]] = []
     with cluster.connect(module.params) as client:
         current = observe(client)
         location = module.params["crush_location"]
         changes = difference(current, module.params["osds"], add_to_crush_map=bool(location))
         if not module.check_mode:
-            apply(client, changes, location)
+            changes, refusals = apply(client, changes, location)
+    result = _result(current, changes)
+    if refusals:
+        failures = [Failure(f"osd.{osd_id}", error) for osd_id, error in refusals]
+        module.fail_json(**report(failures), errno=refusals[0][1].errno, **result)
+    return result
+
+
+def _result(current: Current, changes: Changes) -> dict[str, Any]:
     old_affinities = {f"osd.{osd_id}": current.affinities[osd_id] for osd_id in changes.affinities}
     new_affinities = {f"osd.{osd_id}": affinity for osd_id, affinity in changes.affinities.items()}
     new_weights = {f"osd.{osd_id}": weight for osd_id, weight in changes.weights.items()}

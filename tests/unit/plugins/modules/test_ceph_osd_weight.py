@@ -1,4 +1,9 @@
+import errno
+
+import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_osd_weight
+
+from tests.unit.plugins.modules.conftest import Answer, ceph_error
 
 PLACE = "root=default host=ceph-1"
 
@@ -78,3 +83,37 @@ def test_without_a_crush_location_no_osd_is_added(run_module, ceph) -> None:
     set_up_cluster(ceph)
     assert run_module(ceph_osd_weight, osds=[osd_entry(1, "0.25")])["changed"] is False
     assert ceph.changes() == []
+
+
+@pytest.mark.parametrize(
+    ("field", "command", "changed"),
+    [
+        ("initial_weight", "osd crush create-or-move", "weights"),
+        ("weight", "osd crush reweight", "weights"),
+        ("primary_affinity", "osd primary-affinity", "affinities"),
+    ],
+)
+def test_a_refused_osd_holds_up_no_other(run_module, ceph, field, command, changed) -> None:
+    placed = () if field == "initial_weight" else (0, 1)
+    ceph.answers["osd tree"] = {"nodes": [{"id": osd, "type": "osd"} for osd in placed]}
+    ceph.answers["osd dump"] = {"osds": [{"osd": osd, "primary_affinity": 1} for osd in (0, 1)]}
+    ceph.answers[command] = [Answer(ceph_error(errno.EINVAL, "out of range")), Answer("")]
+
+    osds = [{"id": osd, field: "0.5"} for osd in (0, 1)]
+    result = run_module(ceph_osd_weight, osds=osds, crush_location=PLACE)
+
+    assert [prefix for prefix, _ in ceph.changes()] == [command, command]
+    assert (result["failed"], result["changed"], result[changed]) == (True, True, {"1": 0.5})
+    assert [failure["object"] for failure in result["failures"]] == ["osd.0"]
+    assert "out of range" in result["msg"]
+    assert result["errno"] == errno.EINVAL
+
+
+def test_a_timeout_is_not_waited_out_for_each_osd(run_module, ceph) -> None:
+    set_up_cluster(ceph)
+    ceph.answers["osd primary-affinity"] = ceph_error(errno.ETIMEDOUT, "timed out")
+
+    result = run_module(ceph_osd_weight, osds=[osd_entry(osd, affinity="0") for osd in (0, 1)])
+
+    assert result["errno"] == errno.ETIMEDOUT
+    assert len(ceph.changes()) == 1
