@@ -31,11 +31,17 @@
   no_log: true
   when: clients_keyrings | length > 0
 
+# A user that may still exist keeps its keyrings. After a failure that names no user, that may be any of them.
 - name: Remove the keyrings of removed users
   ceph_orchestrator.ceph.ceph_keyring:
     noted: true
-    keyrings: "{{ clients_keyrings_removed | map('combine', {'state': 'absent'}) }}"
-  when: clients_keyrings_removed | length > 0 and _clients_auth is not failed
+    keyrings: >-
+      {{ clients_keyrings_removed | rejectattr('entity', 'in', _clients_refused_users)
+         | map('combine', {'state': 'absent'}) | list }}
+  vars:
+    _clients_refused_users: >-
+      {{ _clients_auth.failures | default([]) | map(attribute='object') | map('regex_replace', '^user ', '') | list }}
+  when: clients_keyrings_removed | length > 0 and (_clients_auth is not failed or _clients_auth.failures is defined)
 
 - name: Write the Secrets
   when: clients_secrets | length > 0
