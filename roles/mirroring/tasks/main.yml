@@ -1,8 +1,11 @@
 ---
+# Only filesystems need these modules. If Ceph refuses one, pools are still mirrored, and a later task reports it.
 - name: Turn on the mgr modules for mirroring
   ceph_orchestrator.ceph.ceph_mgr_module:
     fsid: "{{ ceph_fsid | default('') }}"
     modules: "{{ mirroring_modules | unique }}"
+  register: _mirroring_modules_result
+  ignore_errors: true
   delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
   when: mirroring_modules | length > 0
@@ -33,10 +36,17 @@
 
     - name: Report what is not mirrored
       ansible.builtin.fail:
-        msg: "{{ ansible_failed_result.msg }}"
+        msg: "{{ [_mirroring_modules_result.msg | default(''), ansible_failed_result.msg] | select | join('; ') }}"
       when: ansible_failed_result is defined  # after run_once, only one host has the error
   always:
     # A peer may need this cluster's token before its own token works here.
     - name: Give peers this cluster's tokens
       ansible.builtin.import_tasks: secrets.yml
       when: mirroring_secrets | length > 0
+
+- name: Report the mgr modules that failed
+  ansible.builtin.fail:
+    msg: "{{ _mirroring_modules_result.msg | default('a mgr module could not be enabled') }}"
+  run_once: true
+  when: _mirroring_modules_result is failed
+  tags: mirroring_run

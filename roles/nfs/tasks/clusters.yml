@@ -1,8 +1,11 @@
 ---
+# Only exports need the module. If Ceph refuses it, the last task of the role reports that.
 - name: Turn on the mgr module nfs
   ceph_orchestrator.ceph.ceph_mgr_module:
     fsid: "{{ ceph_fsid | default('') }}"
     modules: [{name: nfs, enabled: true}]
+  register: _nfs_module_result
+  ignore_errors: true
   delegate_to: "{{ _cluster_quorum_host }}"
   run_once: true
   when: nfs_enable_module

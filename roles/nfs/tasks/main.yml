@@ -25,8 +25,8 @@
   ansible.builtin.import_tasks: absent.yml
   tags: nfs_run
 
-- name: Report the exports that failed
+- name: Report the mgr module and the exports that failed
   ansible.builtin.fail:
-    msg: "{{ _nfs_exports_error }}"
-  when: _nfs_exports_error is defined
+    msg: "{{ [_nfs_module_result.msg | default(''), _nfs_exports_error | default('')] | select | join('; ') }}"
+  when: _nfs_module_result | default({}) is failed or _nfs_exports_error is defined
   tags: nfs_run
