@@ -281,3 +281,34 @@ def test_a_module_that_is_newer_than_the_mgrs_is_turned_on(site: Site) -> None:
     assert "latecomer" not in site.ceph("mgr", "dump")["modules"]
     for host in hosts:
         site.ssh(host, f"rm -r {folder}")
+
+
+def test_a_refused_module_fails_the_run_and_a_stopped_mgr_still_starts(site: Site) -> None:
+    """Only the active mgr has the module. One whose `can_run` is False would not be planned."""
+    folder = "/usr/share/ceph/mgr/loner"
+    source = "from mgr_module import MgrModule\nclass Module(MgrModule): pass\n"
+    restart = "systemctl reset-failed ceph-mgr@a; systemctl restart ceph-mgr@a"
+    mgr = yaml.safe_load(site.manifest.read_text())["spec"].get("mgr", {})
+    mgr["modules"] = [*mgr.get("modules", ()), {"name": "loner", "enabled": True}]
+
+    def is_offered() -> bool:
+        dump = site.ceph("mgr", "dump")
+        return dump["available"] and "loner" in json.dumps(dump["available_modules"])
+
+    try:
+        site.ssh("ceph-2", "systemctl stop ceph-mgr@b")
+        site.ssh(
+            "ceph-1", f"mkdir {folder}; echo 'from .module import Module' >{folder}/__init__.py"
+        )
+        site.ssh("ceph-1", f"echo {shlex.quote(source)} >{folder}/module.py; {restart}")
+        eventually(is_offered, 120, pause=1)
+
+        result = site.orchestrator("run", manifest=site.write_manifest_with("loner", mgr=mgr))
+
+        assert result.code == 1, result.text
+        assert "all mgr daemons do not support module 'loner'" in result.text
+        assert [standby["name"] for standby in site.ceph("mgr", "dump")["standbys"]] == ["b"]
+    finally:
+        site.ssh("ceph-1", f"rm -rf {folder}; {restart}")
+        assert_succeeded(site.orchestrator("run"))
+    site.assert_healthy_and_converged()
