@@ -141,7 +141,6 @@ if TYPE_CHECKING:
 
 _PAUSE_SECONDS = 0.5
 _MGR_TRIES = 10
-_CREATE_GROUP_COMMAND = "fs subvolumegroup create"
 
 _SERVING_STATES = ("up:active", "up:standby")
 _FILESYSTEM_OPTIONS: dict[str, dict[str, Any]] = {
@@ -166,7 +165,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     if module.check_mode and cluster.lacks_connection_files():
         lines: list[str] = []
         for filesystem in wanted:
-            creation = filesystems.commands(filesystem, existing=None)
+            creation = [*filesystems.commands(filesystem, existing=None)]
+            creation.append(_csi_group_command(filesystem["name"]))
             lines += [command.command_line for command in creation]
         return commands.result(lines)
     command_log: list[str] = []
@@ -216,7 +216,12 @@ def _ensure_filesystem(
                 client.command(command.prefix, **command.arguments)
             command_log.append(command.command_line)
         if deadline is not None:
-            _wait_and_add_csi_group(client, wanted, deadline)
+            _wait_until_served(client, wanted, deadline)
+        if _lacks_csi_group(client, wanted["name"], existing, check=deadline is None):
+            command = _csi_group_command(wanted["name"])
+            if deadline is not None:
+                client.command(command.prefix, target="mgr", **command.arguments)
+            command_log.append(command.command_line)
     except ANY_ERROR as error:
         yield Failure(f"filesystem {wanted['name']}", error)
 
@@ -290,8 +295,7 @@ def _has_stopped_ranks(client: CephClient, name: str) -> bool:
     return any(mdsmap["fs_name"] == name and mdsmap.get("stopped") for mdsmap in maps)
 
 
-def _wait_and_add_csi_group(client: CephClient, wanted: Mapping[str, Any], deadline: float) -> None:
-    """Wait until an MDS serves the filesystem, then create the subvolume group `csi`."""
+def _wait_until_served(client: CephClient, wanted: Mapping[str, Any], deadline: float) -> None:
     name = wanted["name"]
 
     def blocker() -> str:
@@ -299,11 +303,31 @@ def _wait_and_add_csi_group(client: CephClient, wanted: Mapping[str, Any], deadl
 
     if why := polling.wait_while(blocker, deadline - time.monotonic(), _PAUSE_SECONDS):
         raise CephError(errno.ETIMEDOUT, why)
+
+
+def _csi_group_command(name: str) -> commands.Command:
+    return commands.Command("fs subvolumegroup create", {"vol_name": name, "group_name": "csi"})
+
+
+def _lacks_csi_group(
+    client: CephClient, name: str, existing: Mapping[str, Mapping[str, Any]], *, check: bool
+) -> bool:
+    """Return whether to create the group `csi`. Creating it again would reset its owner and mode.
+
+    Check mode neither waits for an MDS nor replaces the mgr, so it may not find out.
+    """
     if "volumes" in failed_modules.load_errors(client.command("mgr dump")):
-        return  # only CSI needs the group
-    groups = _list_groups(client, name) or ()
-    if not any(group["name"] == "csi" for group in groups):  # create resets owner and mode
-        client.command(_CREATE_GROUP_COMMAND, target="mgr", vol_name=name, group_name="csi")
+        return False  # only CSI needs the group
+    if not check:
+        groups = _list_groups(client, name)
+    elif name not in existing or not existing[name]["active"]:
+        return name not in existing
+    else:
+        try:
+            groups = client.command("fs subvolumegroup ls", target="mgr", vol_name=name)
+        except CephError:
+            return False
+    return not any(group["name"] == "csi" for group in groups or ())
 
 
 def _list_groups(client: CephClient, name: str) -> Any:  # noqa: ANN401 - JSON

@@ -35,7 +35,7 @@ def cluster_with_filesystem(ceph):
     ceph.answers["osd dump"] = {"pools": pools}
     ceph.answers["fs dump"] = {"filesystems": [fs_map(standby_count_wanted=1)]}
     ceph.answers["fs subvolumegroup create"] = ""
-    ceph.answers["fs subvolumegroup ls"] = []
+    ceph.answers["fs subvolumegroup ls"] = [{"name": "csi"}]
     ceph.answers["mgr dump"] = {}
 
 
@@ -84,6 +84,7 @@ def test_a_new_filesystem_is_made_on_its_pools(run_module, ceph):
 
     ceph.answers["fs dump"] = {"filesystems": []}
     ceph.answers["fs new"] = create
+    ceph.answers["fs subvolumegroup ls"] = []
     wanted = {**FILES, "data_pools": ["files-data0", "files-wide"], "standbys_wanted": 0}
     assert run_module(ceph_filesystem, filesystems=[wanted])["changed"] is True
     flag = {"flag_name": "enable_multiple", "val": "true", "yes_i_really_mean_it": True}
@@ -224,3 +225,14 @@ def test_an_existing_group_csi_keeps_its_owner(run_module, ceph, add_subvolumes)
     add_subvolumes()
     run_module(ceph_filesystem, filesystems=[FILES])
     assert "fs subvolumegroup create" not in dict(ceph.sent)
+
+
+@pytest.mark.parametrize("check", [False, True])
+def test_the_creation_of_the_group_csi_is_reported(run_module, ceph, check):
+    ceph.answers["fs subvolumegroup ls"] = []
+
+    result = run_module(ceph_filesystem, check=check, filesystems=[FILES])
+
+    assert result["changed"] is True
+    assert result["commands"] == ["fs subvolumegroup create vol_name=files group_name=csi"]
+    assert ("fs subvolumegroup create" in dict(ceph.sent)) is not check
