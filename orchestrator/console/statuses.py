@@ -138,7 +138,7 @@ def _missing(
     # The list `down` is cut off at MOST_NAMES. If it is that long, `unseen` may be too high.
     if unreachable and unseen > 0 and "running" in type_summary and len(down) < overview.MOST_NAMES:
         hosts = wording.join_limited(unreachable, _MOST_NAMES)
-        yield f"{unseen} not seen: not created yet, or on {hosts}"
+        yield f"{unseen} not known to serve (unreachable: {hosts})"
     if kind == "mon" and (mons := (status.get("mon") or {}).get("outOfQuorum")):
         since = dict.fromkeys(down, "") | {mon.get("name"): str(mon.get("since")) for mon in mons}
         yield from (f"mon.{name} is out of quorum{_age_suffix(since[name])}" for name in since)

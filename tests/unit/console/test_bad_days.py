@@ -153,7 +153,7 @@ def test_the_health_check_forgets_a_mon_that_is_back_and_the_place_of_a_moved_mg
 def test_daemons_that_no_host_reports_may_be_on_a_silent_one():
     with_silent_host = facts.with_changes(HEALTHY, facts.unreachable_host("store-d"))
 
-    assert "rgw 0 of 1 serving; 1 not seen: not created yet, or on store-d" in printed_lines(
+    assert "rgw 0 of 1 serving; 1 not known to serve (unreachable: store-d)" in printed_lines(
         stored_status(with_silent_host, gateways=1)
     )
 
@@ -167,7 +167,7 @@ def test_daemons_beyond_the_list_of_those_that_are_down_are_not_called_unseen():
     text = " ".join(printed_lines(stored))
 
     assert "40 of 100" in text
-    assert "not seen" not in text
+    assert "not known to serve (" not in text
 
 
 @pytest.mark.parametrize(("failed_queries", "is_kept"), [((), False), (("dashboard",), True)])
