@@ -82,6 +82,7 @@ class Daemon(Supervised, Configured):
 
     - `ready_pods`: how many pods of the Deployment get requests from the Service
     - `pods_refusing_tls`: the names of those that turn a TLS handshake down
+    - `serving_nodes`: the nodes of the other ready pods. The daemon is listed on one node only.
     - `served_ports`: the Service's ports on which all these pods listen, as `http` and `https`
     - `served_secret`: the Secret with the certificate of these pods
     - `presented_certificates`: the Secret of each PEM that they present; empty if one was silent
@@ -150,6 +151,7 @@ class Daemon(Supervised, Configured):
     stuck: bool = False
     ready_pods: int = 0
     pods_refusing_tls: tuple[str, ...] = ()
+    serving_nodes: tuple[str, ...] = ()
     served_ports: Mapping[str, int] = field(default_factory=dict, hash=False)
     served_secret: str = ""
     presented_certificates: Mapping[str, str] = field(default_factory=dict, hash=False)

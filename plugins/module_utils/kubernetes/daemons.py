@@ -439,6 +439,8 @@ def _server_facts(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any]) 
         if refusing := gateway_tls.refusing_pods(pods, snapshot.handshakes):
             facts["pods_refusing_tls"] = refusing
             facts["not_serving"] = facts["not_serving"] or gateway_tls.outage(refusing)
+        if nodes := served_gateways.serving_nodes(pods, refusing):
+            facts["serving_nodes"] = nodes
     elif kind == "nfs" and (image := kubernetes_nfs.own_image(_pod_spec(deployment))):
         facts["own_image"] = image
     return facts

@@ -11,7 +11,7 @@ from ..shared import kube_objects, rgw_frontends
 from .pods import rgw as kubernetes_rgw
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
+    from collections.abc import Container, Iterator, Mapping, Sequence
 
     Object = Mapping[str, Any]
 
@@ -34,6 +34,14 @@ def report(deployment: Object, pods: Sequence[Object], services: Mapping[str, Ob
     }
     secret = kubernetes_rgw.mounted_certificate_secret(ready_pods[0])
     return {"ready_pods": len(ready_pods), "served_ports": served_ports, "served_secret": secret}
+
+
+def serving_nodes(pods: Sequence[Object], refusing_tls: Container[str]) -> list[str]:
+    """Return the nodes with a pod that gets requests, and is not one of `refusing_tls`."""
+    serving = (pod for pod in pods if pod["metadata"].get("name") not in refusing_tls)
+    return sorted(
+        {pod["spec"].get("nodeName", "") for pod in filter(_gets_requests, serving)} - {""}
+    )
 
 
 def tls_endpoints(pods: Sequence[Object]) -> Iterator[tuple[str, str, int]]:

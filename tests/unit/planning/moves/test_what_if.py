@@ -323,17 +323,29 @@ def test_a_pod_survives_its_node_only_if_its_placement_allows_another(allowed, s
     assert result_of_losing(cluster_facts, "host/store-b").gateways == ()
 
 
-@pytest.mark.parametrize(("problem", "stopped"), [("", ()), ("has expired", ("rgw.s3",))])
-def test_a_pod_that_would_get_an_unusable_certificate_does_not_survive(problem, stopped):
+@pytest.mark.parametrize(
+    ("problem", "serving_nodes", "lost_node", "stopped"),
+    [
+        ("", ("store-c",), "store-c", ()),
+        ("has expired", ("store-c",), "store-c", ("rgw.s3",)),
+        ("has expired", ("store-b", "store-c"), "store-c", ()),
+        ("has expired", ("store-b",), "store-b", ("rgw.s3",)),
+        ("has expired", ("store-b",), "store-c", ()),
+    ],
+)
+def test_a_pod_that_would_get_an_unusable_certificate_does_not_survive(
+    problem, serving_nodes, lost_node, stopped
+):
     name = "tls"
-    gateway = facts.daemon(DaemonType.RGW, "s3.a", running_seconds=9, served_secret=name)
+    pods = {"served_secret": name, "serving_nodes": serving_nodes}
+    gateway = facts.daemon(DaemonType.RGW, "s3.a", running_seconds=9, **pods)
     cluster_facts = with_store_c(facts_with_racks(), daemons=(facts.mon("c"), gateway))
     certificates = {name: Certificate(problem=problem)}
     nodes = (
         replace(host, pods=True, certificates=certificates) for host in cluster_facts.hosts.values()
     )
 
-    lost = result_of_losing(facts.with_changes(cluster_facts, *nodes), "host/store-c")
+    lost = result_of_losing(facts.with_changes(cluster_facts, *nodes), f"host/{lost_node}")
 
     assert lost.gateways == stopped
 

@@ -40,3 +40,16 @@ def make_pod(frontends, ready="True", **metadata):
 )
 def test_which_ports_are_served(pods, services, ports):
     assert served_gateways.report(DEPLOYMENT, pods, services).get("served_ports", {}) == ports
+
+
+def test_a_node_serves_if_its_pod_is_ready_and_takes_tls():
+    pods = {
+        "node-1": make_pod(SECURE, name="serves"),
+        "node-2": make_pod(SECURE, name="refuses"),
+        "node-3": make_pod(SECURE, ready="False", name="starts"),
+        "node-4": make_pod(SECURE, name="ends", deletionTimestamp="now"),
+    }
+    for node, pod in pods.items():
+        pod["spec"]["nodeName"] = node
+
+    assert served_gateways.serving_nodes(list(pods.values()), ["refuses"]) == ["node-1"]
