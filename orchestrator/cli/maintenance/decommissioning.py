@@ -13,7 +13,7 @@ request, gives the step that stores it, and tells when it is carried out.
 import math
 import sys
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from importlib.util import find_spec
@@ -28,7 +28,7 @@ from orchestrator.console.output import echo
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import REFUSED, causes_of
-from orchestrator.model.plan import DecommissionStep, Plan, Reason
+from orchestrator.model.plan import DecommissionStep, Plan, Reason, Step
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
 from orchestrator.planning.decommissioning import succession
@@ -66,13 +66,14 @@ def carry_out_for_spec(call: Invocation, propose: ProposeForSpec) -> NoReturn:
     reconcile the cluster.
     """
     session = _Session(call, propose)
-    other_steps = tuple(
-        step for step in session.plan.steps if not isinstance(step, DecommissionStep)
-    )
+    other_steps = tuple(_steps_beside_request(session.plan, session.present_plan))
     # The session has shown the forecast, and the notices follow at the end.
     other_plan = replace(session.plan, steps=other_steps, forecast=None, notices=())
-    has_other_work = bool(other_steps or other_plan.postponed)
-    if has_other_work or other_plan.blocked:
+    # The work for an earlier request was confirmed when that was stored.
+    has_other_work = bool(other_plan.postponed) or not all(
+        isinstance(step, DecommissionStep) for step in other_steps
+    )
+    if other_steps or other_plan.postponed or other_plan.blocked:
         other_plan_text = plans.plan_text(session.workstation.cluster.key, other_plan)
         call.say(f"\nThe rest of the plan for {other_plan_text}")
     if call.check:
@@ -82,6 +83,27 @@ def carry_out_for_spec(call: Invocation, propose: ProposeForSpec) -> NoReturn:
     session.store()
     ending.set_interruption_advice(_STORED_MESSAGE)  # the advice to print after Ctrl-C from now on
     session.finish(session.reconcile())
+
+
+def _steps_beside_request(plan: Plan, present_plan: Plan) -> Iterator[Step]:
+    """Yield the steps of `plan` without the work for the new request. `present_plan` lacks that."""
+    earlier = {(change.action, change.subject) for change in present_plan.changes}
+    for step in plan.steps:
+        if not isinstance(step, DecommissionStep):
+            yield step
+        elif changes := [each for each in step.changes if (each.action, each.subject) in earlier]:
+            yield replace(step, changes=tuple(changes))
+
+
+def _forecast_lines(plan: Plan, present_plan: Plan) -> Sequence[str]:
+    """Return the plan's forecast, and say so if data moves without the new request, too."""
+    lines = list(forecasts.lines(plan.forecast))
+    present_lines = list(forecasts.lines(present_plan.forecast))
+    if not (lines and present_lines):
+        return lines
+    if lines == present_lines:
+        return [*lines, "the plan moves this data with or without this command"]
+    return [*lines, "these figures include data that the plan moves without this command"]
 
 
 def begin_maintenance(call: Invocation, propose: Propose, host: HostName) -> NoReturn:
@@ -137,8 +159,8 @@ class _Session:
     """One call of `orchestrator osd` or `orchestrator host`.
 
     The constructor gathers facts and prints what the request will do. `predicted_facts` and `plan`
-    are as they will be once the request is stored. `step` stores the request, or is None if nothing
-    must be stored.
+    are as they will be once the request is stored, and `present_plan` as it is before. `step`
+    stores the request, or is None if nothing must be stored.
     """
 
     def __init__(self, call: Invocation, propose: ProposeForSpec) -> None:
@@ -150,7 +172,7 @@ class _Session:
         )
         if self.workstation.cluster.deleting:
             ending.refuse("the cluster is being deleted")
-        present_plan, facts = self._plan_and_facts()
+        self.present_plan, facts = self._plan_and_facts()
         self._proposal = _proposal(propose, self.workstation.cluster.spec, facts)
         self.predicted_facts = self._proposal.predict_facts(facts)
         self.plan = one_round.plan_for_predicted_facts(
@@ -163,10 +185,12 @@ class _Session:
         self.step = self._proposal.step(self.plan, facts)
         warnings = (
             f"note: {reason.message}"
-            for reason in (*self.plan.notices, *present_plan.blocked)
+            for reason in (*self.plan.notices, *self.present_plan.blocked)
             if reason.code in {"DataHasNoRoom", "NotReconciled"}
         )
-        forecast = forecasts.lines(self.plan.forecast) if self._proposal.shows_forecast else ()
+        forecast = (
+            _forecast_lines(self.plan, self.present_plan) if self._proposal.shows_forecast else ()
+        )
         call.say(escaping.lines((*self._proposal.lines, *forecast, *warnings)))
 
     def _plan_and_facts(self) -> tuple[Plan, Facts]:

@@ -139,6 +139,38 @@ def test_other_pending_changes_are_shown_before_the_question(run_command, script
     assert "wwn-sdx" in run_command("osd drain 2").stdout.partition("The rest of the plan")[2]
 
 
+@pytest.mark.parametrize(
+    ("without_request", "last_line"),
+    [
+        ([], "moves 2 PGs"),
+        (["moves 2 PGs"], "the plan moves this data with or without this command"),
+        (["moves 1 PG"], "these figures include data that the plan moves without this command"),
+    ],
+)
+def test_the_data_of_other_edits_is_not_laid_to_a_request(
+    run_command, monkeypatch, without_request, last_line
+):
+    forecasts = iter((["moves 2 PGs"], without_request))
+    monkeypatch.setattr(decommissioning.forecasts, "lines", lambda _forecast: next(forecasts))
+
+    assert run_command("host maintenance store-a --check").stdout.splitlines()[-1] == last_line
+
+
+@pytest.mark.parametrize("is_earlier", [True, False])
+def test_only_the_work_for_an_earlier_request_is_in_the_rest_of_the_plan(
+    run_command, scripted_cluster, monkeypatch, is_earlier
+):
+    def plan_with_steps(workstation):
+        return make_plan(scripted_cluster.states[0]), scripted_cluster.plan(workstation)[1]
+
+    monkeypatch.setattr(on_hosts.Workstation, "plan", plan_with_steps)
+    scripted_cluster.states = [with_osd2_request("drain") if is_earlier else three_host_facts()]
+
+    rest = run_command("osd drain 2 --check").stdout.partition("The rest of the plan")[2]
+
+    assert ("its data moves to other OSDs" in rest) is is_earlier
+
+
 def test_without_wait_it_says_who_continues(run_command, scripted_cluster):
     done = run_command("osd remove 2 -y", MOVING, FACTS_AFTER_REMOVAL)
     assert (done.exit_code, scripted_cluster.now) == (0, 0)
