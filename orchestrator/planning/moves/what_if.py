@@ -184,11 +184,13 @@ class _Server(NamedTuple):
 def _servers(facts: Facts) -> Iterator[_Server]:
     # `roster.rows` lists Ceph's own daemons, and `roster.addons` others, such as NFS and HAProxy.
     # In Kubernetes, the RGWs of a store are one daemon with pods on several nodes.
-    pod_nodes = {rgw.name: rgw.serving_nodes for _, rgw in facts.daemons(DaemonType.RGW)}
+    pod_nodes: dict[str, list[HostName | None]] = {
+        rgw.name: [*map(HostName, rgw.serving_nodes)] for _, rgw in facts.daemons(DaemonType.RGW)
+    }
     for row in roster.rows(facts):
         if row.type is not DaemonType.OSD:
             serves = roster.serves_clients(row, facts)
-            for host in [*map(HostName, pod_nodes.get(row.name, ()))] or [row.host]:
+            for host in pod_nodes.get(row.name) or [row.host]:
                 yield _Server(row.type, row.id, roster.failover_set(row, facts), host, serves)
     for addon in roster.addons(facts):
         if addon.type not in _CLIENT_FACING_DAEMON_TYPES or not addon.host:
