@@ -26,30 +26,42 @@ from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, ObjectPlan, Reason, assign_to
+from orchestrator.model.view import View
 from orchestrator.planning.options.config_hashes import config_hash
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     if records.are_unknown(facts):
         return ObjectPlan(blocked=(records.UNKNOWN,))
-    notifications = [
-        _Notification(
-            child=child,
-            namespace_resources=_resources_by_namespace(wanted)[child.key.namespace],
-            facts=facts,
-        )
-        for child in wanted.of(NOTIFICATION)
-        if not child.deleting
-    ]
     changes_and_reasons: list[NotificationChange | Reason] = []
     notices: list[Reason] = []
-    for notification in notifications:
+    for notification in _notifications(wanted, facts):
         changes_and_reasons += work.assign_to_resource(
             notification.child, notification.removals(), notification.additions()
         )
         notices += assign_to(notification.child.key, notification.notices())
     merged = work.to_plan(changes_and_reasons, notices)
     return merged if facts.platform.missing_objects_may_appear else _without_waiting(merged)
+
+
+def plan_topics(wanted: Objects, view: View) -> ObjectPlan:
+    """Return the plan for the topics. An edited topic is not ready until its buckets have the edit.
+
+    A bucket keeps its own copy of the topic, and sends events there until its notification is
+    written again. Outside Kubernetes the run goes on to that, and no status is read meanwhile.
+    """
+    of_topics = topics.plan(wanted, view)
+    if records.are_unknown(view) or not view.platform.missing_objects_may_appear:
+        return of_topics
+    waits = (wait for each in _notifications(wanted, view) for wait in each.waits_of_topic())
+    return replace(of_topics, blocked=(*of_topics.blocked, *waits))
+
+
+def _notifications(wanted: Objects, facts: Facts) -> Iterator["_Notification"]:
+    for child in wanted.of(NOTIFICATION):
+        if not child.deleting:
+            resources = _resources_by_namespace(wanted)[child.key.namespace]
+            yield _Notification(child=child, namespace_resources=resources, facts=facts)
 
 
 def _without_waiting(merged: ObjectPlan) -> ObjectPlan:
@@ -170,6 +182,16 @@ class _Notification:
             for claim in self._subscribed_claims:
                 yield from self._plan_claim(claim, self._ready_topic)
 
+    def waits_of_topic(self) -> Iterator[Reason]:
+        """Yield a reason for the topic if a bucket still has its former settings."""
+        changes = (item for item in self.additions() if isinstance(item, NotificationChange))
+        if self._topic and any(change.renews_topic for change in changes):
+            text = f"events may still go to the former endpoint of topic {self._topic.key.name}, "
+            text += f"until {self._subject} is written to its buckets again"
+            yield Reason(
+                code="NotificationWaits", message=text, transient=True, object=self._topic.key
+            )
+
     def _plan_claim(
         self, claim: Claim, topic: NotificationRecord
     ) -> Iterator[NotificationChange | Reason]:
@@ -244,11 +266,11 @@ class _Notification:
             else []
         )
         if stored_record is None or stored_record.settings_hash != wanted_record.settings_hash:
-            is_edit = bool(differing_fields) and write_change.change.action is Action.UPDATE
+            is_update = write_change.change.action is Action.UPDATE
             yield (
                 write_change.with_reason(Action.UPDATE, contents.edit_reason(differing_fields))
-                if is_edit
-                else write_change
+                if is_update and differing_fields
+                else replace(write_change, renews_topic=is_update)
             )
         elif bucket and not live_notifications:
             yield write_change.with_reason(Action.CREATE, contents.GONE)

@@ -15,10 +15,14 @@ from orchestrator.shared.stored import NEW_MARK
 
 @dataclass(frozen=True, slots=True)
 class NotificationChange:
-    """A line of the plan (`change`), and its input for `ceph_bucket_notification` (`entry`)."""
+    """A line of the plan (`change`), and its input for `ceph_bucket_notification` (`entry`).
+
+    `renews_topic` means that a notification is written again only because its topic was edited.
+    """
 
     change: Change
     entry: Mapping[str, Any]
+    renews_topic: bool = False
 
     def with_reason(self, action: Action, reason: str) -> "NotificationChange":
         """Return a copy with another action and another text for the plan."""

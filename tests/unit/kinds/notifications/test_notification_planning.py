@@ -18,6 +18,7 @@ from orchestrator.kinds.notifications import planning, removal, topics
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.objects import Objects
 from orchestrator.model.platform import Platform
+from orchestrator.model.view import View
 from tests.applications import events
 from tests.fakes import manifests
 from tests.fakes.facts import gateway_pods, with_extra_daemons
@@ -97,6 +98,30 @@ def test_what_was_applied_needs_nothing_and_unknown_is_not_empty(guide_manifests
     assert [
         reason.code for reason in plan(parse_resources(guide_manifests), make_facts(None)).blocked
     ] == ["NotificationsUnknown"]
+
+
+@pytest.mark.parametrize(
+    ("pods", "is_rewritten", "waits"),
+    [(True, False, True), (True, True, False), (False, False, False)],
+)
+def test_an_edited_topic_waits_until_its_buckets_have_the_edit(
+    guide_manifests, pods, is_rewritten, waits
+):
+    before = markers_after_run(guide_manifests)
+    guide_manifests["hook"]["spec"]["endpoint"]["http"]["uri"] = "http://192.0.2.9:8099/two"
+    markers = markers_after_run(guide_manifests, before)
+    if not is_rewritten:
+        markers |= {key: text for key, text in before.items() if "Notification" in key}
+    facts = make_facts(markers)
+    hosts = {name: replace(host, pods=pods) for name, host in facts.hosts.items()}
+    view = View.of(replace(facts, hosts=hosts))
+
+    plan = planning.plan_topics(parse_resources(guide_manifests), view)
+
+    assert plan.changes == ()
+    assert [(reason.code, reason.object.name) for reason in plan.blocked] == [
+        ("NotificationWaits", "hook")
+    ] * waits
 
 
 def test_a_second_namespace_does_not_get_the_name_of_a_topic(guide_manifests):
