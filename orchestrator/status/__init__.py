@@ -33,7 +33,7 @@ from orchestrator.model.disks import device_report, full_osds
 from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.formats.raw import mapping_at
-from orchestrator.model.formats.times import timestamp
+from orchestrator.model.formats.times import parse_time, timestamp
 from orchestrator.model.mons import mon_outages
 from orchestrator.model.outcome import Outcome, status_text
 from orchestrator.model.plan import (
@@ -259,7 +259,12 @@ def _pass_condition(plan: Plan, outcome: Outcome | None, *, deleting: bool) -> C
         return running_step_condition(plan.steps[0])
     if plan.blocked:
         worst_first = sorted(
-            plan.blocked, key=lambda reason: (reason.code != "NoQuorum", reason.is_harmless)
+            plan.blocked,
+            key=lambda reason: (
+                reason.code != "NoQuorum",
+                not reason.repeats_failure,
+                reason.is_harmless,
+            ),
         )
         text = "; ".join(map(format_reason, worst_first))
         if all(reason.is_harmless for reason in plan.blocked):
@@ -383,7 +388,9 @@ def mark_no_active_run(previous: Mapping[str, Any], now: datetime) -> dict[str, 
     idle = _error_condition(text, Cause.CHANGES_PENDING)
     if lacking != message:  # it has more detail, such as a daemon that does not serve
         idle = replace(idle, remaining_problem=lacking)
-    return {**previous, **condition_times.status_fields(idle, previous, now)}
+    # Nothing has happened since the status was stored, so reading it must not renew its times.
+    stored_at = parse_time(up_to_date.get("lastHeartbeatTime")) or now
+    return {**previous, **condition_times.status_fields(idle, previous, stored_at)}
 
 
 def mark_active_command(previous: Mapping[str, Any]) -> dict[str, Any]:

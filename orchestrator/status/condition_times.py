@@ -285,13 +285,13 @@ def _with_timestamps(
 ) -> dict[str, Any]:
     """Add `lastHeartbeatTime` and `lastTransitionTime` to a condition.
 
-    The transition time changes only if the condition's status or message has changed.
+    The transition time changes only if the condition's status or message has changed. The message
+    of UpToDate changes with each step, so there only the status counts.
     """
     stamp = timestamp(now)
     previous = next((old for old in old_conditions if old.get("type") == entry["type"]), {})
-    unchanged = bool(previous) and all(
-        previous.get(name) == entry[name] for name in ("status", "message")
-    )
+    compared = ("status",) if entry["type"] == "UpToDate" else ("status", "message")
+    unchanged = bool(previous) and all(previous.get(name) == entry[name] for name in compared)
     since = str(previous.get("lastTransitionTime", stamp)) if unchanged else stamp
     return {**entry, "lastHeartbeatTime": stamp, "lastTransitionTime": since}
 

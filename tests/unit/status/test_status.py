@@ -264,6 +264,15 @@ def test_a_transition_is_another_status_or_another_message():
 
     assert condition_of_type(same, "Progressing")["lastTransitionTime"] == NOW_AS_TEXT
     assert condition_of_type(other, "Progressing")["lastTransitionTime"] == "2030-01-02T03:06:05Z"
+    assert condition_of_type(other, "UpToDate")["lastTransitionTime"] == NOW_AS_TEXT
+
+
+def test_reading_a_stored_status_does_not_renew_its_times():
+    stored = build_status(None, status.running_step_condition(MON_STEP))
+
+    shown = status.mark_no_active_run(stored, NOW + timedelta(minutes=5))
+
+    assert {entry["lastTransitionTime"] for entry in shown["conditions"]} == {NOW_AS_TEXT}
 
 
 @pytest.mark.parametrize("kind", ["Deleting", "DeletionIsBlocked", "Connected"])
