@@ -365,9 +365,26 @@ class NotificationWriter:
         is_ours = bool(present) and notifications.topic_of(present[0]) == entry["topic"]
         if not self._check:
             if is_ours:
-                self._store(entry).remove_notification(owner, bucket, name)
+                self._remove_until_gone(entry, owner, copies=len(present))
             managed_resources.delete_record(self._ceph, NOTIFICATION, _record_name(entry))
         return is_ours
+
+    def _remove_until_gone(self, entry: Entry, owner: str, copies: int) -> None:
+        """Remove each copy of the notification, or fail, so that its record stays.
+
+        An RGW removes at most one copy for a request, and can answer with success although it has
+        removed none.
+        """
+        store, bucket, name = self._store(entry), entry["bucket"], entry["name"]
+        for __ in range(copies):
+            store.remove_notification(owner, bucket, name)
+            left = store.notifications_named(owner, bucket, name)
+            if entry["topic"] not in map(notifications.topic_of, left):
+                return
+        raise HostError(
+            f"the RGW has accepted its removal, but bucket {bucket} still sends these events; "
+            f"`radosgw-admin notification rm --bucket {bucket}` removes all its notifications"
+        )
 
     def _exists_already(self, entry: Entry) -> bool:
         """Return whether the object store, the topic and the bucket all exist.

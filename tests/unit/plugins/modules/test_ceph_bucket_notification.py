@@ -6,6 +6,7 @@ the topic: empty if there is none, `new-7` during its creation, `abc:s-7` if we 
 `taken-abc:s-7` if we adopted it. 7 is the id of the store's metadata pool.
 """
 
+from contextlib import nullcontext
 from unittest.mock import Mock
 
 import pytest
@@ -65,3 +66,36 @@ class TestOwners:
 
 def test_the_annotation_of_a_tenant_is_ignored(is_topic_changed):
     assert not is_topic_changed("present", "team", OUR_RGW_USER, "", take_over=True)
+
+
+@pytest.mark.parametrize(
+    ("topics_of_copies", "is_effective", "left", "keeps_record"),
+    [
+        (["hook"], True, [], False),
+        (["hook", "hook"], True, [], False),
+        (["hook", "of-others"], True, ["of-others"], False),
+        (["hook"], False, ["hook"], True),
+    ],
+)
+def test_a_notification_is_forgotten_only_when_its_bucket_has_lost_it(
+    monkeypatch, topics_of_copies, is_effective, left, keeps_record
+):
+    copies = list(topics_of_copies)
+    store = Mock(
+        notifications_named=lambda *_: list(copies),
+        remove_notification=lambda *_: is_effective and copies.pop(0),
+    )
+    delete_record = Mock()
+    monkeypatch.setattr(module.store_events, "StoreEvents", lambda *_: store)
+    monkeypatch.setattr(module.notifications, "topic_of", lambda copy: copy)
+    monkeypatch.setattr(module.managed_resources, "delete_record", delete_record)
+    ceph = Mock(command=lambda _: {"pools": [{"pool_name": "s.rgw.meta", "pool": 7}]})
+    writer = module.NotificationWriter(ceph, {"namespace": "", "secrets": {}}, check=False)
+    entry = {name: option.get("default") for name, option in module._NOTIFICATION.items()}
+    entry |= {"name": "changes", "store": "s", "namespace": "team", "topic": "hook", "bucket": "b"}
+
+    with pytest.raises(module.HostError, match="still sends") if keeps_record else nullcontext():
+        writer.remove_notification(entry)
+
+    assert copies == left
+    assert delete_record.called is not keeps_record
