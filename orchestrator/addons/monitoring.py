@@ -35,6 +35,7 @@ from orchestrator.model.spec import CephCluster
 from orchestrator.planning.config import config
 from orchestrator.planning.options import config_hashes, module_options
 from orchestrator.planning.upgrades import releases
+from orchestrator.shared import well_known
 
 EXPORTER, PROMETHEUS, ALERTMANAGER = "node-exporter", "prometheus", "alertmanager"
 PROBE = "probe"
@@ -410,7 +411,7 @@ def _prometheus(host: Host, peers: Mapping[str, str], cluster: CephCluster, fact
     files = {
         "prometheus.yml": {
             "global": {"scrape_interval": "15s", "evaluation_interval": "15s"},
-            "rule_files": ["/etc/prometheus/ceph/*.yml", f"{folder}/*.rules.yml"],
+            "rule_files": list(well_known.PROMETHEUS_RULES),
             "alerting": {"alertmanagers": [{"static_configs": [{"targets": alertmanagers}]}]},
             "scrape_configs": [
                 {

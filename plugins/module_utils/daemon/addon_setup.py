@@ -25,6 +25,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
 _SECONDS = 90.0
+_RELOAD_SECONDS = 30.0
 _SHORTEST_SECRET = 6
 
 
@@ -82,6 +83,7 @@ class Addon:
             or record.describe_drift()
             or found_addons.missing_programs(self.name)
             or record.files != self._digests()
+            or found_addons.unloaded_files(self.name)
         ):
             return False
         unit = systemctl.show([self.unit])[self.unit]
@@ -89,6 +91,7 @@ class Addon:
 
     def set_up(self) -> None:
         """Install and configure the add-on, wait until it serves, and delete its obsolete files."""
+        began = time.time()
         _refuse_used_address(self.entry["free_address"])
         self._install()
         self.open_firewall()
@@ -105,6 +108,8 @@ class Addon:
         for path in previous_state.get("files", {}).keys() - self._digests().keys():
             Path(path).unlink(missing_ok=True)
         self._write_state_file(self.entry["record"], self._digests())
+        # This comes last, so that after a failure the next plan still names the refused file.
+        self._wait_until_loaded(began)
 
     def open_firewall(self) -> None:
         if self.given["firewall"]:
@@ -174,6 +179,19 @@ class Addon:
         if missing := last_probe.missing:
             log = self._hide_secrets(systemctl.journal_tail(self.unit, since=began))
             raise HostError(f"{self.name} does not serve: {missing[0]}\n{log}")
+
+    def _wait_until_loaded(self, began: float) -> None:
+        """Wait for the end of a reload. It is only a signal, and the program may refuse a file."""
+        last_probe, __ = readiness.wait_until_ready(
+            lambda: readiness.ProbeResult(found_addons.unloaded_files(self.name), return_values={}),
+            _RELOAD_SECONDS,
+        )
+        if last_probe.missing:
+            log = self._hide_secrets(systemctl.journal_tail(self.unit, since=began))
+            raise HostError(
+                f"{self.name} keeps its former rules after a reload; "
+                f"correct the file that its log names\n{log}"
+            )
 
     def _hide_secrets(self, text: str) -> str:
         """Hide secret values in the program's output, because its errors may quote them."""

@@ -13,6 +13,7 @@ from urllib.parse import urlsplit
 from ..common import records
 from ..shared import probes
 from ..systemd import unit_states
+from . import loaded_rules
 
 KIND = "addon"
 _SECONDS = 3.0
@@ -48,10 +49,13 @@ def _describe(name: str, state: unit_states.Unit) -> dict[str, Any]:
     """Return the facts about one add-on.
 
     `record` is the hash of the settings that we applied, and `described` has these settings.
-    `drifted` lists the files that have changed or disappeared since.
+    `drifted` lists the files that have changed or disappeared since, and those of others that the
+    program has not loaded.
     """
     record = records.read(KIND, name)
     state_file = read_state_file(name)
+    not_serving = _why_not_serving(state, state_file.get("probe", ""))
+    unloaded = unloaded_files(name) if state.active == "active" and not not_serving else []
     return {
         "name": name,
         "active": state.active,
@@ -60,10 +64,10 @@ def _describe(name: str, state: unit_states.Unit) -> dict[str, Any]:
         "memory_bytes": state.resident_bytes(),
         "record": record.config_hash,
         "described": record.applied_settings,
-        "drifted": [*record.describe_drift(), *missing_programs(name)],
+        "drifted": [*record.describe_drift(), *missing_programs(name), *unloaded],
         "peers": state_file.get("peers", {}),
         "ports": state_file.get("ports", []),
-        "not_serving": _why_not_serving(state, state_file.get("probe", "")),
+        "not_serving": not_serving,
     }
 
 
@@ -71,6 +75,18 @@ def _why_not_serving(state: unit_states.Unit, url: str) -> str:
     if state.active != "active":
         return ""
     return unit_states.FROZEN if state.is_frozen() else probe_url(url)
+
+
+def unloaded_files(name: str) -> list[str]:
+    """Describe the files that others write, and that the running program has not loaded.
+
+    Only Prometheus is set up to read such files.
+    """
+    if name != "prometheus":
+        return []
+    state_file = read_state_file(name)
+    metrics = loaded_rules.read_metrics(state_file.get("probe", ""))
+    return loaded_rules.unloaded(metrics, state_file.get("files", ()))
 
 
 def missing_programs(name: str) -> list[str]:

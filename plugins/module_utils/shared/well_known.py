@@ -62,3 +62,6 @@ SHUT_DOWN = "orchestrator.ceph.io/shut-down"
 
 RGW_POD_PORT = 8080
 """The HTTP port of an RGW in the pod network, as in Rook. Its Service has `gateway.port`."""
+
+PROMETHEUS_RULES = ("/etc/prometheus/ceph/*.yml", "/etc/ceph-orchestrator/prometheus/*.rules.yml")
+"""The rule files that Prometheus reads on a host: those of Ceph's package, ours and the admin's."""

@@ -34,6 +34,10 @@ class Hook(http.server.BaseHTTPRequestHandler):
         self.end_headers()
 http.server.HTTPServer(("", 5002), Hook).serve_forever()
 """
+LOADED_RULES = """
+import urllib.request
+print(urllib.request.urlopen("http://localhost:9095/api/v1/rules").read())
+"""
 # The lab's hosts share the disks and the network cards of the machine under them.
 OF_THE_MACHINE = "CephNode"
 
@@ -124,6 +128,25 @@ def test_a_healthy_cluster_raises_no_alert(admin):
     eventually(lambda: query_prometheus(admin, active), 60, until=lambda text: not text, pause=3)
     names = {alert["labels"]["alertname"] for alert in delivered_alerts(admin)}
     assert {name for name in names if not name.startswith(OF_THE_MACHINE)} == set()
+
+
+def test_one_run_loads_the_rules_that_a_package_has_replaced(admin):
+    path = admin.site.ssh("ceph-1", "ls /etc/prometheus/ceph/*.yml").split()[0]
+    admin.site.ssh("ceph-1", f"cp -p {path} /run/ceph-rules")
+    # Like dpkg, this leaves the file with an old time of modification.
+    rename = f"sed -i s/CephHealthError/CephRenamed/ {path}; touch -r /run/ceph-rules {path}"
+    admin.site.ssh("ceph-1", rename)
+    started = "systemctl show -p ExecMainStartTimestampMonotonic ceph-orchestrator-prometheus"
+    start = admin.site.ssh("ceph-1", started)
+    try:
+        assert f"{path} was written after" in " ".join(admin.try_command("plan").text.split())
+        admin("run")
+        assert "CephRenamed" in admin.site.ssh("ceph-1", f"python3 -c {shlex.quote(LOADED_RULES)}")
+        assert admin.site.ssh("ceph-1", started) == start
+        assert path not in admin.try_command("plan").text
+    finally:
+        admin.site.ssh("ceph-1", f"cp -p /run/ceph-rules {path}")
+        admin("run")
 
 
 def test_stopped_servers_raise_alerts(admin):
