@@ -68,7 +68,7 @@ class Change:
     - `differs`: the settings that it changes, each with its old and its new value
     - `edited_settings`: the names of a daemon's settings that change, even in an upgrade
     - `takes_over`: it only marks something that already exists as managed by us
-    - `keeps_version`: it repairs a daemon without touching its pod template, during an upgrade
+    - `keeps_version`: it repairs a daemon without touching its pod template, as in an upgrade
     - `risk`: what can be lost afterwards, if the change lowers the safety of data
     - `needs_confirmation`: whether a user at a terminal is asked first
     - `loss`: set if the change recreates something that Ceph has lost
@@ -526,11 +526,15 @@ class ConfigStep(Base):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MgrStep(Base):
-    """Sets up mgrs and their modules."""
+    """Sets up mgrs and their modules.
+
+    - `metrics_port`: the new port of the pods to which the Service of the metrics leads; 0 keeps it
+    """
 
     targets: tuple[PlacedDaemon, ...]
     modules: tuple[ModuleSetting, ...]
     dashboard: DashboardSetup | None = None
+    metrics_port: int = 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -64,6 +64,12 @@ options:
     type: list
     elements: str
     default: []
+  metrics_port:
+    description:
+      - The port of the mgrs' pods to which the Service C(rook-ceph-mgr) must lead, also for pinned
+        mgrs. With 0 the Service keeps the one that it was given last, and a new Service gets 9283.
+    type: int
+    default: 0
   files:
     description:
       - Files that all these daemons need, as that module documents them. If a file is a program,
@@ -132,6 +138,7 @@ from ..module_utils.kubernetes import budgets as kubernetes_budgets
 from ..module_utils.kubernetes import cluster as kubernetes_cluster
 from ..module_utils.kubernetes import desired as kubernetes_desired
 from ..module_utils.kubernetes import identity as kubernetes_identity
+from ..module_utils.kubernetes.pods import mgr as kubernetes_mgr
 from ..module_utils.kubernetes.pods import pod as kubernetes_pod
 from ..module_utils.kubernetes.pods import rgw as kubernetes_rgw
 from ..module_utils.kubernetes.pods import rgw_additions
@@ -141,7 +148,7 @@ from ..module_utils.kubernetes.updates import absence as kubernetes_absence
 from ..module_utils.kubernetes.updates import adoption as kubernetes_adoption
 from ..module_utils.kubernetes.updates import drift as kubernetes_drift
 from ..module_utils.kubernetes.updates import maintenance as kubernetes_maintenance
-from ..module_utils.kubernetes.updates import old_ports, privileges, restoring
+from ..module_utils.kubernetes.updates import metrics_target, old_ports, privileges, restoring
 from ..module_utils.kubernetes.updates import renewal as kubernetes_renewal
 from ..module_utils.kubernetes.volumes import mon_claims as kubernetes_mon_claims
 from ..module_utils.shared import kube_names
@@ -191,6 +198,7 @@ class DaemonReconciler:
         self._node, self._descriptions = str(parameters["node"]), parameters.get("descriptions", {})
         self._cluster = kubernetes_cluster.parse(parameters["cluster"])
         self._api = kubernetes_api.Api(self._cluster.namespace)
+        self._new_metrics_port = int(parameters.get("metrics_port") or 0)
         daemons = parameters["daemons"]
         global_conf = parameters["conf"].get("global") or {}
         self._builder = kubernetes_desired.Daemons(
@@ -251,6 +259,9 @@ class DaemonReconciler:
             is_edited = kubernetes_cluster.record(live) != daemon.get("record")
             if not is_edited and restoring.pods_fit_cluster(self._cluster, kind, live):
                 self._ensure_objects_beside([daemon])
+            elif kind == "mgr" and self._new_metrics_port:  # it depends on no setting of the pods
+                service = kubernetes_mgr.metrics_service(self._cluster, self._new_metrics_port)
+                self._ensure_object(service)
             if replicas := restoring.lost_replicas(live):
                 self._scale(live, replicas)
 
@@ -273,8 +284,12 @@ class DaemonReconciler:
         budget_api_version = self._api.newest(kubernetes_cluster.BUDGET)
         drain_state = self._api.get("ConfigMap", PDB_STATE) if "mon" in kinds else None
         mons_in_maintenance = kubernetes_budgets.mons_away(drain_state)
+        service = (
+            self._api.get("Service", kubernetes_mgr.METRICS_SERVICE) if "mgr" in kinds else None
+        )
+        metrics_port = self._new_metrics_port or metrics_target.last_written(service)
         for body in kubernetes_desired.shared_objects(
-            self._cluster, kinds, budget_api_version, mons_in_maintenance
+            self._cluster, kinds, budget_api_version, mons_in_maintenance, metrics_port
         ):
             self._ensure_object(body)
         for name in kubernetes_desired.unwanted_services(self._cluster, kinds):
@@ -673,6 +688,7 @@ def main() -> None:
             "conf": {"type": "dict", "default": {}},
             "daemons": {"type": "list", "elements": "dict", "required": True},
             "pinned": {"type": "list", "elements": "str", "default": []},
+            "metrics_port": {"type": "int", "default": 0},
             "files": {"type": "list", "elements": "dict", "default": []},
             "wait": {"type": "float", "default": 60.0},
         },

@@ -74,6 +74,7 @@ def mgr_variables(step: MgrStep) -> dict[str, Any]:
         "mgr_modules": [_module(module) for module in step.modules],
         "mgr_active_timeout": 0,
         **_drop_empty({"mgr_dashboard": _drop_empty_keep_false(dashboard)}),
+        **({"ceph_metrics_port": step.metrics_port} if step.metrics_port else {}),
     }
 
 

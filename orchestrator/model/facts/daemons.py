@@ -52,6 +52,7 @@ class Daemon(Supervised, Configured):
     - `drifted`: our configuration files that are missing or were changed
     - `restorable`: the entries of `drifted` that are beside its Deployment, such as its Service;
       empty if its pods lack settings of the CephCluster other than the image
+    - `metrics_target`: the port of a mgr's pod to which the Service of the metrics leads, or 0
     - `scaled_down`: its Deployment has lost replicas, and its pod template is as we wrote it
     - `without_replicas`: its Deployment asks for no pod
     - `without_node`: it has no pod on any node, and is only listed under this one
@@ -117,6 +118,7 @@ class Daemon(Supervised, Configured):
     described: Mapping[str, Any] = field(default_factory=dict, hash=False)
     drifted: tuple[str, ...] = ()
     restorable: tuple[str, ...] = ()
+    metrics_target: int = 0
     scaled_down: bool = False
     without_replicas: bool = False
     without_node: bool = False

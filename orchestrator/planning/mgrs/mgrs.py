@@ -9,8 +9,9 @@ pinned to its version must not restart. A host is `skipped` if a task has failed
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
+from urllib.parse import urlsplit
 
-from orchestrator.model.daemons import supervisor
+from orchestrator.model.daemons import mgr_report, supervisor
 from orchestrator.model.daemons.resources import UNLIMITED, DaemonResources
 from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host, Mgr
@@ -36,6 +37,7 @@ from orchestrator.planning.daemons.daemon_repair import (
 from orchestrator.planning.mgrs import dashboard, modules
 from orchestrator.planning.options import resources
 from orchestrator.planning.options.config_hashes import hash_with_settings
+from orchestrator.planning.options.module_options import PROMETHEUS
 from orchestrator.planning.placement import host_choice, host_rules
 from orchestrator.planning.placement.host_rules import Rules
 from orchestrator.planning.users import caps, unfinished_creation
@@ -55,19 +57,23 @@ class MgrChange:
     needs_own_step: bool = False
 
 
-def steps(context: Context) -> Iterator[MgrStep]:
+def steps(context: Context, *, is_dashboard_refused: bool = False) -> Iterator[MgrStep]:
     """Yield the steps that create, start and restart mgrs.
 
     All new and stopped mgrs start in one step. Running mgrs restart one after the other.
 
     If no mgr is active yet, the first step also turns on the mgr modules. Turning them on
     later would restart the new mgr.
+
+    A pod and the dashboard's Service are built from the whole CephCluster. So while an edit of the
+    dashboard is refused, no pod is replaced only for its settings.
     """
-    changes = [*_new_mgrs(context), *_repairs(context)]
+    changes = [*_new_mgrs(context), *_repairs(context, keeps_stale_pods=is_dashboard_refused)]
     without_restart = [mgr_change for mgr_change in changes if not mgr_change.needs_own_step]
     module_changes = () if _has_active_mgr(context) else tuple(modules.modules_to_change(context))
     if without_restart or module_changes:
         yield _step(context, without_restart, module_changes)
+    yield from _metrics_service_steps(context)
     if _failed_restarts(context):
         return
     # In an upgrade, the active mgr restarts last, so that there is only one failover.
@@ -77,6 +83,31 @@ def steps(context: Context) -> Iterator[MgrStep]:
     for mgr_change in changes:
         if mgr_change.needs_own_step:
             yield _step(context, [mgr_change], module_settings=())
+
+
+def _metrics_service_steps(context: Context) -> Iterator[MgrStep]:
+    """Yield the step that points the Service of the metrics at the port on which they are served.
+
+    Ceph decides and not the manifest, because an edit of the port may wait or be refused.
+    """
+    view = context.view
+    urls = mgr_report.served_urls(view, view.cluster) if view.cluster else {}
+    port = urlsplit(urls.get(PROMETHEUS, "")).port if _has_active_mgr(context) else None
+    for host, mgr in _existing_mgrs(view):
+        is_ours = mgr.config_hash and not (host.skipped or view.directive(host, mgr).suspension)
+        if port and is_ours and mgr.metrics_target not in {0, port}:
+            reason = f"the metrics are served on port {port}, and their Service leads to "
+            change = Change(
+                action=Action.UPDATE,
+                subject=mgr.subject,
+                host=host.name,
+                reason=f"{reason}{mgr.metrics_target}; no restart",
+                keeps_version=True,
+                stops="",
+            )
+            mgr_change = MgrChange(change=change, target=_target(context, mgr.id, host.name))
+            yield replace(_step(context, [mgr_change], module_settings=()), metrics_port=port)
+            return  # all mgrs share the Service
 
 
 def delayed_restarts(context: Context) -> Iterator[Reason]:
@@ -327,7 +358,7 @@ def candidates(context: Context) -> tuple[Host, ...]:
     return host_choice.eligible_hosts(context.view, DaemonType.MGR)
 
 
-def _repairs(context: Context) -> Iterator[MgrChange]:
+def _repairs(context: Context, *, keeps_stale_pods: bool = False) -> Iterator[MgrChange]:
     for host, mgr in _existing_mgrs(context.view):
         directive = context.view.directive(host, mgr)
         if host.skipped:
@@ -344,6 +375,8 @@ def _repairs(context: Context) -> Iterator[MgrChange]:
             fsid=context.fsid,
             mons=context.mons,
         )
+        if repair and keeps_stale_pods and mgr.stale and repair.change.action is Action.UPDATE:
+            continue
         if repair:
             yield MgrChange(change=repair.change, target=target, needs_own_step=repair.restarts)
         elif directive.is_pinned:

@@ -30,7 +30,7 @@ from .pods import programs as kubernetes_programs
 from .pods import services as kubernetes_services
 from .updates import drift as kubernetes_drift
 from .updates import maintenance as kubernetes_maintenance
-from .updates import old_ports, privileges, restoring
+from .updates import metrics_target, old_ports, privileges, restoring
 from .updates import rollout as kubernetes_rollout
 from .volumes import volume_claims as kubernetes_volume_claims
 
@@ -413,6 +413,8 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
         report["stale"] = "its pod has other settings than the CephCluster asks for"
         if before := kubernetes_cluster.described(deployment, "pod"):
             report["pod_settings"] = [kubernetes_pod.pod_settings(snapshot.cluster, kind), before]
+    if kind == "mgr" and (service := snapshot.services.get(kubernetes_mgr.METRICS_SERVICE)):
+        report["metrics_target"] = metrics_target.last_written(service)
     if kind == "mon":
         return _mon_report(_mark_if_outdated(report, outdated=outdated), snapshot)
     if kind == "osd":

@@ -164,9 +164,10 @@ def shared_objects(
     kinds: set[str],
     api_version: str,
     mons_away: Sequence[str] = (),
+    metrics_port: int = kubernetes_mgr.METRICS,
 ) -> list[Object]:
     """Return the shared Services and PodDisruptionBudgets for the daemon types in `kinds`."""
-    services = kubernetes_mgr.services(cluster) if "mgr" in kinds else []
+    services = kubernetes_mgr.services(cluster, metrics_port) if "mgr" in kinds else []
     return [*services, *budgets(cluster, kinds, api_version, mons_away)]
 
 

@@ -15,6 +15,9 @@ argument_specs:
         description: The settings from which each config hash (C(record)) was computed. They are stored with the hash,
           so that later plans can show what has changed.
         type: dict
+      ceph_metrics_port:
+        description: In Kubernetes, the new port of the mgrs' pods to which the Service C(rook-ceph-mgr) must lead.
+        type: int
       ceph_pinned:
         description: In Kubernetes, daemons whose repair must keep their pod template, such as C(mgr.a).
         type: list

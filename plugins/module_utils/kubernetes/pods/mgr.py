@@ -27,6 +27,7 @@ PLAIN_DASHBOARD = 7000
 _FIRST_UNPRIVILEGED_PORT = 1024
 _MGRS_FOR_A_STANDBY = 2
 _DATA_VOLUME = "ceph-daemon-data"
+METRICS_SERVICE = "rook-ceph-mgr"
 
 
 def keyring_secret_name(mgr: str) -> str:
@@ -126,6 +127,7 @@ def _prometheus_annotations(cluster: Cluster) -> dict[str, str]:
 
 
 def _container(cluster: Cluster, mgr: str, fsid: str, volume_mounts: list[Object]) -> Object:
+    # The port of the metrics is always the default here, because another would replace the pod.
     ports = [("mgr", DAEMON), ("http-metrics", METRICS), ("dashboard", dashboard_port(cluster))]
     return {
         **kubernetes_pod.container(cluster, "mgr", volume_mounts),
@@ -171,10 +173,15 @@ def dashboard_port(cluster: Cluster) -> int:
     return port if port >= _FIRST_UNPRIVILEGED_PORT else default
 
 
-def services(cluster: Cluster) -> list[Object]:
+def metrics_service(cluster: Cluster, target: int) -> Object:
+    """Return the Service for the metrics. Its clients keep their port if the mgrs get another."""
+    return _service(cluster, METRICS_SERVICE, "http-metrics", METRICS, target)
+
+
+def services(cluster: Cluster, metrics_port: int = METRICS) -> list[Object]:
     """Return the Services for the mgr's metrics and, if it is enabled, for the dashboard."""
     dashboard = cluster.section("dashboard")
-    wanted = [_service(cluster, "rook-ceph-mgr", "http-metrics", METRICS, METRICS)]
+    wanted = [metrics_service(cluster, metrics_port)]
     if dashboard.get("enabled"):
         pod_port = dashboard_port(cluster)
         name = "https-dashboard" if dashboard.get("ssl") else "http-dashboard"

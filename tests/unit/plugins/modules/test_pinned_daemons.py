@@ -58,9 +58,12 @@ class Upgrade:
         given = {"cluster": {**RAW, "spec": self.spec}, "node": "node-1", "fsid": FSID, "wait": 0}
         return self._run_module(ceph_kubernetes_daemon, daemons=[daemon], **given, **more)
 
-    def repair(self, edited=None):
+    def update(self):
+        return self._run(self._daemon)["actions"]
+
+    def repair(self, edited=None, **more):
         name = f"{self._daemon['type']}.{self._daemon['id']}"
-        return self._run(edited or self._daemon, pinned=[name])["actions"]
+        return self._run(edited or self._daemon, pinned=[name], **more)["actions"]
 
     def _all(self, kind):
         return {name: body for (of, name), body in self.server.objects.items() if of == kind}
@@ -72,6 +75,10 @@ class Upgrade:
 
     def facts(self):
         """Return the daemon's `restorable` and `scaled_down`."""
+        report = self.report()
+        return report.get("restorable", []), report.get("scaled_down", False)
+
+    def report(self):
         snapshot = kubernetes_daemons.Snapshot(
             cluster=kubernetes_cluster.parse({**RAW, "spec": self.spec}),
             identity=kubernetes_identity.Identity(fsid=FSID),
@@ -82,7 +89,7 @@ class Upgrade:
             maps=frozenset(self._all("ConfigMap")) | kubernetes_daemons.Snapshot.maps,
         )
         (report,) = kubernetes_daemons.list_on_node(snapshot, "node-1", first=True)
-        return report.get("restorable", []), report.get("scaled_down", False)
+        return report
 
 
 @pytest.fixture
@@ -161,3 +168,31 @@ def test_what_is_not_safe_is_neither_offered_nor_done(upgrade_of, daemon, damage
     upgrade = upgrade_of(daemon)
     damage(upgrade)
     assert (upgrade.facts(), upgrade.repair()) == (([], False), [])
+
+
+@pytest.mark.parametrize("edit", [{}, {"priorityClassNames": {"mgr": "high"}}])
+def test_the_service_of_the_metrics_gets_another_target_and_the_pod_stays(upgrade_of, edit):
+    upgrade = upgrade_of(MGR)
+    before = copy.deepcopy(upgrade.deployment)
+    upgrade.spec |= {"monitoring": {"port": 9284}, **edit}
+    assert upgrade.report()["metrics_target"] == 9283
+
+    assert upgrade.repair(metrics_port=9284) == ["change Service rook-ceph-mgr"]
+
+    (port,) = upgrade.server.objects["Service", "rook-ceph-mgr"]["spec"]["ports"]
+    assert (port["port"], port["targetPort"], upgrade.deployment) == (9283, 9284, before)
+    assert (upgrade.report()["metrics_target"], upgrade.report()["drifted"]) == (9284, [])
+
+
+def test_other_work_on_a_mgr_keeps_the_target_of_the_metrics(upgrade_of):
+    upgrade = upgrade_of(MGR)
+    upgrade.repair(metrics_port=9284)
+    upgrade.spec |= {"cephVersion": {"image": OLD}, "monitoring": {"port": 6800}}
+    assert upgrade.update() == []
+
+    (port,) = upgrade.server.objects["Service", "rook-ceph-mgr"]["spec"]["ports"]
+    port["targetPort"] = 1
+    upgrade.update()
+
+    (port,) = upgrade.server.objects["Service", "rook-ceph-mgr"]["spec"]["ports"]
+    assert port["targetPort"] == 9284
