@@ -173,9 +173,10 @@ def report_notices(inputs: Inputs, context: Context) -> Proposal:
 @needs_admin_host
 def propose_mgrs(inputs: Inputs, context: Context) -> Proposal:
     """Propose the steps for mgrs, their modules and the dashboard."""
+    mgr_steps = mgrs.steps(context, is_dashboard_refused=inputs.is_dashboard_refused)
     return Proposal(
         steps=(
-            *autoscaler.with_pause(mgrs.steps(context), context.view),
+            *autoscaler.with_pause(mgr_steps, context.view),
             *mgr_removal.mgr_steps(context),
             *mgrs.module_and_dashboard_steps(context, inputs.earlier_steps.restarted_modules),
         ),

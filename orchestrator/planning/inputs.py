@@ -64,6 +64,7 @@ class Inputs:
     """The manifests, the views, and what earlier planners will have done.
 
     - `objects`: the manifests, without the edits that `refused_edits` has the reasons for
+    - `is_dashboard_refused`: such an edit is in `spec.dashboard`
     - `packages`, `images`: the plans for Ceph's packages and images. They are made first, because
       the views show the hosts as they will be after these plans.
     - `predicted_context`: `location.context` as it will be after the steps for mons and mgrs so far
@@ -76,6 +77,7 @@ class Inputs:
     packages: "PackagePlan"
     images: "ImagePlan"
     refused_edits: tuple[Reason, ...] = ()
+    is_dashboard_refused: bool = False
     predicted_context: Context | None = None
     earlier_steps: EarlierSteps = field(default_factory=EarlierSteps)
 

@@ -118,6 +118,7 @@ def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
         view = view.with_directives(conversions.directives(view))
     view = view.with_directives(in_service.directives(view))
     port_conflicts: tuple[Reason, ...] = ()
+    wanted_dashboard = objects.cluster.spec.dashboard
     if not only_checks_manifest:
         objects, port_conflicts = taken_ports.without_taken_ports(objects, view)
         # The options of add-ons depend on Ceph's version.
@@ -137,6 +138,7 @@ def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
     return Inputs(
         objects=objects,
         refused_edits=port_conflicts,
+        is_dashboard_refused=objects.cluster.spec.dashboard != wanted_dashboard,
         views=views,
         location=cluster_location,
         packages=packages,

@@ -664,6 +664,7 @@ cluster:
       available: true
       active: a
       address: 10.1.2.3
+      ports: [6800, 6801]
       standbys: [b]
       services: {prometheus: "http://10.1.2.3:9283/"}
     mutes: [{code: OSDMAP_FLAGS, sticky: true}]

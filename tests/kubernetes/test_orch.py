@@ -55,12 +55,39 @@ def test_it_lists_nodes_daemons_and_disks(orch_site, lab):
     assert orch_site.toolbox("ceph", "orch", "device", "ls").count("/dev/loop") == 6
 
 
-def test_the_mgr_still_serves_its_metrics(orch_site):
+def wait_for_metrics(site):
     def read_metrics():
-        with forwarded(orch_site, "rook-ceph-mgr", 9283) as url:
+        with forwarded(site, "rook-ceph-mgr", 9283) as url:
             return urllib.request.build_opener(NO_PROXY).open(f"{url}metrics").read().decode()
 
     eventually(read_metrics, 90, until=lambda text: "ceph_rgw_metadata{" in text, pause=5)
+
+
+def test_the_mgr_still_serves_its_metrics(orch_site):
+    wait_for_metrics(orch_site)
+
+
+def test_the_service_follows_the_port_of_the_metrics_and_no_pod_is_replaced(orch_site):
+    def mgr_pods():
+        return orch_site.kubectl("get", "pods", "--selector=app=rook-ceph-mgr", "--output=name")
+
+    def target():
+        return orch_site.get("service/rook-ceph-mgr")["spec"]["ports"][0]["targetPort"]
+
+    before = mgr_pods()
+    try:
+        orch_site.patch({"monitoring": {"port": 9284}})
+        wait_until(lambda: target() == 9284, 300, "the Service has the new port")
+        wait_for_metrics(orch_site)
+
+        orch_site.patch({"monitoring": {"port": 6800}})  # the mgr's messenger has it
+        wait_until(lambda: "uses port 6800" in str(orch_site.status()), 300, "the port is refused")
+        wait_for_metrics(orch_site)
+    finally:
+        orch_site.patch({"monitoring": {"port": None}})
+    wait_until(lambda: target() == 9283, 300, "the Service has the default port")
+    wait_until_ready(orch_site, demo.NAME)
+    assert mgr_pods() == before
 
 
 @contextmanager

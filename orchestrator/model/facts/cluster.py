@@ -177,11 +177,13 @@ class Mgr:
     """The state of the mgrs.
 
     It includes the active mgr and its IP, the standby mgrs, and the URL of each mgr module.
+    `ports` are those on which the active mgr talks to Ceph's daemons and clients.
     """
 
     available: bool = False
     active: str = ""
     address: str = ""
+    ports: tuple[int, ...] = ()
     standbys: tuple[str, ...] = ()
     services: Mapping[str, str] = field(default_factory=dict)
 

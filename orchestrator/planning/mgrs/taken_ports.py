@@ -38,7 +38,7 @@ def without_taken_ports(objects: Objects, facts: Facts) -> tuple[Objects, tuple[
         if port == _current_port(module, cluster):
             reasons += _conflicts_in_effect(module, port, facts, cluster)
             continue
-        if taken := _conflicts(module, port, facts) or list(modules.port_clashes(spec)):
+        if taken := _conflicts(module, port, facts, cluster) or list(modules.port_clashes(spec)):
             reasons += taken
             spec = _with_current_state(spec, module, cluster)
     if not reasons:
@@ -60,14 +60,39 @@ def _blockers_of_https(spec: CephClusterSpec, facts: Facts, cluster: Cluster) ->
 
 
 def _conflicts_in_effect(module: str, port: int, facts: Facts, cluster: Cluster) -> list[Reason]:
-    """Return the conflicts on the active mgr's host, if the module is on and serves nowhere."""
+    """Return why a module that is on serves nowhere, such as a conflict on the mgr's host."""
     host = mgr_report.active_host(facts, cluster)
     if host is None or module in mgr_report.served_urls(facts, cluster):
         return []
-    return [why for why in _conflicts(module, port, facts) if why.host == host.name]
+    conflicts = [why for why in _conflicts(module, port, facts, cluster) if why.host == host.name]
+    return conflicts or _moved_metrics_reasons(module, port, facts, cluster)
 
 
-def _conflicts(module: str, port: int, facts: Facts) -> list[Reason]:
+def _moved_metrics_reasons(module: str, port: int, facts: Facts, cluster: Cluster) -> list[Reason]:
+    """Say that metrics that have moved are not served, where no program is known to have it.
+
+    The facts lack the ports of nodes, and Ceph does not always report a web server that could not
+    bind its port. The dashboard has such a reason of its own.
+    """
+    targets = {mgr.metrics_target for _, mgr in facts.daemons(DaemonType.MGR)} - {0}
+    is_moved = module == PROMETHEUS and {port, *targets} != {module_options.PROMETHEUS_PORT}
+    has_failed = module in cluster.mgr_modules.failed or modules.health_error_text(cluster)
+    if not is_moved or has_failed or not cluster.mgr.available:
+        return []
+    text = f"the metrics are on, and the active mgr does not serve them on port {port} yet; "
+    text += f"if that lasts, choose another port in {_FIELDS[module]}"
+    return [Reason(code="MgrModuleStarting", message=text, transient=True)]
+
+
+def _conflicts(module: str, port: int, facts: Facts, cluster: Cluster) -> list[Reason]:
+    # Only Ceph can tell the ports of a mgr's messenger from those of its web servers.
+    if cluster.mgr.available and port in cluster.mgr.ports:
+        active_host = mgr_report.active_host(facts, cluster)
+        text = f"mgr module {module}: mgr.{cluster.mgr.active} uses port {port} to talk to Ceph; "
+        text += f"choose another port in {_FIELDS[module]}"
+        return [
+            Reason(code="PortInUse", host=active_host.name if active_host else None, message=text)
+        ]
     return [
         Reason(
             code="PortInUse",

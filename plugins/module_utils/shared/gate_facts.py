@@ -60,6 +60,7 @@ class MgrFacts(TypedDict):
     available: bool
     active: str
     address: str
+    ports: list[int]
     standbys: list[str]
     services: dict[str, str]
 

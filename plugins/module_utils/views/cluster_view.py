@@ -457,9 +457,15 @@ def mgr(dump: Mapping[str, Any]) -> MgrFacts:
         "available": bool(dump["available"]),
         "active": str(dump.get("active_name") or ""),
         "address": _ip_of(str(dump.get("active_addr") or "")),
+        "ports": _ports_of((dump.get("active_addrs") or {}).get("addrvec") or ()),
         "standbys": [_entry_name(standby) for standby in dump.get("standbys") or ()],
         "services": {str(name): str(url) for name, url in (dump.get("services") or {}).items()},
     }
+
+
+def _ports_of(addresses: Sequence[Mapping[str, Any]]) -> list[int]:
+    ports = (str(entry.get("addr")).rpartition(":")[2] for entry in addresses)
+    return sorted({int(port) for port in ports if port.isdigit()} - {0})
 
 
 def _ip_of(address: str) -> str:

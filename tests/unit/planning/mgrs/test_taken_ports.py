@@ -5,7 +5,8 @@ from dataclasses import replace
 import pytest
 
 from orchestrator.model.daemons import mgr_report
-from orchestrator.model.facts import HeldPort
+from orchestrator.model.facts import DaemonType, HeldPort, Setting
+from orchestrator.planning.mgrs import mgrs
 from tests.fakes import facts
 from tests.fakes.plans import plan_for
 
@@ -79,3 +80,33 @@ def test_a_port_that_was_taken_later_is_named_and_not_published(programs, urls, 
 
     assert codes == ([] if is_served else ["PortInUse"])
     assert ("services" in mgr_report.report(seen, {})) == is_served
+
+
+def with_messenger(port, *config):
+    """Return a healthy cluster whose hosts list no ports, as in Kubernetes."""
+    healthy = facts.healthy_cluster()
+    mgr = replace(healthy.cluster.mgr, ports=(port, port + 1))
+    return facts.with_changes(healthy, cluster=replace(healthy.cluster, mgr=mgr, config=config))
+
+
+@pytest.mark.parametrize("edit", EDITS)
+@pytest.mark.parametrize("messenger", [9299, 9300])
+def test_a_port_of_the_mgrs_own_messenger_changes_nothing(edit, messenger):
+    plan = plan_for(facts.make_spec(mgr={"count": 2}, **edit), with_messenger(messenger))
+    assert [(why.code, why.host) for why in plan.blocked] == [("PortInUse", "store-a")]
+    assert not plan.changes
+
+
+@pytest.mark.parametrize(("port", "code"), [(6800, "PortInUse"), (80, "MgrModuleStarting")])
+def test_metrics_that_have_moved_and_are_not_served_are_no_success(port, code):
+    option = Setting(section="mgr", name="mgr/prometheus/server_port", value=str(port))
+    spec = facts.make_spec(mgr={"count": 2}, monitoring={"port": port})
+    assert [why.code for why in plan_for(spec, with_messenger(6800, option)).blocked] == [code]
+
+
+@pytest.mark.parametrize(("port", "stopped"), [(6800, []), (9283, []), (7001, ["mgr.a"])])
+def test_pods_do_not_get_a_refused_port_of_the_dashboard(port, stopped):
+    stale = {"stale": "other settings", "record": f"{mgrs.mgr_config_hash('a')}.stale"}
+    view = facts.with_daemon_fields(with_messenger(6800), "store-a", DaemonType.MGR, **stale)
+    spec = facts.make_spec(mgr={"count": 2}, dashboard={"enabled": True, "port": port})
+    assert [name for step in plan_for(spec, view).steps for name in step.stops] == stopped

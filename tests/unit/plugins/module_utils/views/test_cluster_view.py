@@ -128,6 +128,7 @@ ANSWERS: dict[str, Any] = {
         "available": True,
         "active_name": "a",
         "active_addr": "10.1.2.3:6801/2387495",
+        "active_addrs": {"addrvec": [{"addr": "10.1.2.3:6800"}, {"addr": "10.1.2.3:6801"}]},
         "standbys": [{"name": "b"}],
         "modules": ["prometheus", "iostat"],
         "always_on_modules": {"tentacle": ["balancer"], "reef": ["balancer", "crash"]},
@@ -192,6 +193,7 @@ def test_every_section() -> None:
         "available": True,
         "active": "a",
         "address": "10.1.2.3",
+        "ports": [6800, 6801],
         "standbys": ["b"],
         "services": {"prometheus": "http://10.1.2.3:9283/"},
     }
