@@ -125,6 +125,7 @@ waiting:
 import re
 import secrets
 import string
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any
@@ -155,7 +156,7 @@ from ..module_utils.shared import kube_names
 from ..module_utils.shared.well_known import DASHBOARD_SECRET, DETECT_VERSION, PDB_STATE
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Iterator, Mapping, Sequence
 
 
 _ADDRESS = re.compile(r"v[12]:(\[[^\[\]]+\]|[^:,\[\]]+):")
@@ -387,7 +388,8 @@ class DaemonReconciler:
         servers = [daemon for daemon in daemons if daemon["type"] == "nfs"]
         for server in servers:
             for body in self._builder.supporting_objects(server):
-                self._ensure_but_keep_ports(body, server)
+                if body["kind"] != "ConfigMap" or not self._object_exists(body):
+                    self._ensure_but_keep_ports(body, server)
         sharing = (daemon for daemon in daemons if "object" in daemon and daemon not in servers)
         daemon_by_resource = {
             (daemon["type"], daemon["object"]["name"]): daemon for daemon in sharing
@@ -403,6 +405,25 @@ class DaemonReconciler:
             has_budget = any(body["kind"] == kubernetes_cluster.BUDGET for body in wanted)
             if not has_budget:
                 self._delete(kubernetes_cluster.BUDGET, budget)
+
+    @contextmanager
+    def _with_new_nfs_config(self, daemon: Mapping[str, Any]) -> Iterator[None]:
+        """Update an NFS server's ConfigMap, and put it back if the enclosed write fails.
+
+        It changes only together with its Deployment. No plan would notice one that is ahead, and
+        the next pod would start with an edit that was refused or undone.
+        """
+        objects = self._builder.supporting_objects(daemon) if daemon["type"] == "nfs" else []
+        body = next((body for body in objects if body["kind"] == "ConfigMap"), None)
+        before = self._api.get("ConfigMap", body["metadata"]["name"]) if body else None
+        if body and before:
+            self._ensure_object(body)
+        try:
+            yield
+        except ANY_ERROR:
+            if body and before:
+                self._ensure_object({**body, "data": before.get("data") or {}})
+            raise
 
     def _ensure_but_keep_ports(self, body: dict[str, Any], daemon: Mapping[str, Any]) -> None:
         """Write an object of this daemon. An existing Service keeps its ports for now.
@@ -477,7 +498,8 @@ class DaemonReconciler:
         if daemon["type"] == "mon":  # only a mon's init container may refuse the start
             self.run.mons.append(name)
         if live and kubernetes_adoption.is_unmanaged(live):
-            self._adopt(live, wanted, str(daemon["type"]))
+            with self._with_new_nfs_config(daemon):
+                self._adopt(live, wanted, str(daemon["type"]))
             return
         if live:
             wanted = kubernetes_renewal.with_compatible_hash(
@@ -532,16 +554,18 @@ class DaemonReconciler:
         if template_changes and not daemon.get("restart", True):
             self.run.waiting.append(f"{daemon['type']}.{daemon['id']}")
             return
-        if not differing:
-            return
         if live and template_changes and not self._can_start(daemon, live, body):
+            return
+        with self._with_new_nfs_config(daemon):
+            if differing and not self._check:
+                self._api.ensure(wanted, keep=unchanged_fields)
+        if not differing:
             return
         self.run.before[name] = kubernetes_drift.summarize_paths(differing)
         self.run.actions.append(f"{'change' if live else 'create'} Deployment {name}")
         if template_changes:
             self.run.restarted.append(f"{daemon['type']}.{daemon['id']}")
         if not self._check:
-            self._api.ensure(wanted, keep=unchanged_fields)
             if live:
                 self.run.rolling.append(name)
             else:

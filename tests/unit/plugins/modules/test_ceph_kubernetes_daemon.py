@@ -292,6 +292,38 @@ def test_gateways_are_made_once_and_scaled_without_a_restart(apply_daemons, serv
     assert (pod_templates(server), result["daemons"][0]["restarted"]) == (before, False)
 
 
+def nfs_server(port, **fields):
+    server = {"cluster": "shares", "port": port, "log_level": "NIV_INFO", "principal": ""}
+    resource = {"kind": "CephNFS", "name": "shares", "uid": "u-9", "server": server}
+    return {"type": "nfs", "id": "shares.a", "record": f"r{port}", "object": resource, **fields}
+
+
+@pytest.mark.parametrize("obstacle", ["", "service", "turn", "next pod", "deployment"])
+def test_the_config_of_an_nfs_server_changes_only_with_its_deployment(
+    apply_daemons, server, monkeypatch, obstacle
+):
+    def refuse(*_arguments, **_options):
+        raise ceph_kubernetes_daemon.managed_file.HostError("refused")
+
+    def ensure(api, body, **options):
+        return refuse() if body["kind"] == "Deployment" else real_ensure(api, body, **options)
+
+    api_class = ceph_kubernetes_daemon.kubernetes_api.Api
+    real_ensure = api_class.ensure
+    apply_daemons(nfs_server(2049))
+    require_start = refuse if obstacle == "next pod" else lambda *_: None
+    monkeypatch.setattr(ceph_kubernetes_daemon.next_pod.NextPods, "require_start", require_start)
+    if obstacle == "service":
+        monkeypatch.setattr(api_class, "try_replace", refuse)
+    if obstacle == "deployment":
+        monkeypatch.setattr(api_class, "ensure", ensure)
+
+    apply_daemons(nfs_server(2050, restart=obstacle != "turn"))
+
+    config = server.find("ConfigMap", "rook-ceph-nfs-shares-a")["data"]["config"]
+    assert f"NFS_Port = {2049 if obstacle else 2050};" in config
+
+
 def test_pods_stay_if_their_service_cannot_get_the_new_ports(apply_daemons, server):
     apply_daemons(GATEWAYS)
     before = pod_templates(server)
