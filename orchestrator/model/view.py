@@ -34,6 +34,7 @@ class View(Facts):
     - `unconfirmed_fields`: the manifest's fields that must not act yet (see `new_fields.py`)
     - `terms`: what the admin's terms, or the newer files of another writer, hold back
     - `external_mons`: the ids of the mons that somebody else manages
+    - `refused_renewals`: by the name of RGW pods, why their store refuses what their Secret has now
     """
 
     upgrade: Upgrade | None = None
@@ -43,6 +44,7 @@ class View(Facts):
     unconfirmed_fields: frozenset[str] = frozenset()
     external_mons: frozenset[str] = frozenset()
     terms: Terms = field(default_factory=Terms)
+    refused_renewals: Mapping[str, str] = field(default_factory=dict)
 
     @staticmethod
     def of(facts: Facts) -> "View":

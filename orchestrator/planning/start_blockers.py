@@ -6,6 +6,7 @@ from orchestrator.model import certificates
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import DaemonType, Facts, StartBlocker
 from orchestrator.model.plan import Reason
+from orchestrator.model.view import View
 from orchestrator.shared.wording import join_limited
 
 
@@ -24,6 +25,8 @@ def of_daemon(facts: Facts, name: str) -> Reason | None:
 
 def on_any_node(facts: Facts, name: str) -> StartBlocker | None:
     """Return why this daemon would not serve after a start, wherever that is."""
+    if isinstance(facts, View) and (why := facts.refused_renewals.get(name)):
+        return StartBlocker(message=why)
     return _unusable_certificates(facts).get(name) or _closed_filesystems(facts).get(name)
 
 

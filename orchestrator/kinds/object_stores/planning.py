@@ -6,6 +6,7 @@ tool created, keeps its zone.
 """
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from enum import Enum, auto
 from typing import Any
 
@@ -15,11 +16,13 @@ from orchestrator.kinds.joining import merge_plans
 from orchestrator.kinds.object_stores import external, zone_blockers, zone_pools
 from orchestrator.kinds.object_stores.comparison import ComparedStore
 from orchestrator.kinds.object_stores.reported import is_external
+from orchestrator.kinds.object_stores.rgw import options
 from orchestrator.kinds.object_stores.rgw.gateways import Gateways
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.pools import planning as pools
-from orchestrator.model import unreadable_secrets
-from orchestrator.model.facts import Facts
+from orchestrator.model import certificates, confirmations, unreadable_secrets
+from orchestrator.model.facts import DaemonType, Facts
+from orchestrator.model.names import pod_gateway_id
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan, Reason, assign_to
 from orchestrator.model.view import View
@@ -251,3 +254,27 @@ def _roles(stores: list[ComparedStore]) -> Mapping[str, Mapping[str, Any]]:
         ]
         roles["rgw"] = {"rgw_settings": settings} if settings else {}
     return roles
+
+
+def with_refused_renewals(wanted: Objects, view: View) -> View:
+    """Return the view that knows the RGW pods whose Secret has lost a name that they serve.
+
+    A new pod mounts the Secret as it is, so no restart for another cause may replace them. A pass
+    that lacks the store's manifest knows of no confirmation, and waits for the store's own rollout.
+    """
+    pods = {rgw.id: rgw for _, rgw in view.daemons(DaemonType.RGW) if rgw.served_secret}
+    stores = {store.key.name: store for store in wanted.of(KIND)}
+    refused = {}
+    for name, note in view.requests.certificates.items():
+        if (gateway := pods.get(pod_gateway_id(name))) is None:
+            continue
+        store, secret = stores.get(name), gateway.served_secret
+        if store and options.certificate_secret_name(store.spec) != secret:
+            continue  # the next pods mount another Secret
+        confirmed = confirmations.droppable_certificate_names(store.annotations if store else {})
+        if any(certificates.lost_names(secret, name, note.names, confirmed, view)):
+            refused[str(gateway.name)] = (
+                f"the Secret {secret} lacks a name that is served; replace it, or confirm that "
+                f"with the store's annotation {confirmations.LOSE_NAMES}"
+            )
+    return replace(view, refused_renewals=refused) if refused else view

@@ -139,3 +139,24 @@ def test_no_rgw_pod_is_replaced_while_its_certificate_is_unusable(secret, proble
 
     assert bool(planned.steps) == restarts
     assert any(f"web {problem}" in reason.message for reason in planned.blocked) != restarts
+
+
+@pytest.mark.parametrize(("name", "restarts"), [("s3.example", True), ("other.example", False)])
+def test_no_rgw_pod_is_replaced_while_its_secret_lacks_a_served_name(name, restarts):
+    gateways = replace(
+        facts.gateway_pods("s3", https=443), record="r", served_secret=SERVED_CERTIFICATE
+    )
+    state = facts.with_extra_daemons(HEALTHY, gateways)
+    certificates = {SERVED_CERTIFICATE: Certificate(names=(name,))}
+    state = facts.with_changes(state, replace(state.hosts["store-a"], certificates=certificates))
+    note = {"digest": "d", "names": "s3.example"}
+    intents = {f"restart/{gateways.name}": {}, "certificate/s3": note}
+
+    planned = plan_for(
+        facts.make_spec(mgr={"count": 2}),
+        replace(state, cluster=replace(state.cluster, intents=intents)),
+        memory=planner.Memory(mode=planner.Restarts()),
+    )
+
+    assert bool(planned.steps) == restarts
+    assert any("lacks a name" in reason.message for reason in planned.blocked) != restarts
