@@ -1,8 +1,8 @@
 """Builds the Kubernetes objects that give a cluster alerts, for the Prometheus operator.
 
 These are the rules, the probe exporter, and the ServiceMonitors of that exporter and our operator.
-The probe exporter is our own program (the module `probe`). Its targets are the MDS daemons, NFS
-servers and RGWs that should be serving clients.
+The probe exporter is our own program (the module `probe`). Its targets are the mons, and the MDS
+daemons, NFS servers and RGWs that should be serving clients.
 """
 
 import json
@@ -10,9 +10,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from orchestrator.addons import alerts, probe
-from orchestrator.addons.probe import Target
+from orchestrator.addons.probe import Mon, Target
 from orchestrator.kinds.object_stores.rgw import addresses
 from orchestrator.model.formats.raw import Raw, items_at, mapping_at, text_at, value_at
+from orchestrator.model.mons import mon_objects
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning.options import config_hashes
 from orchestrator.shared import kube_objects
@@ -106,10 +107,21 @@ def _mgr_urls(services: Sequence[Raw]) -> list[str]:
 
 
 def probe_objects(
-    cluster: CephCluster, image: str, deployments: Sequence[Raw], services: Sequence[Raw]
+    cluster: CephCluster,
+    image: str,
+    deployments: Sequence[Raw],
+    services: Sequence[Raw],
+    mon_endpoints: Raw | None,
 ) -> list[Object]:
-    """Return the ConfigMap, the Deployment and the Service of the probe exporter."""
-    targets = probe.targets_file(probe_targets(deployments, services), _mgr_urls(services))
+    """Return the ConfigMap, the Deployment and the Service of the probe exporter.
+
+    The mons come from their ConfigMap, `mon_endpoints`, which can be read without a quorum.
+    """
+    mons = (
+        Mon(name=name, address=address, port=port)
+        for name, address, port in mon_objects.joined_mons(mon_endpoints)
+    )
+    targets = probe.targets_file(probe_targets(deployments, services), _mgr_urls(services), mons)
     files = {**probe.program_files(), probe.TARGETS: targets}
     labels = {"app": PROBE}
     # A new pod gets new files at once, while a running one may see the old ones for minutes.

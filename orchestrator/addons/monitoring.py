@@ -1,7 +1,8 @@
 """Describes the monitoring add-ons: node-exporter, Prometheus, Alertmanager and the probe exporter.
 
 Annotations of the CephCluster enable them. node-exporter runs on all hosts of the cluster, and the
-others on the hosts that the user names. The probe exporter tests whether S3, NFS and CephFS answer.
+others on the hosts that the user names. The probe exporter tests whether the mons, S3, NFS and
+CephFS answer.
 
 Fields of `Addon` whose names do not explain them:
 
@@ -356,9 +357,10 @@ def _probe_exporters(
     probed = [target for target in all_targets if target.service not in without]
     # The first entry of `targets` lists the mgrs.
     mgr_urls = [f"http://{mgr}" for mgr in targets(objects.cluster, facts)[0]["targets"]]
+    mons = list(probe_targets.mons(facts))
     folder = wanted.folder(PROBE)
     program = probe.program_files()
-    files = {**program, probe.TARGETS: probe.targets_file(probed, mgr_urls)}
+    files = {**program, probe.TARGETS: probe.targets_file(probed, mgr_urls, mons)}
     # It reads its targets at each scrape. Only a new program changes the unit, and so restarts it.
     service = (
         "User=nobody",
@@ -374,7 +376,11 @@ def _probe_exporters(
             reason=f"on port {probe.PORT}; it tells Prometheus whether S3, NFS and CephFS answer",
             unit=wanted.render("unit", about="probes of Ceph", command=command, service=service),
             files={f"{folder}/{name}": text for name, text in files.items()},
-            shown_settings={"targets": probe_targets.to_text(probed), "mgrs": " ".join(mgr_urls)},
+            shown_settings={
+                "targets": probe_targets.to_text(probed),
+                "mgrs": " ".join(mgr_urls),
+                "mons": " ".join(f"{mon.name}={mon.url}" for mon in mons),
+            },
             probe=f"http://localhost:{probe.PORT}/",
             ports=(probe.PORT,),
             only_watches=True,

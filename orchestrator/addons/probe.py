@@ -11,6 +11,7 @@ from importlib.resources import files
 from orchestrator import shared
 from orchestrator.addons import wanted
 from orchestrator.model.formats import prometheus
+from orchestrator.shared.ips import bracket_ipv6
 
 PORT = 9096
 PROGRAM, TARGETS = "probe_exporter.py", "targets.json"
@@ -18,6 +19,7 @@ REPORTS = "/var/lib/ceph-probe"
 """The folder on hosts in which the orchestrator puts the metrics of its own work."""
 DAEMON_SERVES = "ceph_orchestrator_daemon_serves"
 ADDRESS_SERVES = "ceph_orchestrator_address_serves"
+MON_ANSWERS = "ceph_orchestrator_mon_answers"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -48,6 +50,25 @@ class Target:
         return DAEMON_SERVES + prometheus.labels(labels)
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Mon:
+    """A mon to probe, with its IP address and the port of either protocol."""
+
+    name: str
+    address: str
+    port: int
+
+    @property
+    def url(self) -> str:
+        return f"mon://{bracket_ipv6(self.address)}:{self.port}"
+
+    @property
+    def series(self) -> str:
+        """The metric with the result. Its labels are those of the mgr's `ceph_mon_metadata`."""
+        labels = {"ceph_daemon": f"mon.{self.name}", "public_addr": bracket_ipv6(self.address)}
+        return MON_ANSWERS + prometheus.labels(labels)
+
+
 def program_files() -> dict[str, str]:
     """Return the text of the exporter's Python files, by name.
 
@@ -57,7 +78,7 @@ def program_files() -> dict[str, str]:
     return {PROGRAM: wanted.source(PROGRAM), "probes.py": probes}
 
 
-def targets_file(targets: Iterable[Target], mgr_urls: Sequence[str]) -> str:
+def targets_file(targets: Iterable[Target], mgr_urls: Sequence[str], mons: Iterable[Mon]) -> str:
     """Return the text of the file that tells the exporter what to probe.
 
     An MDS is listed by its name. The exporter asks the mgrs at `mgr_urls` for its address.
@@ -66,4 +87,5 @@ def targets_file(targets: Iterable[Target], mgr_urls: Sequence[str]) -> str:
         target.series: f"mds:{target.daemon}" if target.daemon_type == "mds" else target.url
         for target in targets
     }
-    return json.dumps({"urls": urls, "mgrs": mgr_urls}, indent=1, sort_keys=True)
+    mon_urls = {mon.series: mon.url for mon in mons}
+    return json.dumps({"urls": urls, "mgrs": mgr_urls, "mons": mon_urls}, indent=1, sort_keys=True)

@@ -13,7 +13,7 @@ from dataclasses import replace
 from typing import Any
 from urllib.parse import urlsplit
 
-from orchestrator.addons.probe import Target
+from orchestrator.addons.probe import Mon, Target
 from orchestrator.addons.virtual_addresses.address import DAEMON_TYPE_BY_KIND, Address
 from orchestrator.addons.virtual_addresses.ports import Ports
 from orchestrator.kinds.nfs import servers
@@ -21,6 +21,7 @@ from orchestrator.kinds.object_stores.rgw import addresses, options
 from orchestrator.model import addon_requests
 from orchestrator.model.daemons import overview, roster
 from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.mons import endpoints
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.view import View
 
@@ -77,6 +78,13 @@ def find(
         if not addresses.is_loopback(urlsplit(target.url).hostname or "")
     )
     return [*sorted(reachable, key=lambda target: (target.daemon, target.url)), *virtual_ips]
+
+
+def mons(facts: Facts) -> Iterator[Mon]:
+    """Yield all mons of the monmap, because each has a vote, whatever has become of its host."""
+    for member in facts.cluster.mons if facts.cluster else ():
+        address, ports = endpoints.parse_ip_and_ports(member.addrs)
+        yield Mon(name=member.name, address=address, port=ports.v2 or ports.v1)
 
 
 def _services_with_unseen_address(objects: Objects, facts: Facts) -> set[str]:

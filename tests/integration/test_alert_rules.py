@@ -58,6 +58,25 @@ def address_probe_series(*values):
     }
 
 
+def mon_series(exporter, network="192.0.2", **values):
+    """Return what an exporter says of each mon in its list. 1 means that the mon answers."""
+    return {
+        f'mon_answers{{instance="{exporter}",{mon_labels(name, network)}}}': value
+        for name, value in values.items()
+    }
+
+
+def monmap_series(names, network="192.0.2", value=1):
+    """Return the monmap as the active mgr reports it."""
+    return {f'ceph_mon_metadata{{instance="mgr",{mon_labels(n, network)}}}': value for n in names}
+
+
+def mon_labels(name, network):
+    return f'ceph_daemon="mon.{name}",public_addr="{network}.{ord(name)}"'
+
+
+NO_QUORUM = "CephMonMajorityDown"
+ONLY_C = mon_series(1, a=0, b=0, c=1)
 EXPIRY = 'certificate_expiry_timestamp_seconds{secret="s3"}'
 NO_PASS = {GOOD_PASS: 0, INTERVAL: 300}
 COLLECTIONS = 'ceph_prometheus_collect_duration_seconds_count{method="get_health"}'
@@ -77,6 +96,32 @@ CASES = {
     "one NFS server is down for a reboot": Case(daemon_series("nfs", 0, 1), 4),
     "nobody reaches the address": Case(address_probe_series(0, 0), 1, "CephVirtualAddressDown"),
     "one exporter reaches the address": Case(address_probe_series(0, 1), 10),
+    "all mons answer": Case(mon_series(1, a=1, b=1, c=1), 10),
+    "two of three mons are down": Case(ONLY_C, 1, NO_QUORUM),
+    "two of four mons are down": Case(mon_series(1, a=0, b=0, c=1, d=1), 1, NO_QUORUM),
+    "two of five mons are down": Case(mon_series(1, a=0, b=0, c=1, d=1, e=1), 10),
+    "the only mon is down": Case(mon_series(1, a=0), 1, NO_QUORUM),
+    "the only mon restarts": Case(mon_series(1, a="1 0 1"), 1),
+    "the mons restart in turn": Case(mon_series(1, a="0 0 1 1", b="1 1 0 0", c=1), 3),
+    "two exporters miss two mons": Case(ONLY_C | mon_series(2, a=0, b=0, c=1), 1, NO_QUORUM),
+    "one exporter is cut off": Case(mon_series(1, a=0, b=0, c=0) | mon_series(2, a=1, b=1, c=0), 9),
+    "the mgr repeats the last monmap": Case(ONLY_C | monmap_series("abc"), 1, NO_QUORUM),
+    "the mgr repeats a monmap of two": Case(
+        mon_series(1, a=0, b=1) | monmap_series("ab"), 1, NO_QUORUM
+    ),
+    "the mgr ends with the quorum": Case(
+        ONLY_C | monmap_series("abc", value="1 stale"), 1, NO_QUORUM
+    ),
+    "one of two lists is old": Case(ONLY_C | mon_series(2, c=1, d=1, e=1), 10),
+    "one list is old, and the new mons are down": Case(
+        ONLY_C | mon_series(2, c=1, d=0, e=0) | monmap_series("cde"), 1, NO_QUORUM
+    ),
+    "the only list is old": Case(ONLY_C | monmap_series("cde"), 10),
+    "the only list is old, and a mon restarts": Case(
+        mon_series(1, a=0, b=0, c=0) | monmap_series("cde"), 10
+    ),
+    "the mons have new addresses": Case(ONLY_C | monmap_series("abc", "198.51.100"), 10),
+    "a listed mon has not joined yet": Case(mon_series(1, a=1, b=0) | monmap_series("a"), 10),
     "an NFS standby has stopped": Case(
         unit_series("ceph-nfs@x.b.service", 0), 5, "CephUnitInactive"
     ),

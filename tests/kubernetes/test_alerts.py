@@ -9,7 +9,7 @@ from functools import partial
 
 import pytest
 
-from orchestrator.addons import alerts
+from orchestrator.addons import alerts, probe
 from tests.applications import use
 from tests.integration.apiserver.monitoring import PROMETHEUS_RULE_CRD, SERVICE_MONITOR_CRD
 from tests.kubernetes.site import Site, wait_until
@@ -70,13 +70,22 @@ def scrape(site: Site, service: str) -> str:
 
 def probe_results(site: Site) -> dict[str, str]:
     """Return the probe's result for each daemon: "1" if it serves, otherwise "0"."""
-    samples = (line for line in scrape(site, "rook-ceph-probe").splitlines() if line)
+    lines = scrape(site, "rook-ceph-probe").splitlines()
+    samples = (line for line in lines if line and not line.startswith(probe.MON_ANSWERS))
     return dict(line.partition('daemon="')[2].split('"} ') for line in samples)
+
+
+def mon_results(site: Site) -> list[str]:
+    """Return the probe's result for each mon: "1" if it answers, otherwise "0"."""
+    lines = scrape(site, "rook-ceph-probe").splitlines()
+    return [line.split()[-1] for line in lines if line.startswith(probe.MON_ANSWERS)]
 
 
 def test_probes_need_no_operator(monitored_site: Site) -> None:
     wait_for_probes = partial(eventually, partial(probe_results, monitored_site), 300, pause=3)
     wait_for_probes(until=lambda probes: probes == dict.fromkeys(DAEMONS, "1"))
+    mons = monitored_site.names("deployments", "app=rook-ceph-mon")
+    eventually(lambda: mon_results(monitored_site) == ["1"] * len(mons), 60, pause=3)
     assert f'{alerts.LAST_GOOD_PASS}{{name="rook-ceph"' in scrape(
         monitored_site, "rook-ceph-operator"
     )

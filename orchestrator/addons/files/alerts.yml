@@ -1,6 +1,22 @@
 ---
 # The alerts for what Ceph's own rules do not cover. They are the same on hosts and in Kubernetes.
 # Each has a section in docs/alerts.md. Several exporters may report one series: the best answer counts.
+# An exporter's list of mons may be old, so each is judged alone, and one that sees a majority is enough.
+# While a mgr reports the monmap, at least half of its mons must also be known to be silent. That a mgr
+# reports is no proof of a quorum: it may repeat old metrics.
+- alert: CephMonMajorityDown
+  expr: >-
+    max by (cluster) (avg by (cluster, instance) (ceph_orchestrator_mon_answers)) <= 0.5
+    unless on (cluster) (
+      count by (cluster) (
+        ceph_mon_metadata unless on (cluster, ceph_daemon, public_addr)
+        max by (cluster, ceph_daemon, public_addr) (ceph_orchestrator_mon_answers) == 0
+      ) > count by (cluster) (ceph_mon_metadata) / 2
+    )
+  for: 1m
+  labels: {severity: critical}
+  annotations: {summary: "No majority of the mons answers, so Ceph has no quorum"}
+
 - alert: CephObjectStoreDown
   expr: max by (cluster, service) (ceph_orchestrator_daemon_serves{type="rgw"}) == 0
   for: 1m

@@ -1,4 +1,4 @@
-"""Serves metrics that say whether RGWs, NFS servers, MDSs and virtual IPs answer their clients.
+"""Serves metrics that say whether mons, RGWs, NFS servers, MDSs and virtual IPs answer.
 
 Usage: probe_exporter.py PORT TARGETS_FILE FOLDER
 
@@ -58,20 +58,31 @@ def _label(line: bytes, name: str) -> str:
 def mds_answers(address: str) -> bool:
     """Return whether an MDS answers. If all MDSs die at once, the mons still list them as up."""
     parts = urlsplit(f"//{re.sub('^v[12]:', '', address)}")
-    if not (parts.hostname and parts.port):
+    return sends_banner(parts.hostname, parts.port)
+
+
+def sends_banner(host: str | None, port: int | None) -> bool:
+    """Return whether a Ceph daemon greets at this address.
+
+    Nothing is sent: a daemon logs some wrong banners as errors, but a peer that only closes the
+    connection at `debug_ms` 1, which is off by default.
+    """
+    if not (host and port):
         return False
     with suppress(OSError):
-        connection = socket.create_connection((parts.hostname, parts.port), _SECONDS)
+        connection = socket.create_connection((host, port), _SECONDS)
         with connection, connection.makefile("rb") as stream:
             return stream.read(len(_BANNER)) == _BANNER
     return False
 
 
 def server_answers(url: str) -> bool:
-    """Return whether an NFS server or an RGW answers. One without a URL does not."""
+    """Return whether a mon, an NFS server or an RGW answers. One without a URL does not."""
     parts = urlsplit(url)
     if not parts.hostname:
         return False
+    if parts.scheme == "mon":
+        return sends_banner(parts.hostname, parts.port)
     if parts.scheme == "nfs":
         return not probes.nfs_problem(parts.hostname, parts.port)
     # Nobody has told us whether the port of an adopted RGW uses TLS, so try the other protocol too.
@@ -118,7 +129,7 @@ def recent_mds_answers(mds_series: list[str], answers: dict[str, bool]) -> dict[
 
 def metrics_page(targets_file: Path, folder: Path) -> str:
     targets = json.loads(targets_file.read_bytes())
-    results = probe_targets(targets["urls"], targets["mgrs"])
+    results = probe_targets({**targets["mons"], **targets["urls"]}, targets["mgrs"])
     samples = (f"{series} {int(answers)}\n" for series, answers in results.items())
     reports = (path.read_text("utf-8") for path in sorted(folder.glob("*.prom")))
     return "".join((*samples, *reports))

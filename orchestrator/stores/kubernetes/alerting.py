@@ -9,7 +9,7 @@ from orchestrator.model import ownership
 from orchestrator.model.formats.raw import Raw, mapping_at
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning.options import config_hashes
-from orchestrator.shared.well_known import DO_NOT_RECONCILE
+from orchestrator.shared.well_known import DO_NOT_RECONCILE, MON_ENDPOINTS
 from orchestrator.stores.kubernetes.clusters import key_of, metadata, running_image, uid_of
 from orchestrator.stores.kubernetes.connection import (
     CONFIG_MAP,
@@ -63,6 +63,7 @@ class Alerting:
         daemon_labels = alerting_objects.DAEMON_LABELS
         deployments = self.connection.list(DEPLOYMENT, namespace, labels=daemon_labels)
         services = self.connection.list(SERVICE, namespace, labels=daemon_labels)
+        mon_endpoints = self.connection.get(CONFIG_MAP, namespace, MON_ENDPOINTS)
         if self.connection.get(PROMETHEUS_RULE, namespace, _RULES_OF_ROOK):
             ceph_groups = ()  # Rook's PrometheusRule has Ceph's alerts, so we do not add them again
             self._delete(PROMETHEUS_RULE, CEPH_RULES)
@@ -71,7 +72,7 @@ class Alerting:
         for body in (
             *alerting_objects.prometheus_rules(cluster, ceph_groups),
             *alerting_objects.service_monitors(cluster, operator_namespace),
-            *alerting_objects.probe_objects(cluster, image, deployments, services),
+            *alerting_objects.probe_objects(cluster, image, deployments, services, mon_endpoints),
         ):
             self._write(body)
 

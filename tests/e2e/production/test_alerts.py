@@ -13,7 +13,7 @@ import time
 import pytest
 import yaml
 
-from orchestrator.addons import alerting_objects, alerts
+from orchestrator.addons import alerting_objects, alerts, probe
 from tests import pem
 from tests.e2e.production.admin import CORE_HOSTS, EDGE_HOSTS
 from tests.e2e.production.test_monitoring import query_prometheus
@@ -195,3 +195,23 @@ def test_the_rules_of_the_installed_package_fit_kubernetes(admin):
     assert {field for rule in rules for field in rule} <= RULE_SCHEMA["properties"].keys()
     jobs = {job for rule in rules for job in re.findall(r'\bjob="(.*?)"', rule["expr"])}
     assert jobs == {"rook-ceph-mgr"}
+
+
+def test_a_lost_quorum_raises_an_alert(admin):
+    # Each of two exporters sees three mons, under the same labels as the mgr.
+    answering = f"{probe.MON_ANSWERS} == 1 and on (ceph_daemon, public_addr) ceph_mon_metadata"
+    wait_for_count(admin, answering, 6)
+    earlier = {alert["labels"]["alertname"] for alert in delivered_alerts(admin)}
+    assert "CephMonMajorityDown" not in earlier
+    mon_units = "systemctl list-units --plain --no-legend --state=active 'ceph*mon[@.]*.service'"
+    units = {host: admin.site.ssh(host, mon_units).split()[0] for host in CORE_HOSTS[1:]}
+    began = time.monotonic()
+    try:
+        for host, unit in units.items():
+            admin.site.ssh(host, f"systemctl stop {unit}")
+        wait_for_alerts(admin, {("CephMonMajorityDown", "critical")}, began)
+    finally:
+        for host, unit in units.items():
+            admin.site.ssh(host, f"systemctl start {unit}")
+    wait_for_count(admin, answering, 6)
+    admin.site.wait_until_healthy()

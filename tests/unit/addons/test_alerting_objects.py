@@ -1,5 +1,7 @@
 """Which Deployments the probe exporter watches in Kubernetes, and at which address."""
 
+import json
+
 import pytest
 
 from orchestrator.addons import alerting_objects
@@ -64,8 +66,36 @@ def test_a_service_stays_watched_when_its_deployment_is_gone():
 def test_the_probe_leaves_a_lost_node_as_fast_as_the_daemons_do(own):
     cluster = make_ceph_cluster(placement={"all": {"tolerations": own}})
 
-    _, deployment, _ = alerting_objects.probe_objects(cluster, "image", [], [])
+    _, deployment, _ = alerting_objects.probe_objects(cluster, "image", [], [], None)
 
     *kept, added = deployment["spec"]["template"]["spec"]["tolerations"]
     assert kept == own
     assert (added["key"], added["tolerationSeconds"]) == ("node.kubernetes.io/unreachable", 5)
+
+
+@pytest.mark.parametrize(
+    ("data", "expected"),
+    [
+        (None, {}),
+        ({"data": "a=10.0.0.1:6789", "maxMonId": "0"}, {"a": ("10.0.0.1", 6789)}),
+        ({"data": "a=[fd00::1]:3300,b=,", "maxMonId": "1"}, {"a": ("[fd00::1]", 3300)}),
+        # A mon is listed before its pod starts, but has no vote until it has joined.
+        ({"data": "a=10.0.0.1:6789,b=10.0.0.2:6789", "maxMonId": "0"}, {"a": ("10.0.0.1", 6789)}),
+        ({"data": "a=10.0.0.1:6789", "maxMonId": "no number"}, {}),
+        (
+            {"data": "far=10.0.0.9:3300", "maxMonId": "0", "externalMons": "far"},
+            {"far": ("10.0.0.9", 3300)},
+        ),
+    ],
+)
+def test_the_mons_that_have_joined_are_probed_where_clients_find_them(data, expected):
+    mon_endpoints = data and {"data": data}
+
+    files, _, _ = alerting_objects.probe_objects(make_ceph_cluster(), "i", [], [], mon_endpoints)
+
+    assert json.loads(files["data"]["targets.json"])["mons"] == {
+        f'ceph_orchestrator_mon_answers{{ceph_daemon="mon.{name}",public_addr="{host}"}}': (
+            f"mon://{host}:{port}"
+        )
+        for name, (host, port) in expected.items()
+    }

@@ -9,7 +9,7 @@ from orchestrator.addons import alerts, monitoring, probe_targets
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.model import addon_requests
 from orchestrator.model.disks import decommissioning
-from orchestrator.model.facts import DaemonType, FoundAddon, HeldPort
+from orchestrator.model.facts import DaemonType, FoundAddon, HeldPort, MonMember
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
 from orchestrator.model.phases import Phase
@@ -131,6 +131,26 @@ def test_nfs_servers_and_mdss_reach_the_exporter():
         'daemon_serves{type="mds",service="mds.files",daemon="mds.files-a"}': "mds:mds.files-a",
         'daemon_serves{type="nfs",service="nfs.n",daemon="nfs.n.a"}': "nfs://store-b:2049",
     }
+
+
+@pytest.mark.parametrize(
+    ("addrs", "host", "port"),
+    [
+        (facts.addrs("192.0.2.9"), "192.0.2.9", 3300),
+        (("v1:192.0.2.9:6790/0",), "192.0.2.9", 6790),
+        (("v2:[2001:db8::9]:3301/0",), "[2001:db8::9]", 3301),
+    ],
+)
+def test_the_probe_follows_the_monmap_even_to_a_mon_on_no_known_host(addrs, host, port):
+    state = converged_facts(ON_TWO_HOSTS)
+    mons = (*state.cluster.mons, MonMember(name="d", rank=3, addrs=addrs))
+
+    plan = plan_addons(ON_TWO_HOSTS, replace(state, cluster=replace(state.cluster, mons=mons)))
+
+    assert change_lines(plan) == {"update probe store-a", "update probe store-c"}
+    (exporter,) = plan.first.hosts["store-a"]["addons_wanted"]
+    assert str(exporter["files"]).count("mon://") == len(mons)
+    assert f"mon://{host}:{port}" in str(exporter["files"])
 
 
 @pytest.mark.parametrize(

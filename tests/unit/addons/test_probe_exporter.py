@@ -6,13 +6,14 @@ import struct
 import subprocess
 import sys
 import threading
+import time
 import urllib.request
 from contextlib import ExitStack, suppress
 
 import pytest
 
 from orchestrator.addons import probe
-from orchestrator.addons.probe import Target
+from orchestrator.addons.probe import Mon, Target
 from tests.waiting import eventually
 
 # What each kind of server answers. `NFS` is a successful RPC reply.
@@ -60,8 +61,8 @@ def scrape(tmp_path):
             return answer.read().decode()
         return None
 
-    def scrape_targets(targets, mgrs):
-        (tmp_path / probe.TARGETS).write_text(probe.targets_file(targets, mgrs))
+    def scrape_targets(targets, mgrs, mons=()):
+        (tmp_path / probe.TARGETS).write_text(probe.targets_file(targets, mgrs, mons))
         return eventually(read_page, until=lambda page: page is not None)
 
     command = [sys.executable, probe.PROGRAM, str(port), probe.TARGETS, "."]
@@ -120,3 +121,36 @@ def test_a_short_gap_of_the_mgrs_metrics_resolves_no_alert_of_an_mds(start_serve
     assert page == f"{alive.series} 1\n{dead.series} 0\n"
     assert scrape([alive, dead], no_mgr) == page
     assert scrape([alive], no_mgr) == f"{alive.series} 1\n"  # the other one has been removed
+
+
+def mon_at(name, address):
+    host, _, port = address.partition(":")
+    return Mon(name=name, address=host, port=int(port))
+
+
+def test_a_mon_answers_with_the_banner_of_either_protocol(start_server, scrape):
+    expected = {
+        mon_at("a", start_server(b"ceph v2\n")): 1,
+        mon_at("b", start_server(b"ceph v027")): 1,
+        mon_at("c", start_server(RGW)): 0,
+        mon_at("d", f"127.0.0.1:{unused_port()}"): 0,
+    }
+
+    page = scrape([], [], expected)
+
+    assert page.splitlines() == [f"{mon.series} {value}" for mon, value in expected.items()]
+
+
+def test_silent_mons_share_one_timeout_and_are_sent_nothing(scrape):
+    """Ceph logs some wrong banners as errors, but a peer that only closes at debug level 1."""
+    scrape([], [])  # the exporter's start is not timed
+    with socket.create_server(("127.0.0.1", 0)) as frozen:
+        mons = [mon_at(name, f"127.0.0.1:{frozen.getsockname()[1]}") for name in "abcde"]
+        began = time.monotonic()
+
+        page = scrape([], [], mons)
+
+        assert time.monotonic() - began < 10  # Prometheus gives up then
+        assert page.splitlines() == [f"{mon.series} 0" for mon in mons]
+        with frozen.accept()[0] as connection:
+            assert connection.recv(1) == b""
