@@ -23,7 +23,7 @@ _OF_MANIFESTS = """
     AnnotationIgnored BucketClaimFieldUnused BucketClaimImpossible CleanupConfirmed ClientRefused
     ExternalCluster FilesystemImpossible FilesystemIncomplete ImageUnusable KeyringNotWritten
     MdsNoStandby MemoryLimitLow MgrPortsClash MirroringImpossible MonitoringRefused NfsExportWaits
-    NfsName NoEquivalentOnHosts NoObjectApi NotBuiltYet NotificationImpossible
+    NfsName NfsPortReserved NoEquivalentOnHosts NoObjectApi NotBuiltYet NotificationImpossible
     NotificationLabelIgnored ObjectStoreImpossible ObjectStoreIncomplete ObjectStoreNotBuilt
     ObjectUserImpossible ObjectUserNotBuilt OptionTakenBack PoolIncomplete RadosNamespaceImpossible
     ReadAffinityUnsafe SecondMirror SeveralClusters VersionNotAdvised VirtualAddressRefused

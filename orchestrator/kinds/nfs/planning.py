@@ -26,6 +26,7 @@ from orchestrator.model.view import View
 from orchestrator.planning import new_daemons
 from orchestrator.planning.mgrs import failed_modules, modules
 from orchestrator.planning.options.config_hashes import config_hash
+from orchestrator.shared.well_known import NFS_METRICS_PORT
 from orchestrator.shared.wording import pluralize
 
 ROLE = "nfs"
@@ -61,10 +62,9 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     if pool_plan.blocked:
         return pool_plan
     children = [child for child in wanted.of(KIND) if not child.deleting]
-    badly_named = [child for child in children if not _VALID_NAME.fullmatch(child.key.name)]
-    compared = list(
-        _compare([child for child in children if child not in badly_named], wanted, view)
-    )
+    refusals = {child.key: reason for child in children if (reason := _refusal(child, view))}
+    possible = [child for child in children if child.key not in refusals]
+    compared = list(_compare(possible, wanted, view))
     with_servers = [nfs for nfs in compared if nfs.has_servers]
     module_changes = tuple(_module_changes(wanted, view)) if with_servers else ()
     nfs_changes = (change for nfs in with_servers for change in assign_to(nfs.key, nfs.changes))
@@ -86,7 +86,7 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
             nfs_removed=(server for nfs in with_servers for server in nfs.servers.to_remove),
         ),
         blocked=(
-            *(replace(_invalid_name_reason(child), object=child.key) for child in badly_named),
+            *(replace(reason, object=key) for key, reason in refusals.items()),
             *(reason for nfs in compared for reason in assign_to(nfs.key, nfs.blocked())),
         ),
         notices=tuple(notice for nfs in compared for notice in assign_to(nfs.key, nfs.notices())),
@@ -103,9 +103,17 @@ def user_removal(server_id: str) -> Change:
     return Change(action=Action.REMOVE, subject=subject, reason="its server is gone")
 
 
-def _invalid_name_reason(child: Child[NfsSpec]) -> Reason:
-    text = f"CephNFS {child.key.name}: metadata.name may have up to 46 small letters, digits and "
-    return Reason(code="NfsName", message=f"{text}dashes. Choose another name")
+def _refusal(child: Child[NfsSpec], facts: Facts) -> Reason | None:
+    """Return why no server of this CephNFS could be set up, or None."""
+    name = child.key.name
+    if not _VALID_NAME.fullmatch(name):
+        text = f"CephNFS {name}: metadata.name may have up to 46 small letters, digits and "
+        return Reason(code="NfsName", message=f"{text}dashes. Choose another name")
+    if facts.platform.has_api_server and child.spec.server.port == NFS_METRICS_PORT:
+        text = f"CephNFS {name}: spec.server.port is {NFS_METRICS_PORT}, which the Service of each "
+        text += "server has for metrics. Choose another port, such as 2049"
+        return Reason(code="NfsPortReserved", message=text)
+    return None
 
 
 def _is_module_forbidden(wanted: Objects) -> bool:

@@ -60,6 +60,9 @@ COMMAND_SECONDS = "CEPH_ORCHESTRATOR_COMMAND_SECONDS"
 SHUT_DOWN = "orchestrator.ceph.io/shut-down"
 """The annotation of a CephCluster that is shut down. Its value says by whom, and when."""
 
+NFS_METRICS_PORT = 9587
+"""The port that the Service of an NFS server has for metrics, as in Rook."""
+
 RGW_POD_PORT = 8080
 """The HTTP port of an RGW in the pod network, as in Rook. Its Service has `gateway.port`."""
 

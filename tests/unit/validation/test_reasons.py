@@ -336,6 +336,7 @@ CASES = [
     ),
     Case("NfsName", MISTAKE, [nfs_manifest("with.dots")]),
     Case("NfsPlacement", MISTAKE, [nfs_manifest(active=3), nfs_manifest("other")]),
+    Case("NfsPortReserved", MISTAKE, [nfs_manifest(port=9587)], pods=True),
     Case(
         "NodeNotFound",
         WARNING,

@@ -251,6 +251,14 @@ def test_a_name_that_no_service_can_have_is_refused(name):
     assert (plan.changes, reason_codes(plan.blocked)) == ((), ["NfsName"])
 
 
+@pytest.mark.parametrize(("pods", "codes"), [(True, ["NfsPortReserved"]), (False, [])])
+@pytest.mark.parametrize("cluster_facts", [facts_without_nfs, facts_with_nfs])
+def test_the_metrics_port_of_the_service_is_refused_in_kubernetes(cluster_facts, pods, codes):
+    plan = plan_nfs(cluster_facts(pods=pods), make_nfs(port=9587))
+
+    assert (reason_codes(plan.blocked), bool(plan.changes)) == (codes, not pods)
+
+
 def test_an_export_without_its_filesystem_stops_nothing_else():
     plan = plan_nfs(
         facts_without_nfs(), make_nfs(exports=[FILES, {"pseudoPath": "/x", "filesystemName": "x"}])
