@@ -148,8 +148,14 @@ from ..module_utils.kubernetes.startup import next_pod, stuck_pods
 from ..module_utils.kubernetes.updates import absence as kubernetes_absence
 from ..module_utils.kubernetes.updates import adoption as kubernetes_adoption
 from ..module_utils.kubernetes.updates import drift as kubernetes_drift
+from ..module_utils.kubernetes.updates import (
+    early_services,
+    metrics_target,
+    old_ports,
+    privileges,
+    restoring,
+)
 from ..module_utils.kubernetes.updates import maintenance as kubernetes_maintenance
-from ..module_utils.kubernetes.updates import metrics_target, old_ports, privileges, restoring
 from ..module_utils.kubernetes.updates import renewal as kubernetes_renewal
 from ..module_utils.kubernetes.volumes import mon_claims as kubernetes_mon_claims
 from ..module_utils.shared import kube_names
@@ -218,8 +224,8 @@ class DaemonReconciler:
         self._watch = stuck_pods.Watch(self._api)
         self._next_osd_pods = next_pod.NextPinnedPods(self._api)
         self._ensured_programs: set[str] = set()
-        # By daemon name, the Services that get other ports once that daemon's pods do.
-        self._services_with_new_ports: list[tuple[Mapping[str, Any], dict[str, Any]]] = []
+        # The Services that keep their ports or a mark until their daemon has the edit.
+        self._unfinished_services: list[tuple[Mapping[str, Any], dict[str, Any]]] = []
         self.run = Run()
 
     @cached_property
@@ -275,7 +281,7 @@ class DaemonReconciler:
 
     def finish(self) -> None:
         """Write the ports that have waited for the pods, and report the daemons that failed."""
-        self._change_ports_of_services()
+        self._finish_services()
         if self.run.refused:
             raise kubernetes_api.ObjectsError(self.run.refused)
 
@@ -434,29 +440,36 @@ class DaemonReconciler:
         """
         is_service = body["kind"] == "Service"
         live = self._api.get("Service", body["metadata"]["name"]) if is_service else None
+        record = str(daemon.get("record") or "")
         try:
             if live and _port_pairs(live) != _port_pairs(body):
                 if not self._check:  # pods must not move to ports that their Service cannot get
                     moved = kubernetes_api.merged(live, body, kubernetes_api.SERVICE_KEEPS)
                     self._api.try_replace(moved)
-                self._services_with_new_ports.append((daemon, body))
+                self._unfinished_services.append((daemon, body))
                 body = old_ports.keep(body, live)
+            elif live and early_services.is_early(body, live, self._deployment(daemon), record):
+                self._unfinished_services.append((daemon, body))
+                body = early_services.mark(body, record)
             self._ensure_object(body)
         except ANY_ERROR as error:
             if not is_service:
                 raise
             self.run.refused.append(Failure(f"{daemon['type']}.{daemon['id']}", error))
 
-    def _change_ports_of_services(self) -> None:
-        """Give the Services their new ports, once all their pods are new."""
+    def _finish_services(self) -> None:
+        """Give the Services their new ports and remove their marks, once all their pods are new."""
         keep_their_pods = {*self.run.waiting, *(failure.object for failure in self.run.refused)}
-        for daemon, service in self._services_with_new_ports:
+        for daemon, service in self._unfinished_services:
             if f"{daemon['type']}.{daemon['id']}" in keep_their_pods:
                 continue
-            name = kubernetes_cluster.deployment_name(daemon["type"], str(daemon["id"]))
-            deployment = self._api.get("Deployment", name)
+            deployment = self._deployment(daemon)
             if self._check or (deployment and kubernetes_desired.is_rolled_out(deployment)):
                 self._ensure_object(service)
+
+    def _deployment(self, daemon: Mapping[str, Any]) -> dict[str, Any] | None:
+        name = kubernetes_cluster.deployment_name(daemon["type"], str(daemon["id"]))
+        return self._api.get("Deployment", name)
 
     def _delete(self, kind: str, name: str) -> None:
         existed = self._api.get(kind, name) if self._check else self._api.delete(kind, name)

@@ -150,17 +150,24 @@ def _mons_excluded_by(budget: Mapping[str, Any]) -> list[str]:
     return [name for expression in expressions for name in expression.get("values") or ()]
 
 
+def _allows_more(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> bool:
+    """Return whether the budget was written for more mons, as by an edit that was undone."""
+    allowed = live["spec"].get("maxUnavailable")
+    is_ours = not kubernetes_cluster.has_do_not_reconcile(live)
+    return is_ours and isinstance(allowed, int) and allowed > wanted["spec"]["maxUnavailable"]
+
+
 def report_state(
     live: Mapping[str, Any] | None,
     budgets: Mapping[str, Mapping[str, Any]],
     now: float,
     *,
-    of_mons: bool = False,
+    of_mons: Mapping[str, Any] | None = None,
 ) -> Object:
     """Report the state of the OSDs' PodDisruptionBudgets.
 
     `live` is the ConfigMap that tracks node drains. `budgets` has the existing budgets by name.
-    If `of_mons` is true, also check that the mons' budget exists and fits the maintenances.
+    `of_mons` is the budget that the mons should have, if any. That one is checked too.
     """
     state = (live or {}).get("data") or {}
     names = [name for name in str(state.get(_BUDGET_NAMES_KEY) or "").split(",") if name]
@@ -171,6 +178,8 @@ def report_state(
         complaints.append(f"{kubernetes_cluster.BUDGET} {OF_MONS}: missing")
     elif of_mons and _mons_excluded_by(budgets[OF_MONS]) != mons_away(live):
         complaints.append(f"{kubernetes_cluster.BUDGET} {OF_MONS} misses a change of maintenance")
+    elif of_mons and _allows_more(budgets[OF_MONS], of_mons):
+        complaints.append(f"{kubernetes_cluster.BUDGET} {OF_MONS} lets too many mons stop")
     # Only a ConfigMap that we wrote has our annotation with the hash of the settings.
     is_written_by_us = bool(kubernetes_cluster.record(live))
     drifted = complaints if is_written_by_us else []

@@ -29,8 +29,8 @@ from .pods import pod as kubernetes_pod
 from .pods import programs as kubernetes_programs
 from .pods import services as kubernetes_services
 from .updates import drift as kubernetes_drift
+from .updates import early_services, metrics_target, old_ports, privileges, restoring
 from .updates import maintenance as kubernetes_maintenance
-from .updates import metrics_target, old_ports, privileges, restoring
 from .updates import rollout as kubernetes_rollout
 from .volumes import volume_claims as kubernetes_volume_claims
 
@@ -64,6 +64,7 @@ class Snapshot:
     - `pruner`: the CronJob that prunes crash reports
     - `monitors`: the ServiceMonitors; None if the server does not have this kind
     - `maps`: the names of the cluster's own ConfigMaps that exist
+    - `nfs_ports`: the port in each NFS server's ConfigMap, by its name; 0 if it names none
     - `overrides`: the names of the ConfigMaps with a ceph.conf for a single node
     - `keyrings`: the names of the Secrets that contain the key of a Ceph user
     - `monmap_age`: in seconds, and -1 if unknown
@@ -83,6 +84,7 @@ class Snapshot:
     services: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     budgets: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     maps: frozenset[str] = frozenset((MON_ENDPOINTS, CONFIG_OVERRIDE))
+    nfs_ports: Mapping[str, int] = field(default_factory=dict)
     overrides: frozenset[str] = frozenset()
     csi: Mapping[str, Any] | None = None
     csi_objects: Mapping[str, Any] = field(default_factory=dict)
@@ -381,7 +383,10 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
         *_shared_object_drift(snapshot, kind, name),
         *_supporting_object_drift(snapshot, supporting_objects),
         *_outdated_budget(snapshot, deployment),
+        *_unwanted_budget(snapshot, kind, deployment),
         *old_ports.drift(deployment, supporting_objects.split(","), snapshot.services),
+        *early_services.drift(deployment, supporting_objects.split(","), snapshot.services),
+        *(_outdated_dashboard_service(snapshot, deployment) if kind == "mgr" else ()),
     ]
     report = {
         **_empty_report(kind, name),
@@ -395,6 +400,7 @@ def _daemon_report(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any])
             *_edit_messages(deployment, edited),
             *_lost_owner(snapshot, deployment),
             *_lost_programs(snapshot, deployment),
+            *(_outdated_nfs_config(snapshot, deployment) if kind == "nfs" else ()),
             *drift_beside,
         ],
         **({} if kind == "osd" else _restorable(snapshot, kind, deployment, drift_beside)),
@@ -763,6 +769,49 @@ def _outdated_budget(snapshot: Snapshot, deployment: Mapping[str, Any]) -> list[
     if present == wanted or (name, present) in map(_budget_of, snapshot.deployments):
         return []
     return [f"{kubernetes_cluster.BUDGET} {name} has minAvailable {present} instead of {wanted}"]
+
+
+def _unwanted_budget(snapshot: Snapshot, kind: str, deployment: Mapping[str, Any]) -> list[str]:
+    """Report our budget of an MDS or RGW that none of its daemons lists, as after an undone edit.
+
+    It may ask for all the pods that there are, and then no node with one can be drained.
+    """
+    if kind not in ("mds", "rgw") or not kubernetes_cluster.record(deployment):
+        return []
+    selector = deployment["spec"]["selector"]["matchLabels"]
+    labels = kubernetes_cluster.OBJECTS.values()
+    resource = next((selector[label] for label in labels if label in selector), "")
+    name = f"{kubernetes_cluster.app(kind)}-{resource}"
+    live = snapshot.budgets.get(name)
+    if not (live and kubernetes_drift.last_applied(live)) or _budget_of(deployment)[0]:
+        return []
+    is_listed = any(_budget_of(other)[0] == name for other in snapshot.deployments)
+    return [] if is_listed else [f"{kubernetes_cluster.BUDGET} {name} is no longer wanted"]
+
+
+def _outdated_dashboard_service(snapshot: Snapshot, mgr: Mapping[str, Any]) -> list[str]:
+    """Report a Service that we gave other ports, although this mgr has the manifest's settings."""
+    wanted = kubernetes_mgr.dashboard_service(snapshot.cluster)
+    live = snapshot.services.get(kubernetes_mgr.DASHBOARD_SERVICE)
+    written = kubernetes_drift.last_applied(live) if live else None
+    if not (wanted and written) or written["spec"].get("ports") == wanted["spec"]["ports"]:
+        return []
+    if not restoring.pods_fit_cluster(snapshot.cluster, "mgr", mgr):
+        return []  # the mgr's update writes the Service too
+    return [f"the Service {kubernetes_mgr.DASHBOARD_SERVICE} has the port of another manifest"]
+
+
+def _outdated_nfs_config(snapshot: Snapshot, deployment: Mapping[str, Any]) -> list[str]:
+    """Report a ganesha.conf with which the server's next start would fail its probes."""
+    annotations = deployment["metadata"].get("annotations") or {}
+    if kubernetes_cluster.ADOPTED_AS in annotations or not kubernetes_cluster.record(deployment):
+        return []  # Rook's pod template need not name the port of the manifest
+    name = deployment["metadata"]["name"]
+    configured = snapshot.nfs_ports.get(name)
+    probed = kubernetes_nfs.probed_port(_pod_spec(deployment))
+    if not (configured and probed) or configured == probed:
+        return []
+    return [f"ConfigMap {name} has port {configured} instead of {probed}"]
 
 
 def _budget_of(deployment: Mapping[str, Any]) -> tuple[str, str]:

@@ -35,6 +35,7 @@ from ..kubernetes.clients import slices as kubernetes_slices
 from ..kubernetes.clients import user_secrets as kubernetes_user_secrets
 from ..kubernetes.clients.record_secret import RecordSecret
 from ..kubernetes.pods import mon as kubernetes_mon
+from ..kubernetes.pods import nfs as kubernetes_nfs
 from ..kubernetes.pods import pod as kubernetes_pod
 from ..kubernetes.pods import pruner as kubernetes_pruner
 from ..kubernetes.pods import services as kubernetes_services
@@ -101,8 +102,8 @@ class Objects:
         return {budget["metadata"]["name"]: budget for budget in budgets}
 
     @cached_property
-    def maps(self) -> frozenset[str]:
-        """The names of the ConfigMaps that the cluster needs. Missing ConfigMaps are left out.
+    def _needed_maps(self) -> Mapping[str, Object]:
+        """The ConfigMaps that the cluster needs, by name. Missing ConfigMaps are left out.
 
         Each ConfigMap is looked up by name, because Rook's ConfigMaps have no label to search for.
         """
@@ -111,7 +112,20 @@ class Objects:
             CONFIG_OVERRIDE,
             *kubernetes_daemons.required_config_maps(self.deployments),
         )
-        return frozenset(name for name in set(needed) if self.api.get("ConfigMap", name))
+        return {name: body for name in set(needed) if (body := self.api.get("ConfigMap", name))}
+
+    @property
+    def maps(self) -> frozenset[str]:
+        return frozenset(self._needed_maps)
+
+    @property
+    def nfs_ports(self) -> Mapping[str, int]:
+        prefix = kubernetes_cluster.app("nfs")
+        return {
+            name: kubernetes_nfs.configured_port(body)
+            for name, body in self._needed_maps.items()
+            if name.startswith(prefix)
+        }
 
     @cached_property
     def overrides(self) -> frozenset[str]:
@@ -266,6 +280,7 @@ def collect(parameters: Mapping[str, Any]) -> Object:
         services=objects.services,
         budgets=objects.budgets,
         maps=objects.maps,
+        nfs_ports=objects.nfs_ports,
         overrides=objects.overrides,
         csi=objects.csi,
         csi_objects=objects.csi_objects,
@@ -409,9 +424,10 @@ def service_facts(snapshot: kubernetes_daemons.Snapshot, node: str, *, first: bo
     deletion, Kubernetes removes the services. Only the PodDisruptionBudgets are reported then,
     because the deletion may be blocked while the daemons still run.
     """
-    mons_need_budget = first and bool(kubernetes_desired.budgets(snapshot.cluster, {"mon"}, ""))
+    mons_away = kubernetes_budgets.mons_away(snapshot.drains)
+    of_mons = kubernetes_desired.budgets(snapshot.cluster, {"mon"}, "", mons_away) if first else []
     budgets = kubernetes_budgets.report_state(
-        snapshot.drains, snapshot.budgets, snapshot.now, of_mons=mons_need_budget
+        snapshot.drains, snapshot.budgets, snapshot.now, of_mons=next(iter(of_mons), None)
     )
     if snapshot.cluster.deleting:
         return [budgets] if first else []

@@ -27,6 +27,7 @@ PLAIN_DASHBOARD = 7000
 _FIRST_UNPRIVILEGED_PORT = 1024
 _MGRS_FOR_A_STANDBY = 2
 _DATA_VOLUME = "ceph-daemon-data"
+DASHBOARD_SERVICE = "rook-ceph-mgr-dashboard"
 METRICS_SERVICE = "rook-ceph-mgr"
 
 
@@ -180,19 +181,23 @@ def metrics_service(cluster: Cluster, target: int) -> Object:
 
 def services(cluster: Cluster, metrics_port: int = METRICS) -> list[Object]:
     """Return the Services for the mgr's metrics and, if it is enabled, for the dashboard."""
+    dashboard = dashboard_service(cluster)
+    return [metrics_service(cluster, metrics_port), *([dashboard] if dashboard else [])]
+
+
+def dashboard_service(cluster: Cluster) -> Object | None:
     dashboard = cluster.section("dashboard")
-    wanted = [metrics_service(cluster, metrics_port)]
-    if dashboard.get("enabled"):
-        pod_port = dashboard_port(cluster)
-        name = "https-dashboard" if dashboard.get("ssl") else "http-dashboard"
-        service_port = int(dashboard.get("port") or pod_port)
-        wanted.append(_service(cluster, "rook-ceph-mgr-dashboard", name, service_port, pod_port))
-    return wanted
+    if not dashboard.get("enabled"):
+        return None
+    pod_port = dashboard_port(cluster)
+    name = "https-dashboard" if dashboard.get("ssl") else "http-dashboard"
+    service_port = int(dashboard.get("port") or pod_port)
+    return _service(cluster, DASHBOARD_SERVICE, name, service_port, pod_port)
 
 
 def unwanted_services(cluster: Cluster) -> list[str]:
     enabled = cluster.section("dashboard").get("enabled")
-    return [] if enabled else ["rook-ceph-mgr-dashboard"]
+    return [] if enabled else [DASHBOARD_SERVICE]
 
 
 def _service(cluster: Cluster, name: str, port_name: str, port: int, target: int) -> Object:

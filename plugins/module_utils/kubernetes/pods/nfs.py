@@ -6,10 +6,12 @@ The functions in this file do no I/O.
 from __future__ import annotations
 
 import hashlib
+import re
 from typing import TYPE_CHECKING, Any
 
 from ...nfs import ganesha_conf
 from ...shared import daemon_types, kube_objects
+from ...shared.well_known import NFS_METRICS_PORT
 from .. import cluster as kubernetes_cluster
 from . import nfs_security as kubernetes_nfs_security
 from . import pod as kubernetes_pod
@@ -22,7 +24,6 @@ if TYPE_CHECKING:
 
     Object = dict[str, Any]
 
-_METRICS_PORT = 9587
 _LONGEST_HOSTNAME = 63
 _NFS_PROGRAM = "100003"
 _CONF_CONTAINER = "generate-minimal-ceph-conf"
@@ -75,6 +76,19 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
 
 def _config(daemon: Mapping[str, Any]) -> str:
     return ganesha_conf.render(str(daemon["id"]), int(daemon["object"]["server"]["port"]))
+
+
+def configured_port(config_map: Mapping[str, Any]) -> int:
+    """Return the port in a server's ganesha.conf, or 0 if it names none."""
+    config = (config_map.get("data") or {}).get("config") or ""
+    match = re.search(r"^\s*NFS_Port = (\d{1,5});", config, re.MULTILINE)
+    return int(match[1]) if match else 0
+
+
+def probed_port(pod: Mapping[str, Any]) -> int:
+    """Return the port on which the pod expects its server, or 0 if it names none."""
+    ports = (port for container in pod["containers"] for port in container.get("ports") or ())
+    return next((int(port["containerPort"]) for port in ports if port.get("name") == "nfs"), 0)
 
 
 def _volumes(server_id: str) -> list[Object]:
@@ -189,7 +203,7 @@ def supporting_objects(cluster: Cluster, daemon: Mapping[str, Any]) -> list[Obje
     server = daemon["object"]["server"]
     name = kubernetes_cluster.deployment_name("nfs", server_id)
     labels = kubernetes_cluster.labels(cluster, "nfs", server_id)
-    ports = {"nfs": int(server["port"]), "nfs-metrics": _METRICS_PORT}
+    ports = {"nfs": int(server["port"]), "nfs-metrics": NFS_METRICS_PORT}
     host_network_fields = kubernetes_pod.network(cluster, server.get("host_network"))
     service = {
         "type": "ClusterIP",

@@ -150,7 +150,7 @@ def test_a_mon_in_maintenance_may_go_and_uses_up_its_part_of_the_budget(count, m
 
     def drift(budget):
         live = {kubernetes_budgets.OF_MONS: budget} if budget else {}
-        return kubernetes_budgets.report_state(state, live, 0, of_mons=True)["drifted"]
+        return kubernetes_budgets.report_state(state, live, 0, of_mons=in_maintenance)["drifted"]
 
     assert len(drift(without_drain)) == 1
     assert drift(in_maintenance) == []
