@@ -163,6 +163,7 @@ commands:
 """
 
 
+from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
@@ -173,10 +174,12 @@ from ..module_utils.cluster.rgw import object_stores
 from ..module_utils.common.failure import ANY_ERROR, Failure
 from ..module_utils.common.managed_file import HostError
 from ..module_utils.s3 import arguments, given_keys, notifications, store_events, topics
+from ..module_utils.s3.client import S3Error
 from ..module_utils.shared.stored import NEW_MARK, RGW_ADMIN_USER, TAKEN_PREFIX
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
+    from xml.etree import ElementTree as ET
 
     from ..module_utils.ceph.ceph_client import CephClient
 
@@ -331,19 +334,16 @@ class NotificationWriter:
         record = self._check_ownership(
             NOTIFICATION, entry, exists=bool(unrecorded), differing=differing
         )
-        changes_topic = any(notifications.topic_of(old) != entry["topic"] for old in present)
+        earlier_topics = sorted(set(map(notifications.topic_of, present)) - {entry["topic"]})
         # Before Ceph 19, a bucket stores its own copy of the topic. So also write the notification
         # if its hash (`record`) has changed.
-        is_outdated = not present or changes_topic or bool(differing)
+        is_outdated = not present or bool(earlier_topics or differing)
         changed = is_outdated or not self._is_recorded(entry)
         if changed and not self._check:
             store.write_notification(*user_and_bucket, wanted)
-            # The bucket now has notifications for the old and the new topic with the same id. Ceph
-            # removes them only by id, so remove all of them and write the new one again.
-            if changes_topic:
-                for __ in store.notifications_named(*user_and_bucket, entry["name"]):
-                    store.remove_notification(*user_and_bucket, entry["name"])
-                store.write_notification(*user_and_bucket, wanted)
+            # Ceph keeps the notification for an earlier topic beside the new one.
+            for topic in earlier_topics:
+                self._remove_until_gone({**entry, "topic": topic}, entry["user"])
         record.write(entry["record"])
         self.written.add(_notification_key(entry))
         return changed
@@ -362,29 +362,63 @@ class NotificationWriter:
         bucket, name = entry["bucket"], entry["name"]
         owner = self._store(entry).bucket_owner(bucket) if self._meta_pool_id(entry) else ""
         present = self._store(entry).notifications_named(owner, bucket, name) if owner else []
-        is_ours = bool(present) and notifications.topic_of(present[0]) == entry["topic"]
+        is_ours = entry["topic"] in map(notifications.topic_of, present)
         if not self._check:
             if is_ours:
-                self._remove_until_gone(entry, owner, copies=len(present))
+                self._remove_until_gone(entry, owner)
             managed_resources.delete_record(self._ceph, NOTIFICATION, _record_name(entry))
         return is_ours
 
-    def _remove_until_gone(self, entry: Entry, owner: str, copies: int) -> None:
-        """Remove each copy of the notification, or fail, so that its record stays.
+    def _remove_until_gone(self, entry: Entry, user: str) -> None:
+        """Remove the notification with the entry's id and topic, or fail, so that its record stays.
 
-        An RGW removes at most one copy for a request, and can answer with success although it has
-        removed none.
+        A request names only the id, and Ceph removes the first notification that has it. So those
+        of other topics that come before ours must go too, and are then written back.
         """
         store, bucket, name = self._store(entry), entry["bucket"], entry["name"]
-        for __ in range(copies):
-            store.remove_notification(owner, bucket, name)
-            left = store.notifications_named(owner, bucket, name)
-            if entry["topic"] not in map(notifications.topic_of, left):
-                return
-        raise HostError(
-            f"the RGW has accepted its removal, but bucket {bucket} still sends these events; "
-            f"`radosgw-admin notification rm --bucket {bucket}` removes all its notifications"
-        )
+        left = before = store.notifications_named(user, bucket, name)
+        try:
+            for __ in before:
+                if entry["topic"] in map(notifications.topic_of, left):
+                    left = self._remove_first(entry, user, left)
+        finally:
+            remaining = store.notifications_named(user, bucket, name)
+            remaining_topics = set(map(notifications.topic_of, remaining))
+            for notification in before:
+                if notifications.topic_of(notification) not in {*remaining_topics, entry["topic"]}:
+                    store.write_notification(user, bucket, notification)
+        if entry["topic"] in remaining_topics:
+            raise HostError(
+                f"the RGW has accepted its removal, but bucket {bucket} still sends these events; "
+                f"`radosgw-admin notification rm --bucket {bucket}` removes all its notifications"
+            )
+
+    def _remove_first(self, entry: Entry, user: str, present: list[ET.Element]) -> list[ET.Element]:
+        """Try to remove the first notification with the entry's id. Return those that are left.
+
+        Ceph derives the key to remove from the topic's name as the bucket has stored it, and
+        answers with success even if there is no such key. The format `notification_v2` stores that
+        name differently than Ceph 18 does. Writing the notification again stores the name that
+        this RGW expects, so that is tried if a removal had no effect.
+        """
+        store, bucket, name = self._store(entry), entry["bucket"], entry["name"]
+        topic = notifications.topic_of(present[0])
+        if topic != entry["topic"]:
+            try:  # never remove what could not be written back
+                store.write_notification(user, bucket, present[0])
+            except S3Error as error:
+                raise HostError(
+                    f"it stays, because Ceph would first remove the one for topic {topic} with the "
+                    f"same id, which could not be written back: {error}"
+                ) from error
+        store.remove_notification(user, bucket, name)
+        left = store.notifications_named(user, bucket, name)
+        if len(left) < len(present):
+            return left
+        with suppress(S3Error):  # its topic may be gone, and the caller reports that it stays
+            store.write_notification(user, bucket, present[0])
+            store.remove_notification(user, bucket, name)
+        return store.notifications_named(user, bucket, name)
 
     def _exists_already(self, entry: Entry) -> bool:
         """Return whether the object store, the topic and the bucket all exist.

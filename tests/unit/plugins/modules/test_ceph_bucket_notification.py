@@ -10,6 +10,7 @@ from contextlib import nullcontext
 from unittest.mock import Mock
 
 import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import client, notifications
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import (
     ceph_bucket_notification as module,
 )
@@ -68,34 +69,94 @@ def test_the_annotation_of_a_tenant_is_ignored(is_topic_changed):
     assert not is_topic_changed("present", "team", OUR_RGW_USER, "", take_over=True)
 
 
+class Bucket:
+    """The notifications of a bucket that have one id. As in Ceph, they are sorted by topic.
+
+    A removal aims at the first one. It misses one in `old` until that is written again, and it
+    always misses one in `stuck`. One in `unwritable` has lost its topic.
+    """
+
+    def __init__(self, topics, old=(), stuck=(), unwritable=()):
+        self.topics, self._old = list(topics), set(old)
+        self._stuck, self._unwritable = stuck, unwritable
+
+    def bucket_owner(self, _bucket):
+        return "owner"
+
+    def arn(self, topic):
+        return f"arn:aws:sns:s::{topic}"
+
+    def notifications_named(self, _user, _bucket, name):
+        wanted = {"name": name, "events": []}
+        return [notifications.configuration(wanted, self.arn(topic)) for topic in self.topics]
+
+    def write_notification(self, _user, _bucket, notification):
+        topic = notifications.topic_of(notification)
+        if topic in self._unwritable:
+            raise client.S3Error("NoSuchKey")
+        self.topics = sorted(self.topics + [topic] * (topic not in self.topics))
+        self._old.discard(topic)
+
+    def remove_notification(self, *_arguments):
+        if self.topics[0] not in {*self._old, *self._stuck}:
+            del self.topics[0]
+
+
+ENTRY = {name: option.get("default") for name, option in module._NOTIFICATION.items()} | {
+    "name": "changes",
+    "store": "s",
+    "namespace": "team",
+    "topic": "hook",
+    "bucket": "b",
+}
+
+
+def make_writer(monkeypatch, bucket):
+    monkeypatch.setattr(module.store_events, "StoreEvents", lambda *_: bucket)
+    monkeypatch.setattr(module.managed_resources, "delete_record", Mock())
+    ceph = Mock(command=lambda _: {"pools": [{"pool_name": "s.rgw.meta", "pool": 7}]})
+    return module.NotificationWriter(ceph, {"namespace": "", "secrets": {}}, check=False)
+
+
 @pytest.mark.parametrize(
-    ("topics_of_copies", "is_effective", "left", "keeps_record"),
+    ("topics", "faults", "error"),
     [
-        (["hook"], True, [], False),
-        (["hook", "hook"], True, [], False),
-        (["hook", "of-others"], True, ["of-others"], False),
-        (["hook"], False, ["hook"], True),
+        (["hook"], {}, ""),
+        (["hook", "hook"], {}, ""),
+        (["hook"], {"old": ["hook"]}, ""),
+        (["hook"], {"unwritable": ["hook"]}, ""),
+        (["hook"], {"stuck": ["hook"]}, "still sends"),
+        (["hook"], {"old": ["hook"], "unwritable": ["hook"]}, "still sends"),
+        (["other"], {}, ""),
+        (["hook", "other"], {"unwritable": ["other"]}, ""),
+        (["hook", "other"], {"old": ["hook"]}, ""),
+        (["another", "hook", "other"], {}, ""),
+        (["another", "hook"], {"old": ["another", "hook"]}, ""),
+        (["another", "hook"], {"stuck": ["hook"]}, "still sends"),
+        (["another", "hook"], {"stuck": ["another"]}, "still sends"),
+        (["another", "hook"], {"unwritable": ["another"]}, "topic another"),
     ],
 )
 def test_a_notification_is_forgotten_only_when_its_bucket_has_lost_it(
-    monkeypatch, topics_of_copies, is_effective, left, keeps_record
+    monkeypatch, topics, faults, error
 ):
-    copies = list(topics_of_copies)
-    store = Mock(
-        notifications_named=lambda *_: list(copies),
-        remove_notification=lambda *_: is_effective and copies.pop(0),
-    )
-    delete_record = Mock()
-    monkeypatch.setattr(module.store_events, "StoreEvents", lambda *_: store)
-    monkeypatch.setattr(module.notifications, "topic_of", lambda copy: copy)
-    monkeypatch.setattr(module.managed_resources, "delete_record", delete_record)
-    ceph = Mock(command=lambda _: {"pools": [{"pool_name": "s.rgw.meta", "pool": 7}]})
-    writer = module.NotificationWriter(ceph, {"namespace": "", "secrets": {}}, check=False)
-    entry = {name: option.get("default") for name, option in module._NOTIFICATION.items()}
-    entry |= {"name": "changes", "store": "s", "namespace": "team", "topic": "hook", "bucket": "b"}
+    bucket = Bucket(topics, **faults)
+    writer = make_writer(monkeypatch, bucket)
 
-    with pytest.raises(module.HostError, match="still sends") if keeps_record else nullcontext():
-        writer.remove_notification(entry)
+    with pytest.raises(module.HostError, match=error) if error else nullcontext():
+        writer.remove_notification(ENTRY)
 
-    assert copies == left
-    assert delete_record.called is not keeps_record
+    assert bucket.topics == [topic for topic in topics if error or topic != "hook"]
+    assert module.managed_resources.delete_record.called is not bool(error)
+
+
+@pytest.mark.parametrize("earlier_topic", ["another", "other"])
+@pytest.mark.parametrize("is_old", [False, True])
+def test_a_notification_with_a_new_topic_leaves_the_earlier_one(monkeypatch, earlier_topic, is_old):
+    monkeypatch.setattr(module.config_keys, "get", lambda *_: "abc-7")
+    monkeypatch.setattr(module.managed_resources, "write_record", Mock())
+    bucket = Bucket([earlier_topic], old=[earlier_topic] * is_old)
+
+    make_writer(monkeypatch, bucket).write_notification(ENTRY | {"record": "def"})
+
+    assert bucket.topics == ["hook"]
