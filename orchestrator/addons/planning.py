@@ -1,8 +1,8 @@
 """Plans the add-ons, such as haproxy, by comparing the desired ones with those on the hosts.
 
-They are deployed after Ceph's own daemons. A `Group` has the add-ons for one purpose, on all hosts.
-A group with validation errors is left as it is. A `View` has the gathered facts, together with
-what is under way, such as an upgrade.
+They are deployed after Ceph's own daemons; only the start of a stopped virtual IP comes earlier. A
+`Group` has the add-ons for one purpose, on all hosts. A group with validation errors is left as it
+is. A `View` has the gathered facts, together with what is under way, such as an upgrade.
 """
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -170,7 +170,7 @@ def _proposal_for_current_daemons(
     removals = _removals_now_and_later(groups, objects, view)
     # Each group gets its own step, so that a failure does not block the other groups.
     parts = [*removals, *(_now_and_later(view, group) for group in groups)]
-    steps = [_step(now, layout, view) for now, _ in parts if now]
+    steps = [step for now, _ in parts for step in _steps(now, layout, view)]
     return Proposal(
         steps=(*steps, *orch_backend.steps(objects.cluster, layout, view)),
         postponed=(
@@ -505,6 +505,21 @@ def _follows_daemons(changes: Sequence[Change]) -> bool:
     return all(change.subject.name == monitoring.PROBE for change in changes) or any(
         delta.name.startswith("gateway_") for change in changes for delta in change.differs
     )
+
+
+def _is_early_start(change: Change, addon: Addon | None) -> bool:
+    """Return whether clients lack this add-on, and it needs nothing but a start."""
+    if addon is None or not addon.starts_early or change.action is not Action.START:
+        return False
+    installed = _installed(addon)
+    return installed is not None and not installed.running
+
+
+def _steps(work: Sequence[AddonChange], layout: Layout, facts: Facts) -> Iterator[AddonStep]:
+    """Yield a step for the starts that need not wait for Ceph's daemons, and one for the rest."""
+    for is_early, part in grouped(work, lambda item: _is_early_start(*item)).items():
+        step = _step(part, layout, facts)
+        yield replace(step, phase=Phase.ADDON_STARTS) if is_early else step
 
 
 def _step(work: Sequence[AddonChange], layout: Layout, facts: Facts) -> AddonStep:

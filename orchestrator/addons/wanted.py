@@ -26,6 +26,8 @@ class Addon:
       Secrets
     - `changes_last`: the add-on is changed only when the other add-ons of its `Group` need no more
       work
+    - `starts_early`: clients need it, and what it leads them to is ready. If it is only stopped, it
+      is started before any rolling restart.
     - `only_watches`: it reports on the cluster. While it runs, it is kept current even on a host in
       maintenance, where it would otherwise raise false alerts.
 
@@ -41,6 +43,7 @@ class Addon:
     shown_settings: Mapping[str, object] = field(default_factory=dict)
     secret_changes_text: str = ""
     changes_last: bool = False
+    starts_early: bool = False
     only_watches: bool = False
     packages: Sequence[str] = ()
     unit: str = ""

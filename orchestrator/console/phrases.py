@@ -34,6 +34,7 @@ _TITLES = {
     Phase.ADOPTION_RECORD: "adoption",
     Phase.INTERRUPTED_KEYS: "keys",
     Phase.OSD_STARTS: "OSDs",
+    Phase.ADDON_STARTS: "add-ons",
     Phase.MONS: "mons",
     Phase.RETIREMENT: "drain and maintenance",
     Phase.SETTINGS: "settings",

@@ -15,6 +15,7 @@ class Phase(IntEnum):
     ADOPTION_RECORD = auto()  # save the state that `release` restores, before it changes
     INTERRUPTED_KEYS = auto()  # some keyrings may have the new key already
     OSD_STARTS = auto()  # a stopped OSD need not wait while mons are replaced
+    ADDON_STARTS = auto()  # clients of a virtual IP need not wait for rolling restarts
     MONS = auto()
     RETIREMENT = auto()  # a replacement OSD can reuse an id only after the old OSD is destroyed
     SETTINGS = auto()

@@ -17,6 +17,7 @@ from orchestrator.addons.virtual_addresses.address import DAEMON_TYPE_BY_KIND, A
 from orchestrator.addons.virtual_addresses.ports import Ports
 from orchestrator.addons.wanted import Addon, Group
 from orchestrator.model import addon_requests
+from orchestrator.model.applications import mds_outages
 from orchestrator.model.daemons import roster, supervisor
 from orchestrator.model.facts import Daemon, Facts, Host
 from orchestrator.model.objects import Objects
@@ -122,8 +123,37 @@ def _addons(address: Address, ports: Ports) -> Iterator[Addon]:
             changes_last = index > 0
         else:
             changes_last = host.name in address.keepalived_addresses and not address.is_set_up(host)
-        for addon in _addons_on_host(address, ports, host, daemons.get(host.name)):
-            yield replace(addon, changes_last=changes_last, free_address=must_be_unused)
+        daemon = daemons.get(host.name)
+        for addon in _addons_on_host(address, ports, host, daemon):
+            yield replace(
+                addon,
+                changes_last=changes_last,
+                free_address=must_be_unused,
+                starts_early=_can_serve_at_once(addon, address, daemon),
+            )
+
+
+def _can_serve_at_once(addon: Addon, address: Address, local_daemon: Daemon | None) -> bool:
+    """Return whether the add-on needs no other repair first. Its start waits until it serves."""
+    if addon.name.startswith("keepalived.") and _is_unknown_to_a_peer(addon, address.facts):
+        return False
+    if address.is_store and not addon.name.startswith("drain."):
+        return any(gateway.serves for _, gateway in address.daemons_with_hosts)
+    cluster = address.facts.cluster
+    if not (cluster and local_daemon and local_daemon.serves):
+        return False
+    # An NFS server that stands by has no exports. It mounts them when it gets the address.
+    cannot_mount = cluster.stopped_pgs or any(map(mds_outages.lacks_mds, cluster.filesystems or ()))
+    return address.is_store or not cannot_mount
+
+
+def _is_unknown_to_a_peer(addon: Addon, facts: Facts) -> bool:
+    """Return whether a running keepalived sends no VRRP to this one, so both would take the IP."""
+    return any(
+        peer.name == addon.name and peer.running and addon.host.name not in peer.peers
+        for host in facts.hosts.values()
+        for peer in host.addons
+    )
 
 
 def _addons_on_host(
