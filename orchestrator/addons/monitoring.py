@@ -24,7 +24,13 @@ import yaml
 from orchestrator.addons import alerts, probe, probe_targets, wanted
 from orchestrator.addons.wanted import Addon, Group
 from orchestrator.kinds.object_stores.rgw import addresses, gateways, options
-from orchestrator.model import addon_requests, adoption, certificates, unreadable_secrets
+from orchestrator.model import (
+    addon_requests,
+    adoption,
+    certificates,
+    confirmations,
+    unreadable_secrets,
+)
 from orchestrator.model.daemons import roster
 from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import DaemonType, Facts, Host
@@ -270,17 +276,21 @@ def _node_exporters(objects: Objects, facts: Facts) -> Group:
 def _expiries_after_edits(
     dates: Mapping[str, str], objects: Objects, facts: Facts
 ) -> dict[str, str]:
-    """Return the dates by Secret, once the running RGWs and the mgrs follow the manifest."""
+    """Return the dates by Secret, once the running RGWs and the mgrs follow the manifest.
+
+    An edit that only waits counts. A certificate that is refused, also for a lost name, does not.
+    """
     given = certificates.by_secret(facts)
     usable = {name: given[name].expires for name in given if not given[name].problem}
     former_secrets: set[str] = set()
-    next_secrets = {certificates.dashboard_secret_name(objects.cluster.spec)} & dates.keys()
+    next_secrets = _next_secrets_of_dashboard(objects.cluster, facts) & dates.keys()
     for store in objects.of("CephObjectStore"):
         existing = gateways.existing_gateways(store.key.name, facts)
         running = [gateway for _, gateway in existing if gateway.running]
         has_https = options.has_https_on_hosts(store.spec)
         secret = store.spec.gateway.ssl_certificate_ref if has_https else ""
-        is_refused = has_https and secret not in usable
+        lost = certificates.lost_names_of_store(store.key.name, secret, store.annotations, facts)
+        is_refused = has_https and (secret not in usable or any(lost))
         if running and not (is_refused or store.annotations.get(adoption.DAEMONS)):
             former_secrets |= {
                 gateway.hashed_settings.get(certificates.OF_GATEWAY, "") for gateway in running
@@ -289,6 +299,15 @@ def _expiries_after_edits(
     kept = {name: end for name, end in dates.items() if name not in former_secrets}
     renewed = {name: end for name, end in usable.items() if end and name in next_secrets}
     return dict(sorted((kept | renewed).items()))
+
+
+def _next_secrets_of_dashboard(cluster: CephCluster, facts: Facts) -> set[str]:
+    """Return the dashboard's Secret, unless its certificate is refused for a lost name."""
+    secret = certificates.dashboard_secret_name(cluster.spec)
+    served = certificates.names_of_dashboard(facts)
+    confirmed = confirmations.droppable_certificate_names(cluster.annotations)
+    is_refused = any(certificates.lost_names(secret, "the dashboard", served, confirmed, facts))
+    return set() if is_refused else {secret}
 
 
 def _node_exporter(host: Host, expiry_dates: dict[str, str]) -> Addon:

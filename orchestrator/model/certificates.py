@@ -167,6 +167,15 @@ def lost_names(
         yield Reason(code="CertificateNameLost", message=text)
 
 
+def lost_names_of_store(
+    store: str, secret: str, annotations: Mapping[str, str], facts: Facts
+) -> Iterator[Reason]:
+    """Yield the blocker of `lost_names` for an object store on hosts, with these annotations."""
+    confirmed = confirmations.droppable_certificate_names(annotations)
+    served = names_of_store(store, facts)
+    return lost_names(secret, f"object store {store}", served, confirmed, facts)
+
+
 def describe(secret: str, facts: Facts) -> str:
     """Return the names, the subject and the issuer of a Secret's certificate, or ""."""
     certificate = by_secret(facts).get(secret)

@@ -5,7 +5,7 @@ from ipaddress import ip_address, ip_interface
 
 from orchestrator.addons.virtual_addresses.address import Address, is_confined
 from orchestrator.addons.virtual_addresses.ports import Ports
-from orchestrator.model import addon_requests, adoption, certificates, confirmations
+from orchestrator.model import addon_requests, adoption, certificates
 from orchestrator.model.daemons import roster
 from orchestrator.model.disks import decommissioning
 from orchestrator.model.plan import Reason
@@ -37,10 +37,8 @@ def find(address: Address, others: Sequence[Address]) -> Iterator[Reason]:
             yield Reason(
                 code="SecretMissing", message=f"{where}: HTTPS needs the Secret {secret_name}"
             )
-        served_dns_names = certificates.names_of_store(address.child.key.name, address.facts)
-        names_allowed_to_lose = confirmations.droppable_certificate_names(address.child.annotations)
-        yield from certificates.lost_names(
-            secret_name, user, served_dns_names, names_allowed_to_lose, address.facts
+        yield from certificates.lost_names_of_store(
+            address.child.key.name, secret_name, address.child.annotations, address.facts
         )
 
 
