@@ -26,7 +26,7 @@ from orchestrator.model.subjects import Subject
 from orchestrator.model.view import View
 from orchestrator.planning import firewall, gate, waiting_edits
 from orchestrator.planning.daemons import postponed_edits
-from orchestrator.planning.daemons.daemon_repair import Repair, needed_repair
+from orchestrator.planning.daemons.daemon_repair import Repair, needed_repair, with_new_version
 from orchestrator.planning.mons import mon_members
 from orchestrator.planning.placement import host_choice, host_rules
 from orchestrator.planning.placement.host_rules import Rules
@@ -388,7 +388,8 @@ class HostSet:
             )
             return replace(repair, change=change)
         if not repair and daemon.stuck and daemon.not_serving:
-            change = self._change(Action.RESTART, daemon.id, host, daemon.not_serving)
+            reason = with_new_version(daemon.not_serving, host, daemon, directive)
+            change = self._change(Action.RESTART, daemon.id, host, reason)
             return Repair(change=replace(change, stops=daemon.name), restarts=True, conf_only=False)
         return repair
 

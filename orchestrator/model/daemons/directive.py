@@ -21,12 +21,15 @@ class Directive:
 
     - `upgrade_to`: the Ceph version that the daemon must get now; empty if there is none
     - `is_pinned`: the daemon keeps its version, because a restart would upgrade it too early
+    - `version_at_start`: the new Ceph version that a start or a repair gives the daemon, although
+      the upgrade does not ask for it; empty if there is none
     - `redeploy_reason`: why the daemon must be redeployed, after its host has changed between
       packages and containers or got another image; empty if it need not be
     """
 
     upgrade_to: str = ""
     is_pinned: bool = False
+    version_at_start: str = ""
     redeploy_reason: str = ""
     suspension: Suspension | None = None
 

@@ -28,6 +28,7 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.daemons.postponed_edits import STALE_SUFFIX
 from orchestrator.planning.network import addresses
 from orchestrator.planning.options import config_hashes
+from orchestrator.planning.upgrades import releases
 
 CONF = Subject(Noun.FILE, "/etc/ceph/ceph.conf")
 CONF_SECRET = Subject(Noun.SECRET, "rook-ceph-config")
@@ -85,11 +86,6 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
     if fault is None:
         return None
     action, reason = fault
-    is_edited = bool(daemon.config_hash) and daemon.config_hash != record
-    if is_edited and daemon_fault and action in {Action.START, Action.REPAIR}:
-        new_settings, _ = _differences(daemon, record, directive)
-        verb = "restarts" if daemon.running else "starts"
-        reason += f"; it {verb} with new settings: {new_settings}"
     subject = daemon.subject
     if not daemon_fault:
         subject = CONF if supervisor.shares_ceph_conf(host) else CONF_SECRET
@@ -112,6 +108,14 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
         and daemon.running
         and is_outdated
     )
+    gets_process = restarts or not daemon.running or supervisor.awaits_process(host, daemon)
+    if daemon_fault and gets_process:
+        reason = with_new_version(reason, host, daemon, directive)
+    is_edited = bool(daemon.config_hash) and daemon.config_hash != record
+    if is_edited and daemon_fault and action in {Action.START, Action.REPAIR}:
+        new_settings, _ = _differences(daemon, record, directive)
+        verb = "restarts" if daemon.running else "starts"
+        reason += f"; it {verb} with new settings: {new_settings}"
     change = Change(
         action=action,
         subject=subject,
@@ -123,6 +127,22 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
         stops=daemon.name if restarts else "",
     )
     return Repair(change=change, restarts=restarts, conf_only=daemon_fault is None)
+
+
+def with_new_version(reason: str, host: Host, daemon: Daemon, directive: Directive) -> str:
+    """Add to the reason for a start or a restart that it brings another Ceph version, if so."""
+    if directive.upgrade_to:
+        return reason  # the upgrade is the reason itself
+    new = directive.version_at_start
+    running, installed = map(releases.parse_version, (daemon.version, host.ceph_version))
+    # A host can get other packages although no upgrade is under way.
+    if running and installed and running != installed and not supervisor.runs_image(host):
+        new = releases.format_version(installed)
+    if not new:
+        return reason
+    if running:
+        return f"{reason}; it goes from Ceph {releases.format_version(running)} to {new}"
+    return f"{reason}; it runs the new Ceph {new} afterwards"
 
 
 def is_only_renewed(daemon: Daemon, record: str) -> bool:

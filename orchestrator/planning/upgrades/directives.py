@@ -53,8 +53,12 @@ def mark_daemons_for_upgrade(
     if wanted is None:
         return view
     if cluster is None:
+        daemons = (daemon for host in facts.hosts.values() for daemon in host.daemons)
+        is_upgrading = any(parts.is_outdated(daemon, wanted) for daemon in daemons)
         return _with_directives(
-            view, lambda host, daemon: _pin_without_quorum(host, daemon, wanted)
+            view,
+            lambda host, daemon: _pin_without_quorum(host, daemon, wanted),
+            wanted if is_upgrading else None,
         )
     # `ORDER` lists the daemon types in the order in which they are upgraded.
     progress = [parts.upgrade_progress(kind, facts, cluster, wanted) for kind in ORDER]
@@ -95,7 +99,9 @@ def mark_daemons_for_upgrade(
         # The upgrade waits for an approval, for the restart hours or for a wider limit. Until
         # then, transient blockers do not matter.
         upgrade = replace(upgrade, blockers=(terms_blocker, *_lasting_blockers(upgrade.blockers)))
-    view = _with_directives(view, lambda host, daemon: _directive(host, daemon, upgrade, wanted))
+    view = _with_directives(
+        view, lambda host, daemon: _directive(host, daemon, upgrade, wanted), wanted
+    )
     return replace(view, upgrade=upgrade)
 
 
@@ -147,11 +153,28 @@ def _has_outdated_daemons(part: Part, facts: Facts, wanted: Version) -> bool:
     return bool(part.waiting or (part.unseen and is_report_relevant))
 
 
-def _with_directives(view: View, decide: Callable[[Host, Daemon], Directive]) -> View:
-    placed = ((host, daemon) for host in view.hosts.values() for daemon in host.daemons)
-    return view.with_directives(
-        {(host.name, daemon.name): decide(host, daemon) for host, daemon in placed}
-    )
+def _with_directives(
+    view: View, decide: Callable[[Host, Daemon], Directive], new_version: Version | None = None
+) -> View:
+    """Return the view with each daemon's directive. `new_version` is the target of an upgrade."""
+    directives = {}
+    for host in view.hosts.values():
+        for daemon in host.daemons:
+            directive = decide(host, daemon)
+            is_free = not (directive.is_pinned or directive.upgrade_to)
+            if new_version and is_free and _start_may_upgrade(host, daemon, new_version):
+                directive = Directive(version_at_start=releases.format_version(new_version))
+            directives[host.name, daemon.name] = directive
+    return view.with_directives(directives)
+
+
+def _start_may_upgrade(host: Host, daemon: Daemon, wanted: Version) -> bool:
+    """Return whether the host has the new version, and the daemon is not known to run it.
+
+    On a host, a daemon that is stopped or hangs cannot tell its version.
+    """
+    is_installed = releases.parse_version(host.ceph_version) == wanted
+    return is_installed and releases.parse_version(daemon.version) != wanted
 
 
 def _pin_for_unknown_image(_host: Host, daemon: Daemon) -> Directive:
