@@ -4534,6 +4534,13 @@ spec:
                     survives:
                       type: object
                       properties:
+                        countsOn:
+                          type: array
+                          items:
+                            type: string
+                          nullable: true
+                          description: The hosts in maintenance that are still on, if `level` would not
+                            hold without them.
                         level:
                           type: string
                           nullable: true

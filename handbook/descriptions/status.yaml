@@ -163,6 +163,7 @@ model.crd.status.WaitingPlan:
   message: What the plan does, and how to approve it.
 
 model.crd.status.Survival:
+  countsOn: The hosts in maintenance that are still on, if `level` would not hold without them.
   level: The widest type of which any one may fail, such as `host`.
   noQuorum: The types of which one can take the quorum with it.
   unknown: What would have to be known to promise more.

@@ -222,6 +222,9 @@ def _data(summary: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
         # `level` is a type of failure domain, such as `host`, of which any one may be lost.
         level, warning = survival.get("level", "").replace("osd", "OSD"), survival.get("warning")
         text = f"the loss of any one {level}" if level else "perhaps no further loss"
+        if hosts := survival.get("countsOn"):
+            verb = "is" if len(hosts) == 1 else "are"
+            text += f", but only while {', '.join(hosts)} (in maintenance) {verb} still on"
         if unknown := survival.get("unknown"):
             text += f"; {'for more, ' if level else ''}it is not known {unknown}"
         yield "survives", f"{text}; WARNING: {warning}" if warning else text

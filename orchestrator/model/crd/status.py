@@ -175,6 +175,7 @@ class Certificate(Section):
 class Survival(Section):
     """The widest type of which any one may fail, and what pools promise beyond that."""
 
+    counts_on: tuple[str, ...] = ()
     level: str = ""
     no_quorum: tuple[str, ...] = ()
     unknown: str = ""

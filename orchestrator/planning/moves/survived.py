@@ -3,13 +3,14 @@
 For example, "host" means that any one host may fail without stopping client I/O.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from orchestrator.model.applications import mds_outages, pool_outages
 from orchestrator.model.daemons import overview, survival
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.planning.moves.what_if import LossEvaluator, LossResult
+from orchestrator.planning.moves.what_if import LossEvaluator, LossResult, Part
 from orchestrator.shared.wording import join_limited
 
 FIELD = "survives"
@@ -36,20 +37,18 @@ def summary(facts: Facts, cluster: Cluster) -> dict[str, Any]:
       to survive, but that stop clients
     - `noQuorum`: the levels at which one loss can end the mons' quorum
     - `unknown`: only if we cannot tell whether clients survive the next wider level; it says why
+    - `countsOn`: only if the level would be narrower without the hosts in maintenance that are
+      still on; it names them
     """
     evaluator = LossEvaluator(facts, cluster)
     # `rules.alike` groups the pools that have the same CRUSH rule and sizes. `domain` is a group's
     # failure domain.
     rule_domains = {group.domain for group in evaluator.rules.alike if group.domain}
     without_loss = evaluator.estimate_from_rules([])
-    # For each level, narrowest first, the result of losing each of its buckets.
-    results_by_level = {}
-    for level in dict.fromkeys((*survival.levels(cluster), *sorted(rule_domains))):
-        results = [
-            evaluator.estimate_from_rules([part]) for part in evaluator.representatives(level)
-        ]
-        results_by_level[level] = results or [without_loss]
+    levels = tuple(dict.fromkeys((*survival.levels(cluster), *sorted(rule_domains))))
+    results_by_level = _results_by_level(evaluator, levels)
     widest_survived, unknown = _widest_survived_level(results_by_level)
+    counts_on = _needed_hosts_in_maintenance(facts, evaluator, levels, widest_survived)
     warnings = list(_present_outages(facts, cluster, without_loss))
     levels_without_quorum = []
     for level, results in results_by_level.items():
@@ -61,7 +60,36 @@ def summary(facts: Facts, cluster: Cluster) -> dict[str, Any]:
         "warning": "; ".join(warnings),
         "noQuorum": levels_without_quorum,
         **({"unknown": unknown} if unknown else {}),
+        **({"countsOn": counts_on} if counts_on else {}),
     }
+
+
+def _results_by_level(
+    evaluator: LossEvaluator, levels: Iterable[str], gone: Sequence[Part] = ()
+) -> dict[str, list[LossResult]]:
+    """Return for each level, narrowest first, the result of losing each bucket besides `gone`."""
+    return {
+        level: [
+            evaluator.estimate_from_rules([*gone, part])
+            for part in evaluator.representatives(level)
+        ]
+        or [evaluator.estimate_from_rules(gone)]
+        for level in levels
+    }
+
+
+def _needed_hosts_in_maintenance(
+    facts: Facts, evaluator: LossEvaluator, levels: Sequence[str], widest_survived: str
+) -> list[str]:
+    """Return the hosts in maintenance that are on, if the level would not hold without them."""
+    in_maintenance = {request.host for request in decommissioning.maintenances(facts)}
+    still_on = {name for name in in_maintenance & facts.hosts.keys() if facts.hosts[name].reachable}
+    if not (still_on and widest_survived):
+        return []
+    gone = [part for part in evaluator.representatives("host") if part.hosts & still_on]
+    promised = levels[: levels.index(widest_survived) + 1]
+    without_them, _ = _widest_survived_level(_results_by_level(evaluator, promised, gone))
+    return sorted(still_on) if without_them != widest_survived else []
 
 
 def _present_outages(facts: Facts, cluster: Cluster, without_loss: LossResult) -> Iterator[str]:
