@@ -16,13 +16,15 @@ def mark_daemons(wanted: Objects, facts: Facts) -> View:
     """Return a view that says which daemons are upgraded now, and which must wait.
 
     A `View` is the facts plus these decisions. Its `upgrade.current` is the daemon type whose turn
-    it is. `wanted` has the CephCluster and its child resources.
+    it is. `wanted` has the CephCluster and its child resources. The view also knows the RGWs that
+    must keep their pods for a refused certificate, so that all who ask the gate get one answer.
     """
     cluster = wanted.cluster
+    view = stores.with_refused_renewals(wanted, View.of(facts))
     plan_upgrade = partial(
         directives.mark_daemons_for_upgrade,
         cluster.spec,
-        facts,
+        view,
         cluster.annotations,
         _lenient_zones(wanted),
     )
@@ -33,7 +35,6 @@ def mark_daemons(wanted: Objects, facts: Facts) -> View:
     # Plan again, and skip the daemons of blocked resources (`stalled_daemons`). The upgrade need
     # not wait for them: MDS, gateways, NFS servers and mirror daemons all work with older versions
     # of the other types.
-    view = View.of(facts)
     return plan_upgrade(
         {*filesystems.stalled_daemons(wanted, view), *stores.stalled_daemons(wanted, view)}
     )

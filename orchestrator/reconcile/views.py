@@ -12,7 +12,6 @@ from dataclasses import replace
 
 from orchestrator.addons import planning as addons
 from orchestrator.kinds import descriptions, upgrading
-from orchestrator.kinds.object_stores import planning as object_stores
 from orchestrator.model import confirmations, new_fields, shutdown_note, terms
 from orchestrator.model.facts import Facts, Host
 from orchestrator.model.objects import Objects
@@ -109,7 +108,6 @@ def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
     """
     only_checks_manifest = isinstance(memory.mode, Adoption | Validation)
     if not only_checks_manifest:
-        view = object_stores.with_refused_renewals(objects, view)
         view = upgrading.mark_daemons(objects, view)
     # Later planners see the hosts as they will be once packages and images are installed.
     packages = _packages(objects, view, memory)

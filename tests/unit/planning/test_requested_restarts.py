@@ -10,8 +10,11 @@ import pytest
 
 from orchestrator.model.daemons.directive import Directive
 from orchestrator.model.facts import Certificate, DaemonType, StopAnswer
-from orchestrator.reconcile import planner
+from orchestrator.model.objects import Objects
+from orchestrator.planning.gate import Gate
+from orchestrator.reconcile import planner, views
 from tests.fakes import facts
+from tests.fakes.clusters import make_ceph_cluster
 from tests.fakes.osds import ok_to_stop_answer
 from tests.fakes.plans import plan_for
 
@@ -152,11 +155,13 @@ def test_no_rgw_pod_is_replaced_while_its_secret_lacks_a_served_name(name, resta
     note = {"digest": "d", "names": "s3.example"}
     intents = {f"restart/{gateways.name}": {}, "certificate/s3": note}
 
-    planned = plan_for(
-        facts.make_spec(mgr={"count": 2}),
-        replace(state, cluster=replace(state.cluster, intents=intents)),
-        memory=planner.Memory(mode=planner.Restarts()),
-    )
+    state = replace(state, cluster=replace(state.cluster, intents=intents))
+    spec = facts.make_spec(mgr={"count": 2})
 
+    planned = plan_for(spec, state, memory=planner.Memory(mode=planner.Restarts()))
+    # The command asks the gate with this view, before it stores a request.
+    view = views.view_with_directives(Objects(cluster=make_ceph_cluster()), state)
+
+    assert (Gate(spec=spec, view=view).blocker(gateways.name) is None) == restarts
     assert bool(planned.steps) == restarts
     assert any("lacks a name" in reason.message for reason in planned.blocked) != restarts
