@@ -111,11 +111,8 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
     gets_process = restarts or not daemon.running or supervisor.awaits_process(host, daemon)
     if daemon_fault and gets_process:
         reason = with_new_version(reason, host, daemon, directive)
-    is_edited = bool(daemon.config_hash) and daemon.config_hash != record
-    if is_edited and daemon_fault and action in {Action.START, Action.REPAIR}:
-        new_settings, _ = _differences(daemon, record, directive)
-        verb = "restarts" if daemon.running else "starts"
-        reason += f"; it {verb} with new settings: {new_settings}"
+    if daemon_fault:
+        reason += _edit_beside(action, daemon, record, directive)
     change = Change(
         action=action,
         subject=subject,
@@ -127,6 +124,19 @@ def needed_repair(  # noqa: PLR0913 - the arguments are the daemon's desired sta
         stops=daemon.name if restarts else "",
     )
     return Repair(change=change, restarts=restarts, conf_only=daemon_fault is None)
+
+
+def _edit_beside(action: Action, daemon: Daemon, record: str, directive: Directive) -> str:
+    """Return the addition to the reason of a start, a repair or an upgrade that brings an edit."""
+    if not daemon.config_hash or daemon.config_hash == record:
+        return ""
+    if action in {Action.START, Action.REPAIR}:
+        new_settings, _ = _differences(daemon, record, directive)
+        verb = "restarts" if daemon.running else "starts"
+        return f"; it {verb} with new settings: {new_settings}"
+    _, edits = config_hashes.compare(record, daemon.hashed_settings)
+    is_known = action is Action.UPGRADE and daemon.hashed_settings and edits
+    return f"; it also gets new settings: {deltas.text(edits)}" if is_known else ""
 
 
 def with_new_version(reason: str, host: Host, daemon: Daemon, directive: Directive) -> str:

@@ -107,3 +107,20 @@ def test_programs_get_the_stored_name_of_a_setting():
     assert [delta.name for delta in config_hashes.setting_deltas({name: "2"}, {name: "1"})] == [
         name
     ]
+
+
+@pytest.mark.parametrize(
+    ("port", "addition"), [(80, ""), (8080, "; it also gets new settings: port 8080, was 80")]
+)
+def test_an_upgrade_names_the_edit_that_comes_with_it(port, addition):
+    before = config_hashes.hash_with_settings(id="a", port=80)
+    fields = {"record": before, "described": before.settings, "version": "18.2.7"}
+    daemon = facts.daemon(DaemonType.RGW, "a", **fields)
+    host = facts.healthy_cluster().hosts["store-a"]
+    record = config_hashes.hash_with_settings(id="a", port=port)
+
+    repair = needed_repair(
+        host, daemon, Directive(upgrade_to="20.2.4"), record=record, fsid=None, mons=()
+    )
+
+    assert repair.change.reason == f"from Ceph 18.2.7 to 20.2.4{addition}"
