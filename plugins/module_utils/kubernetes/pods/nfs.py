@@ -81,7 +81,7 @@ def _config(daemon: Mapping[str, Any]) -> str:
 def configured_port(config_map: Mapping[str, Any]) -> int:
     """Return the port in a server's ganesha.conf, or 0 if it names none."""
     config = (config_map.get("data") or {}).get("config") or ""
-    match = re.search(r"^\s*NFS_Port = (\d{1,5});", config, re.MULTILINE)
+    match = re.search(r"^[ \t]*NFS_Port = (\d{1,5});", config, re.MULTILINE)
     return int(match[1]) if match else 0
 
 
