@@ -105,7 +105,7 @@ class Recorder:
             return result
         text = (
             f"{self._write_errors[0]}; this run went on, but its status and report are incomplete: "
-            "free some space there and run again"
+            "make that place writable, for example by freeing space, and run again"
         )
         notices = (*result.plan.notices, Reason(code="StateNotWritten", message=text))
         self._write_errors = []
