@@ -73,9 +73,8 @@ def condition(pending: Sequence[Loss], earlier: Iterable[Loss]) -> tuple[str, st
 def _pending_loss_message(losses: Sequence[Loss]) -> str:
     names = ", ".join(loss.subject for loss in losses)
     verb, pronoun = ("are", "Each") if len(losses) > 1 else ("is", "It")
-    return (
-        f"{names} {verb} gone from Ceph. {pronoun} is made again, new and empty: {losses[0].cost}"
-    )
+    text = f"{names} {verb} gone from Ceph. {pronoun} will be made again, new and empty"
+    return f"{text}: {losses[0].cost}"
 
 
 def _recorded_message(losses: Sequence[Loss]) -> str:

@@ -25,7 +25,7 @@ LAYOUT = Layout(admin_host=next(iter(pools.facts_with_pools().hosts)))
 CREATION = Change(action=Action.CREATE, subject="pool images", reason="3 replicas")
 LOSS = replace(losses.mark(CREATION).loss, owner="CephBlockPool/images")
 STEP = all_resources.merge_into_step([ObjectPlan(changes=(replace(CREATION, loss=LOSS),))], LAYOUT)
-BEFORE = "pool images is gone from Ceph. It is made again, new and empty: what it held is lost"
+BEFORE = "pool images is gone from Ceph. It will be made again, new and empty: what it held is lost"
 AFTER = (
     "pool images was gone from Ceph at 2026-01-01T11:00:00Z, so whatever replaces it starts new "
     "and empty: what it held is lost. This note stays for 7 days, or until "
@@ -105,4 +105,6 @@ def test_the_resource_has_the_condition_until_the_record_is_gone():
 
 def test_several_losses_are_one_note():
     (note,) = losses.notices((LOSS, replace(LOSS, subject="pool b")))
-    assert note.message.startswith("pool images, pool b are gone from Ceph. Each is made again")
+    assert note.message.startswith(
+        "pool images, pool b are gone from Ceph. Each will be made again"
+    )
