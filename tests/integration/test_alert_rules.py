@@ -187,6 +187,11 @@ CASES = {
     "a reload has failed": Case({RELOAD: 0}, 15, "CephAlertingFails"),
     "a rule fails": Case({EVALUATIONS: "0+1x20"}, 20, "CephAlertingFails"),
     "a receiver is down": Case({NOTIFICATIONS: "0+1x20"}, 20, "CephAlertingFails"),
+    "a rule failed for two minutes": Case({EVALUATIONS: "0 1 2 3x30"}, 16),
+    "a receiver was down for two minutes": Case({NOTIFICATIONS: "0 1 2 3x30"}, 16),
+    "a receiver fails once in five minutes": Case(
+        {NOTIFICATIONS: "0 1x4 2x4 3x4 4x4 5x4"}, 20, "CephAlertingFails"
+    ),
     "a receiver was down once": Case({RELOAD: 1, EVALUATIONS: 0, NOTIFICATIONS: "0 1x30"}, 30),
 }
 

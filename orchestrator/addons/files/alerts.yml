@@ -134,13 +134,15 @@
   labels: {severity: warning}
   annotations: {summary: "node-exporter does not answer on {{ $labels.instance }}"}
 
+# Both windows are shorter than `for`, or a short fault would fire when it is long over.
+# Alertmanager counts a failure only once in its group interval, by default five minutes.
 - alert: CephAlertingFails
   expr: >-
     max by (cluster, job, instance) (
       prometheus_config_last_reload_successful{job="ceph-prometheus"} == 0
-      or increase(prometheus_rule_evaluation_failures_total{job="ceph-prometheus"}[15m]) > 0
-      or increase(alertmanager_notifications_failed_total{job="ceph-alertmanager"}[15m]) > 0
+      or increase(prometheus_rule_evaluation_failures_total{job="ceph-prometheus"}[3m]) > 0
+      or increase(alertmanager_notifications_failed_total{job="ceph-alertmanager"}[7m]) > 0
     )
   for: 15m
   labels: {severity: warning}
-  annotations: {summary: "{{ $labels.job }} on {{ $labels.instance }} cannot load, evaluate or deliver alerts"}
+  annotations: {summary: "{{ $labels.job }} on {{ $labels.instance }} has kept failing to load or handle alerts"}
