@@ -82,11 +82,12 @@ def _outages(address: Address) -> Iterator[Reason]:
     else:
         ips = roster.installed_virtual_ips(address.facts).get(address.service, [])
     for ip in dict.fromkeys(ips):
-        yield from _outages_at(ip, address.service, address.facts)
+        yield from _outages_at(ip, address)
 
 
-def _outages_at(ip: str, service: str, facts: Facts) -> Iterator[Reason]:
+def _outages_at(ip: str, address: Address) -> Iterator[Reason]:
     """Yield a reason if no host or several have the address, or its haproxy does not serve."""
+    service, facts = address.service, address.facts
     holders = [
         host
         for host in facts.hosts.values()
@@ -101,10 +102,11 @@ def _outages_at(ip: str, service: str, facts: Facts) -> Iterator[Reason]:
     proxy = f"haproxy.{service}"
     for host in holders:
         if any(addon.name == proxy and addon.not_serving for addon in host.addons):
-            text = (
-                f"clients of {ip} are not served: it stays on this host while "
-                f"{supervisor.addon_unit(proxy)} runs; if that hangs, restart or kill it"
-            )
+            cause = f"no RGW of {service} is known to serve"
+            if any(gateway.serves for _, gateway in address.daemons_with_hosts):
+                cause = f"it stays on this host while {supervisor.addon_unit(proxy)} runs; "
+                cause += "if that hangs, restart or kill it"
+            text = f"clients of {ip} are not served: {cause}"
             yield Reason(code="NotServing", host=host.name, message=text, transient=True)
 
 

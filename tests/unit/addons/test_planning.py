@@ -285,13 +285,23 @@ def test_nfs_servers_replace_each_other_only_behind_a_virtual_ip(has_virtual_ip,
     assert [*power_off.dependents(state, state.cluster, "store-a")] == needs
 
 
-def test_a_hanging_haproxy_that_keeps_the_address_is_an_outage():
+@pytest.mark.parametrize(("not_serving", "cause"), [("", "if that hangs"), ("down", "no RGW of")])
+def test_a_hanging_haproxy_that_keeps_the_address_is_an_outage(not_serving, cause):
     cluster_facts = with_hanging(converged_facts(make_objects()), "store-a", "haproxy")
+    for host in cluster_facts.hosts.values():
+        daemons = (
+            replace(daemon, not_serving=not_serving, running_seconds=60.0)
+            if daemon.type is DaemonType.RGW
+            else daemon
+            for daemon in host.daemons
+        )
+        cluster_facts = facts.with_changes(cluster_facts, replace(host, daemons=tuple(daemons)))
     host = cluster_facts.hosts["store-a"]
     address = f"{VIRTUAL_IP}/24"
     holder = replace(host, addresses=(*host.addresses, address), moving_addresses=(address,))
     planned = plan_addons(make_objects(), facts.with_changes(cluster_facts, holder))
     assert planned.blocked[0].message.startswith(f"clients of {VIRTUAL_IP} are not served")
+    assert cause in planned.blocked[0].message
 
 
 @pytest.mark.parametrize(
