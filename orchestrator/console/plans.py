@@ -15,11 +15,16 @@ _MOST_REASONS_OF_A_CODE = 8
 _EXAMPLES_OF_A_CODE = 3
 
 
-def plan_text(key: ClusterKey, plan: Plan, *, verbose: bool = False) -> str:
-    """Format the whole plan as text. The output is deterministic, so you can diff it."""
+def plan_text(
+    key: ClusterKey, plan: Plan, *, verbose: bool = False, shows_waits: bool = False
+) -> str:
+    """Format the whole plan as text. The output is deterministic, so you can diff it.
+
+    With `shows_waits`, what passes by itself is called "waiting" and not "blocked".
+    """
     upgrade_lines = ("", *upgrades.progress_lines(plan)) if plan.upgrade else ()
     steps = [*_step_lines(plan, verbose=verbose), *forecasts.lines(plan.forecast)]
-    reasons = list(_reason_lines(plan, verbose=verbose))
+    reasons = list(_reason_lines(plan, verbose=verbose, shows_waits=shows_waits))
     # If the plan takes over daemons that another tool has set up, show the notices before the
     # steps, so that the user reads them while it is still possible to decide against it.
     takes_over = any(change.takes_over for change in plan.changes)
@@ -120,11 +125,14 @@ def warning_lines(changes: Iterable[Change]) -> list[str]:
     return [escaping.line(f"warning: {change.warning}") for change in changes if change.risk]
 
 
-def _reason_lines(plan: Plan, *, verbose: bool) -> Iterator[str]:
+def _reason_lines(plan: Plan, *, verbose: bool, shows_waits: bool) -> Iterator[str]:
     if warnings := warning_lines((*plan.changes, *plan.postponed)):
         yield from ("", *warnings)
     if plan.blocked:
-        yield from ("", *blocked_lines(plan.blocked, short=not verbose))
+        waits = [reason for reason in plan.blocked if shows_waits and reason.transient]
+        blockers = [reason for reason in plan.blocked if not (shows_waits and reason.transient)]
+        yield from ("", *blocked_lines(blockers, short=not verbose))
+        yield from merged_lines("waiting", waits, short=not verbose)
     if plan.notices:
         yield from ("", *note_lines(plan.notices, short=not verbose))
     if plan.blocked or plan.notices:

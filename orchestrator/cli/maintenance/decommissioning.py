@@ -74,7 +74,9 @@ def carry_out_for_spec(call: Invocation, propose: ProposeForSpec) -> NoReturn:
         isinstance(step, DecommissionStep) for step in other_steps
     )
     if other_steps or other_plan.postponed or other_plan.blocked:
-        other_plan_text = plans.plan_text(session.workstation.cluster.key, other_plan)
+        # Ceph is asked which OSDs may stop only once the request is stored. They may restart then.
+        key = session.workstation.cluster.key
+        other_plan_text = plans.plan_text(key, other_plan, shows_waits=True)
         call.say(f"\nThe rest of the plan for {other_plan_text}")
     if call.check:
         sys.exit(ending.PENDING if session.step else ending.plan_exit_code(session.plan))

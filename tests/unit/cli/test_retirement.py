@@ -13,6 +13,7 @@ import pytest
 from orchestrator.cli.maintenance import decommissioning
 from orchestrator.model.facts import FoundAddon
 from orchestrator.model.outcome import REFUSED, Cause, Failure, Outcome
+from orchestrator.model.plan import Plan, Reason
 from orchestrator.planning.decommissioning import host_requests
 from orchestrator.reconcile import one_round
 from orchestrator.stores import BusyError
@@ -315,3 +316,19 @@ def test_a_preview_says_that_the_cluster_is_not_reconciled(run_command, monkeypa
     )
 
     assert "note: the CephCluster has the label" in run_command(command).output
+
+
+def test_the_rest_of_the_plan_does_not_call_a_wait_blocked(run_command, monkeypatch) -> None:
+    blocked = (
+        Reason(code="NotOkToStop", message="Ceph did not say yet", transient=True),
+        Reason(code="PortInUse", message="9100"),
+    )
+    plan = Plan(blocked=blocked, needs_ok_to_stop=True, admin_host="store-a")
+    monkeypatch.setattr(one_round, "plan_for_predicted_facts", lambda *_: plan)
+
+    lines = run_command("host return store-c --check").stdout.splitlines()
+
+    assert [line for line in lines if line.startswith(("blocked", "waiting"))] == [
+        "blocked: PortInUse: 9100",
+        "waiting: NotOkToStop: Ceph did not say yet",
+    ]
