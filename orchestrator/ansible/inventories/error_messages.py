@@ -24,6 +24,10 @@ _SKIPPED_KEY = re.compile(
 )
 _ERROR_PREFIX = re.compile(r"^(?:\[ERROR\]: |ERROR! )")
 _SSH_ERROR_PREFIX = re.compile(r"(?i)^Data could not be sent .{1,400} over ssh: (?=\S)")
+_BROKEN_PIPE = re.compile(
+    r"(?:Unexpected failure during module execution: )?\[Errno 32\] Broken pipe"
+)
+"""All that Ansible says if ssh ends while a module is being sent to the host."""
 _VAULT = re.compile(r"\bvault\b", re.IGNORECASE)
 _YAML_SUFFIXES = (".yml", ".yaml", ".json")
 _NO_PLUGIN = "no root 'plugin' key"
@@ -64,6 +68,8 @@ def with_remedy(text: str) -> Explanation:
     if login_failure := failures.explain(text):
         return login_failure
     text = text.removeprefix("Task failed: ")
+    if _BROKEN_PIPE.fullmatch(text):
+        return Explanation("the connection to the host was lost")
     remedy = next((remedy for phrase, remedy in _REMEDIES.items() if phrase in text), "")
     if remedy:
         return Explanation(text.rstrip("."), remedy)

@@ -147,3 +147,18 @@ def test_an_unreachable_host_is_told_in_the_words_of_ssh():
     )
 
     assert str(error_messages.with_remedy(padding + ssh)) == ssh
+
+
+@pytest.mark.parametrize(
+    "prefix", ["", "Task failed: ", "Unexpected failure during module execution: "]
+)
+def test_a_broken_pipe_to_ssh_is_told_as_a_lost_connection(prefix: str) -> None:
+    explanation = error_messages.with_remedy(f"{prefix}[Errno 32] Broken pipe")
+
+    assert str(explanation) == "the connection to the host was lost"
+
+
+def test_a_broken_pipe_on_a_host_that_answers_keeps_its_words() -> None:
+    text = "librados failed: [Errno 32] Broken pipe"
+
+    assert str(error_messages.with_remedy(text)) == text
