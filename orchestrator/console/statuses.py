@@ -144,7 +144,9 @@ def _missing(
         yield from (f"mon.{name} is out of quorum{_age_suffix(since[name])}" for name in since)
     elif down:
         more = " and others" if len(down) > _MOST_NAMES else ""
-        yield f"down: {', '.join(f'{kind}.{name}' for name in down[:_MOST_NAMES])}{more}"
+        # "Down" is Ceph's verdict on mons and OSDs. Others may run, as an MDS that takes over does.
+        label = "down" if kind in {"mon", "osd"} else "not serving"
+        yield f"{label}: {', '.join(f'{kind}.{name}' for name in down[:_MOST_NAMES])}{more}"
     # Ceph still lists a mgr for 30 seconds after its host has failed.
     if kind == "mgr":
         for name in (status.get("mgr") or {}).get("unreachable") or ():

@@ -84,7 +84,7 @@ def test_a_gateway_that_runs_and_does_not_serve_does_not_count():
     gateway = facts.daemon(DaemonType.RGW, "s3.a", running_seconds=9, not_serving="no answer")
     with_gateway = facts.with_changes(HEALTHY, facts.host("store-d", daemons=(gateway,)))
 
-    assert "rgw 0 of 2 serving; down: rgw.s3.a" in printed_lines(
+    assert "rgw 0 of 2 serving; not serving: rgw.s3.a" in printed_lines(
         stored_status(with_gateway, gateways=2)
     )
 
@@ -189,11 +189,11 @@ def test_the_health_check_notices_that_the_last_mgr_has_gone_and_is_back():
 @pytest.mark.parametrize(
     ("wanted", "running", "down", "line"),
     [
-        (1, 1, ["b"], "mds 1 of 2 serving, 1 wanted; down: mds.b"),
-        (2, 1, ["b", "c"], "mds 1 of 3 serving, 2 wanted; down: mds.b, mds.c"),
-        (1, 2, ["c"], "mds 2 of 3 serving, 1 wanted; down: mds.c"),
+        (1, 1, ["b"], "mds 1 of 2 serving, 1 wanted; not serving: mds.b"),
+        (2, 1, ["b", "c"], "mds 1 of 3 serving, 2 wanted; not serving: mds.b, mds.c"),
+        (1, 2, ["c"], "mds 2 of 3 serving, 1 wanted; not serving: mds.c"),
         (1, 2, [], "mds 2 serving, 1 wanted"),
-        (2, 1, ["b"], "mds 1 of 2 serving; down: mds.b"),
+        (2, 1, ["b"], "mds 1 of 2 serving; not serving: mds.b"),
     ],
 )
 def test_the_count_includes_a_surplus_daemon_that_is_listed_as_down(wanted, running, down, line):
