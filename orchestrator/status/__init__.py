@@ -402,7 +402,10 @@ def mark_active_command(previous: Mapping[str, Any]) -> dict[str, Any]:
     message = str(previous.get("message", ""))
     if not message.startswith(_NEXT_IN_PLAN):
         return dict(previous)
-    text = f"a command is at work; {message}"
+    # The failure may be that of one step of the run that is still at work.
+    text = "a command is at work; " + message.replace(
+        _LAST_FAILURE, "; an earlier try has failed: "
+    )
     conditions = [
         {**entry, "message": text} if entry.get("message") == message else entry
         for entry in previous.get("conditions") or ()

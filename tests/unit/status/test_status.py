@@ -539,3 +539,17 @@ def test_an_answer_of_the_mons_does_not_end_a_shutdown():
 def test_a_message_that_is_cut_off_says_so():
     message = status.for_invalid_manifest("word " * 1000, {}, NOW)["message"]
     assert (len(message), message[-1]) == (2000, "…")
+
+
+def test_a_run_that_may_still_be_at_work_is_not_said_to_have_failed() -> None:
+    plan = Plan(steps=(MON_STEP,))
+    failure = Failure(host="store-a", task="Start", message="no space")
+    outcome = Outcome(ok=False, run="1", playbook="mons.yml", failures=(failure,))
+    failed = build_status(None, status.end_of_pass_condition(plan, outcome))
+    stored = build_status(None, status.refresh_condition(plan, failed, deleting=False), failed)
+
+    at_work = status.mark_active_command(stored)
+
+    assert at_work["message"].endswith(f"; an earlier try has failed: {failed['message']}")
+    assert "the last run" not in str(at_work)
+    assert "the last run has failed" in status.mark_no_active_run(stored, NOW)["message"]
