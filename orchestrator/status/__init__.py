@@ -118,7 +118,7 @@ _OUTAGES = frozenset({"NodeDrained", "NotServing"})
 _TOTAL_OUTAGES = frozenset({"NoQuorum", "ShutDown"})
 _LAST_FAILURE = "; the last run has failed: "
 _NEXT_IN_PLAN = "next in the plan of `orchestrator run`: "
-"""Starts the message of a step that was only planned. Nobody is known to carry it out."""
+"""Precedes the message of a step that was only planned. Nobody is known to carry it out."""
 _ALARMS = {
     "ClaimDeleted": Cause.VOLUMES_AT_RISK,
     "UnmanagedDaemonDown": Cause.DAEMONS_LEFT_DOWN,
@@ -195,7 +195,14 @@ def refresh_condition(plan: Plan, previous: Mapping[str, Any], *, deleting: bool
     """Return the condition to report after a refresh, which plans but runs no step."""
     condition = _pass_condition(plan, None, deleting=deleting)
     if condition.cause is Cause.CHANGES_PENDING:
-        condition = replace(condition, message=shortened(_NEXT_IN_PLAN + condition.message))
+        # A missing quorum matters more than the step, whose name sounds like routine work.
+        no_quorum = [
+            reason.message.partition("; ")[0]  # without the advice
+            for reason in (*plan.blocked, *plan.notices)
+            if reason.code == "NoQuorum"
+        ]
+        text = "; ".join((*no_quorum[:1], _NEXT_IN_PLAN + condition.message))
+        condition = replace(condition, message=shortened(text))
     return _with_last_failure(_with_notices(condition, plan), previous)
 
 
@@ -380,9 +387,7 @@ def mark_no_active_run(previous: Mapping[str, Any], now: datetime) -> dict[str, 
     # Rook's state is "Creating" during any step, not only for a new cluster.
     if previous.get("state") != "Creating" or cause != Cause.CHANGES_PENDING:
         return dict(previous)
-    continuation = (
-        "" if message.startswith(_NEXT_IN_PLAN) else "`orchestrator run` continues with this: "
-    )
+    continuation = "" if _NEXT_IN_PLAN in message else "`orchestrator run` continues with this: "
     text = f"no run is active; {continuation}{message}"
     lacking = str(up_to_date.get("message", message))
     idle = _error_condition(text, Cause.CHANGES_PENDING)
@@ -400,7 +405,7 @@ def mark_active_command(previous: Mapping[str, Any]) -> dict[str, Any]:
     and the command may be doing something else, such as a restart.
     """
     message = str(previous.get("message", ""))
-    if not message.startswith(_NEXT_IN_PLAN):
+    if _NEXT_IN_PLAN not in message:
         return dict(previous)
     # The failure may be that of one step of the run that is still at work.
     text = "a command is at work; " + message.replace(

@@ -131,3 +131,21 @@ def test_a_deleted_cluster_is_not_said_to_wait(orchestrator, tmp_path):
     shown = orchestrator("status", "-f", "F", "-i", "I").stdout
 
     assert ("no cluster runs" in shown, "in quorum" in shown) == (True, False), shown
+
+
+@pytest.mark.parametrize(
+    ("is_locked", "activity"), [(False, "no run is active"), (True, "a command is at work")]
+)
+def test_a_lost_quorum_comes_before_the_next_step(
+    orchestrator_with_cluster, fake_runner, tmp_path, *, is_locked: bool, activity: str
+) -> None:
+    fake_runner.machines.machines["store-2"].units["mon.b"].active = "failed"
+    fake_runner.machines.machines["store-3"].units["mon.c"].active = "failed"
+
+    with files.FileLock(state_home(tmp_path)).hold(CLUSTER_KEY) if is_locked else nullcontext():
+        looked = orchestrator_with_cluster("status", "-f", "F", "-i", "I", "-o", "json")
+
+    assert json.loads(looked.stdout)["status"]["message"] == (
+        f"{activity}; the mons have no quorum yet; "
+        "next in the plan of `orchestrator run`: Configuring Ceph Mons"
+    )
