@@ -32,7 +32,7 @@ def progress_lines(plan: Plan) -> Iterator[str]:
     for part in upgrade.parts:
         if part.type is upgrade.current:
             state = "waits" if waits else "now"
-        elif part.left:
+        elif part.upgraded < part.total or part.left:
             state = "later"
         else:
             state = "done"
@@ -59,7 +59,9 @@ def _details(part: Part) -> Iterator[str]:
     if part.waiting:
         yield f"left: {wording.join_limited(part.waiting)}"
     if part.absent:
-        yield f"restarted, but not back in the cluster yet: {part.absent}"
+        yield f"down, or not back in the cluster yet: {part.absent}"
+    if part.unknown:
+        yield f"version unknown: {part.unknown}"
     if part.last_time:
         yield _previous_duration_text(part.last_time)
 

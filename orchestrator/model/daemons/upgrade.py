@@ -43,6 +43,8 @@ class Part:
       with the new version
     - `restarting`: the number of absent daemons whose old process Ceph still reports. They also
       count as `unseen`.
+    - `unknown`: the number of other daemons that tell no version, such as a stopped RGW on a host.
+      They are not done, but the upgrade does not wait for them.
     """
 
     type: DaemonType
@@ -51,6 +53,7 @@ class Part:
     unseen: int = 0
     absent: int = 0
     restarting: int = 0
+    unknown: int = 0
     last_time: Duration | None = None
 
     @property
@@ -59,7 +62,7 @@ class Part:
 
     @property
     def total(self) -> int:
-        return self.upgraded + self.absent + self.left - self.restarting
+        return self.upgraded + self.absent + self.left + self.unknown - self.restarting
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -99,7 +99,8 @@ def upgrade_progress(
     # So for these types, trust the versions that the hosts report.
     if kind.traits.service or kind is DaemonType.NFS:
         unseen = min(unseen, len(without_version(kind, facts)))
-        upgraded = len(not_outdated) - unseen
+        upgraded = sum(bool(releases.parse_version(daemon.version)) for daemon in not_outdated)
+        unknown = len(not_outdated) - upgraded - unseen
         absent = 0
     else:
         # Hosts and mons answer at different times. A daemon that restarts between is in `waiting`.
@@ -111,6 +112,7 @@ def upgrade_progress(
         )
         upgraded = on_new_version - max(0, counted_twice)
         absent = _count_absent_daemons(kind, not_outdated, cluster, upgraded)
+        unknown = 0  # Ceph tells their versions, or else they are absent
     # With a host missing, the old daemon that only Ceph reports may be on that host instead.
     have_all_answered = all(host.reachable for host in facts.hosts.values())
     return Part(
@@ -120,6 +122,7 @@ def upgrade_progress(
         unseen=unseen,
         absent=absent,
         restarting=min(absent, unseen) if have_all_answered else 0,
+        unknown=unknown,
         last_time=_previous_duration(cluster, kind, target_version),
     )
 
