@@ -9,7 +9,7 @@ is lost, such as the contents of a pool that has to be created again.
 `object` of a change or reason is the key of its resource; None means all resources of the kind.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import chain
 
@@ -25,7 +25,7 @@ from orchestrator.model.derived import grouped
 from orchestrator.model.disks.decisions import Decision
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest.kind import Kind
-from orchestrator.model.names import ObjectKey
+from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Children, Objects
 from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Change, Layout, ObjectPlan, ObjectStep, Reason, assign_to
@@ -33,6 +33,7 @@ from orchestrator.model.view import View
 from orchestrator.planning import new_daemons, stretch, waiting_edits
 from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.proposals import NOTHING, Proposal
+from orchestrator.planning.requested_restarts import RestartVariables
 
 
 def propose(inputs: Inputs) -> Proposal:
@@ -67,7 +68,22 @@ def propose(inputs: Inputs) -> Proposal:
         # The cluster is new and its disks are known, so we can tell which OSDs it will have.
         kind_plans = _without_impossible_pools(kind_plans, wanted, view, earlier_steps.devices)
     phase = Phase.RESOURCES_BEFORE_RESTARTS if earlier_steps.restarts_osds else Phase.RESOURCES
-    return _proposal(kind_plans, wanted, view, _steps(kind_plans, wanted, view, layout, phase))
+    proposal = _proposal(kind_plans, wanted, view, _steps(kind_plans, wanted, view, layout, phase))
+    return replace(proposal, steps=(*_start_steps(kind_plans, layout, phase), *proposal.steps))
+
+
+def _start_steps(
+    kind_plans: Sequence[ObjectPlan], layout: Layout, phase: Phase
+) -> Iterator[ObjectStep]:
+    """Yield a step for each plain start. Unlike a daemon's own role, `restart` writes no file."""
+    for change in chain.from_iterable(kind_plan.plain_starts for kind_plan in kind_plans):
+        variables = RestartVariables(
+            restart_daemon=str(change.subject), restart_other_osds=[], restart_asks=True
+        )
+        hosts: dict[HostName, dict[str, object]] = {change.host: {}} if change.host else {}
+        start = ObjectPlan(changes=(change,), roles={"restart": variables}, hosts=hosts)
+        if step := merge_into_step([start], layout, phase):
+            yield step
 
 
 def _steps(

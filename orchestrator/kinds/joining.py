@@ -12,6 +12,7 @@ def merge_plans(plans: Sequence[ObjectPlan]) -> ObjectPlan:
     """Merge several plans into one. Roles run in the order in which they are first named."""
     return ObjectPlan(
         changes=tuple(change for plan in plans for change in plan.changes),
+        plain_starts=tuple(change for plan in plans for change in plan.plain_starts),
         postponed=tuple(change for plan in plans for change in plan.postponed),
         blocked=tuple(reason for plan in plans for reason in plan.blocked),
         notices=tuple(reason for plan in plans for reason in plan.notices),

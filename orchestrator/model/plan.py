@@ -763,10 +763,12 @@ class ObjectPlan:
     """The plan for all resources of one kind, such as all CephBlockPools.
 
     `roles` has the Ansible variables for each role, and `hosts` has the variables for each host.
-    The `postponed` changes wait until the previous daemon serves again.
+    The `postponed` changes wait until the previous daemon serves again. `plain_starts` start
+    daemons with the files that they have, because their edit is refused; they need no variables.
     """
 
     changes: tuple[Change, ...] = ()
+    plain_starts: tuple[Change, ...] = ()
     roles: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     hosts: Mapping[HostName, Mapping[str, Any]] = field(default_factory=dict)
     blocked: tuple[Reason, ...] = ()
@@ -787,6 +789,7 @@ class ObjectPlan:
         return replace(
             self,
             changes=assign_to(key, self.changes),
+            plain_starts=assign_to(key, self.plain_starts),
             postponed=assign_to(key, self.postponed),
             blocked=assign_to(key, self.blocked),
             notices=assign_to(key, self.notices),

@@ -122,6 +122,7 @@ class HostSet:
             rollout_plan,
             blocked=blocked,
             notices=notices,
+            plain_starts=tuple(self._plain_starts.values()),
             new_daemon_hosts=self._new_hosts,
             unplaced_count=count_without_host,
             rejected_host_reasons=tuple(self._placement_problems()) if count_without_host else (),
@@ -324,6 +325,8 @@ class HostSet:
             return replace(member, postponed=tuple(postponed))
         if not host.reachable or daemon.id in self._port_conflicts:
             return member
+        if self._port_conflicts and daemon.id in self._plain_starts:
+            return member  # it keeps the ports that its clients know
         if repair := self._repair(host, daemon):
             if self._port_conflicts and repair.restarts and not member.is_down:
                 return member  # wait, or clients would see a mix of old and new ports
@@ -342,6 +345,33 @@ class HostSet:
             if opening
             else member
         )
+
+    @cached_property
+    def _plain_starts(self) -> Mapping[str, Change]:
+        """The start of each stopped daemon whose files are as we have left them, by id."""
+        starts = {}
+        for host, daemon in self._not_surplus:
+            if self._can_start_as_it_is(host, daemon):
+                reason = f"{supervisor.unit_name(daemon)} is {daemon.state_text()}"
+                reason += "; it keeps the settings that it has"
+                reason = with_new_version(reason, host, daemon, self.view.directive(host, daemon))
+                starts[daemon.id] = self._change(Action.START, daemon.id, host, reason)
+        return starts
+
+    def _can_start_as_it_is(self, host: Host, daemon: Daemon) -> bool:
+        if daemon.running or not (host.reachable and daemon.config_hash and self.view.cluster):
+            return False
+        directive = self.view.directive(host, daemon)
+        if directive.is_pinned or directive.suspension or daemon.cannot_start:
+            return False
+        if not daemon.keyring or caps.with_lost_user(daemon, self.view.cluster).drifted:
+            return False
+        own_ports = [port for port in host.held_ports if port.daemon == daemon.name]
+        if not own_ports and (last_port := ports.stored_port(daemon.hashed_settings)):
+            own_ports = [HeldPort(port=last_port)]
+        if not own_ports:  # unknown, so they may be the wanted ones
+            return daemon.id not in self._port_conflicts
+        return not ports.blocking_port(host, daemon.name, own_ports)
 
     def _no_daemon_left_warnings(
         self, members: Sequence[rollout.Member], unreachable_ids: Sequence[str]

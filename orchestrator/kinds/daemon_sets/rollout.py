@@ -98,19 +98,22 @@ def plan(
     )
     blocked = [member.outage for member in members if member.outage and not member.suspension]
     blocked += [reason for member in members for reason in member.postponed]
+    wait_for_peers = None
     if later_changes and awaited_daemons:
         names = ", ".join(change.subject for change in later_changes)
         text = (
             f"{wanted.owner}: the change of {names} waits for {', '.join(awaited_daemons)} to serve"
         )
         is_transient = bool(blocked) and all(reason.transient for reason in blocked)
-        blocked.append(Reason(code="RestartWaits", message=text, transient=is_transient))
+        wait_for_peers = Reason(code="RestartWaits", message=text, transient=is_transient)
+        blocked.append(wait_for_peers)
     return SetPlan(
         to_set_up=changes_now,
         to_remove=removals_now,
         restarts=bool(changes_now) and not harmless_changes,
         later_changes=later_changes,
         blocked=tuple(dict.fromkeys((*blocked, *delays))),
+        wait_for_peers=wait_for_peers,
     )
 
 

@@ -55,6 +55,9 @@ class SetPlan:
     - `restarts`: whether that step may stop a daemon that clients use
     - `later_changes`: the changes that follow, one at a time
     - `blocked`: why the set cannot be completed. It blocks no other work of the resource.
+    - `wait_for_peers`: the entry of `blocked` that says for which daemons `later_changes` wait
+    - `plain_starts`: the starts that are possible with the daemons' present files. They are for
+      the case that the edit is refused, as by a port conflict.
     - `unplaced_count`: how many daemons have no host; `rejected_host_reasons` says why
     - `unreachable_ids`: the ids of daemons that may be on an unreachable host
     """
@@ -64,6 +67,8 @@ class SetPlan:
     restarts: bool = False
     later_changes: tuple[Change, ...] = ()
     blocked: tuple[Reason, ...] = ()
+    wait_for_peers: Reason | None = None
+    plain_starts: tuple[Change, ...] = ()
     notices: tuple[Reason, ...] = ()
     new_daemon_hosts: Mapping[str, Host] = field(default_factory=dict)
     unplaced_count: int = 0

@@ -80,6 +80,12 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     non_empty_variables = {name: value for name, value in variables.items() if value}
     return ObjectPlan(
         changes=changes,
+        plain_starts=tuple(
+            start
+            for nfs in with_servers
+            if nfs.servers.has_port_conflict and not pool_plan.changes
+            for start in assign_to(nfs.key, nfs.servers.plain_starts)
+        ),
         roles={ROLE: non_empty_variables} if changes else {},
         hosts=host_variables(
             nfs_servers=(server for nfs in with_servers for server in nfs.servers.to_set_up),

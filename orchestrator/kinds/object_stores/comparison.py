@@ -82,8 +82,8 @@ class ComparedStore:
         self._platform = view.platform
         self.gateways = self._gateways(self.spec)
         self.refused_pools: tuple[Reason, ...] = ()
-        all_pools_exist = all(pool.name in known.pools(view.cluster) for pool in self.wanted_pools)
-        if self.pools_plan.blocked and self.gateways.existing and all_pools_exist:
+        self._has_pools = all(pool.name in known.pools(view.cluster) for pool in self.wanted_pools)
+        if self.pools_plan.blocked and self.gateways.existing and self._has_pools:
             # A refused pool change must not block a store that works.
             self.refused_pools = self.pools_plan.blocked
             self.pools_plan = ObjectPlan()
@@ -187,6 +187,15 @@ class ComparedStore:
     def changes(self) -> tuple[Change, ...]:
         gateways = map(self.secrets.with_new_certificate, self.gateways.plan.changes)
         return (*self.pools_plan.changes, *self._store_changes(), *gateways)
+
+    @property
+    def plain_starts(self) -> tuple[Change, ...]:
+        """The starts of stopped gateways with the files that they have, if the edit is refused."""
+        plan = self.gateways.plan
+        is_refused = self.blocked or plan.has_port_conflict
+        # A gateway would create missing pools with its own settings, and fails without its zone.
+        is_whole = self._has_pools and not self._missing_zone_parts()
+        return plan.plain_starts if is_refused and is_whole else ()
 
     def _store_changes(self) -> Iterator[Change]:
         # `all_ids` also has the gateways of which only the cephx key is known.

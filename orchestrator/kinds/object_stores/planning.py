@@ -42,6 +42,9 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
         changes=tuple(
             change for store in changed for change in assign_to(store.key, store.changes)
         ),
+        plain_starts=tuple(
+            start for store in compared for start in assign_to(store.key, store.plain_starts)
+        ),
         roles=_roles(changed),
         hosts=host_variables(
             rgw_daemons=(rgw for store in changed for rgw in store.gateways.plan.to_set_up),
@@ -78,13 +81,17 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
 
 
 def _all_blockers(store: ComparedStore) -> tuple[Reason, ...]:
-    gateways = (gateway for _, gateway in store.gateways.existing)
+    starting = {start.subject for start in store.plain_starts}
+    gateways = (rgw for _, rgw in store.gateways.existing if rgw.subject not in starting)
+    set_plan = store.gateways.plan
+    # A refused edit would not come even if all gateways served.
+    is_refused = not all(reason.is_harmless for reason in store.blocked)
     return assign_to(
         store.key,
         store.refused_pools,
         store.blocked,
         postponed_edits.repairs(gateways, store.blocked),
-        store.gateways.plan.blocked,
+        (why for why in set_plan.blocked if not (is_refused and why == set_plan.wait_for_peers)),
         store.secrets.certificate_errors(),
     )
 
