@@ -17,7 +17,7 @@ from orchestrator.addons.probe import Mon, Target
 from orchestrator.addons.virtual_addresses.address import DAEMON_TYPE_BY_KIND, Address
 from orchestrator.addons.virtual_addresses.ports import Ports
 from orchestrator.kinds.nfs import servers
-from orchestrator.kinds.object_stores.rgw import addresses, options
+from orchestrator.kinds.object_stores.rgw import addresses, options, served
 from orchestrator.model import addon_requests
 from orchestrator.model.daemons import overview, roster
 from orchestrator.model.facts import DaemonType, Facts, Host
@@ -152,31 +152,43 @@ def _manifest_has(service: str, objects: Objects) -> bool:
 
 def _daemon_url(row: roster.Row, host: Host, objects: Objects, earlier_url: str) -> str:
     """Return the URL at which an RGW or NFS server listens, or will listen once it runs."""
-    listeners = {
-        held_port.port: held_port.address
-        for held_port in host.held_ports
-        if held_port.daemon == row.name
-    }
+    held_ports = [held_port for held_port in host.held_ports if held_port.daemon == row.name]
+    listeners = {held_port.port: held_port.address for held_port in held_ports}
     if not listeners and earlier_url:
         return earlier_url
-    scheme_by_port = _expected_ports(row, objects)
+    listening = {held_port.port for held_port in held_ports if held_port.listens}
+    earlier = urlsplit(earlier_url)
+    earlier_ports = {earlier.port: earlier.scheme} if earlier.port else {}
+    started = _started_ports(row, host)
+    scheme_by_port = earlier_ports | _expected_ports(row, objects) | started
     is_nfs = row.type is DaemonType.NFS
-    preferred_ports: list[int | None] = list(scheme_by_port)
-    if is_nfs:  # Ganesha has more ports, such as one for its metrics
-        preferred_ports = [urlsplit(earlier_url).port, *scheme_by_port, _USUAL_NFS_PORT]
-    # The best is a preferred port that listens, then any that listens, then one of the manifest.
-    candidates = [port for port in preferred_ports if port in listeners]
-    candidates += [*sorted(listeners), *scheme_by_port]
+    preferred_ports = sorted(scheme_by_port, key=lambda port: scheme_by_port[port] == "https")
+    # A port that is only configured may come from an edit that waits or has failed.
+    ports = listening | (listeners.keys() & started.keys())
+    if not listening:
+        ports = set(started or earlier_ports or listeners)
+    elif is_nfs:  # Ganesha has more ports, such as one for its metrics
+        ports = set(listeners)
+        preferred_ports.append(_USUAL_NFS_PORT)
+    # The best is a preferred port that it has, then any that it has, then one of the manifest.
+    candidates = [port for port in preferred_ports if port in ports]
+    candidates += [*sorted(ports), *preferred_ports]
     port = candidates[0] if candidates else None
     if not port:
         return ""
     http_scheme = "https" if port in _USUAL_TLS_PORTS else "http"
     guessed_scheme = "nfs" if is_nfs else http_scheme
-    address = listeners.get(port, "")
+    address = listeners.get(port, next(iter(listeners.values()), ""))
     # A virtual IP may move to another host, so the probe uses the host's own address instead.
     if not address or addon_requests.has_virtual_ip(host, address):
         address = addresses.host_address(host)
     return addresses.url(scheme_by_port.get(port, guessed_scheme), address, port)
+
+
+def _started_ports(row: roster.Row, host: Host) -> dict[int, str]:
+    """Return the ports of an RGW's last successful start, each with its scheme."""
+    gateways = (each for each in host.daemons_of(DaemonType.RGW) if each.name == row.name)
+    return next((served.started_ports(gateway) for gateway in gateways), {})
 
 
 def _expected_ports(row: roster.Row, objects: Objects) -> dict[int, str]:
@@ -222,14 +234,14 @@ def _virtual_ips(
                     yield Target(service=service, url=url)
         else:
             ports = {urlsplit(server.url).port for server in daemons if server.service == service}
-            served = sorted(filter(None, ports))
+            in_use = sorted(filter(None, ports))
             nfs = shares.get(service)
             if nfs and servers.existing(nfs.key.name, facts):
                 port = Ports(Address(nfs, facts)).of_nfs
-            else:  # without a manifest, `served` may be another of Ganesha's ports
+            else:  # without a manifest, `in_use` may be another of Ganesha's ports
                 earlier_port = urlsplit(earlier_urls.get(f"{service}.active", "")).port
                 usual_port = nfs.spec.server.port if nfs else _USUAL_NFS_PORT
-                port = earlier_port or min(served, default=usual_port)
+                port = earlier_port or min(in_use, default=usual_port)
             yield Target(service=service, url=addresses.url("nfs", address, port))
 
 

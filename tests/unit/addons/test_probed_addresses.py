@@ -97,3 +97,40 @@ def test_the_probe_lets_go_of_an_address_after_its_removal():
         left = tuple(addon for addon in host.addons if not addon.name.endswith(".rgw.s3"))
         state = with_host(state, name, addons=left)
     assert {change.subject.name for change in plan_addons(ON_TWO_HOSTS, state).changes} == {"probe"}
+
+
+@pytest.mark.parametrize(
+    ("started", "edit", "listening", "configured", "url"),
+    [
+        pytest.param((8080, 8443), (9100, 8443), (8080, 8443), (), "http:8080", id="port refused"),
+        pytest.param((8080, 8443), (0, 8443), (8080, 8443), (), "http:8080", id="HTTP is to end"),
+        pytest.param((8080, 8443), (8443, 8080), (8080, 8443), (), "http:8080", id="swap waits"),
+        pytest.param((0, 9443), (0, 9100), (9443,), (), "https:9443", id="securePort refused"),
+        pytest.param((8080, 0), (9100, 0), (8080,), (9100,), "http:8080", id="restart waits"),
+        pytest.param((8080, 0), (9100, 0), (), (9100,), "http:8080", id="start has failed"),
+    ],
+)
+@pytest.mark.parametrize("is_new_probe", [False, True])
+def test_an_edit_of_ports_moves_no_target_until_it_is_served(
+    started, edit, listening, configured, url, *, is_new_probe
+):
+    """`started` and `edit` are pairs of `port` and `securePort`."""
+    settings = dict(zip(("port", "securePort"), map(str, started), strict=True))
+    gateway = facts.daemon(DaemonType.RGW, "s3.a", described=settings)
+    held = tuple(
+        HeldPort(port=port, daemon=gateway.name, listens=port in listening)
+        for port in (*listening, *configured)
+    )
+    state = with_host(facts.healthy_cluster(), "store-a", daemons=(gateway,), held_ports=held)
+    section = STORE.spec.gateway.model_copy(update={"port": edit[0], "secure_port": edit[1]})
+    store = replace(STORE, spec=STORE.spec.model_copy(update={"gateway": section}))
+    target = "rgw.s3.a=" + url.replace(":", "://store-a:")
+    assert probed((store,), state, "" if is_new_probe else target) == [target]
+
+
+def test_the_target_follows_an_edit_that_is_served():
+    gateway = facts.daemon(DaemonType.RGW, "s3.a", described={"port": "8080", "securePort": "443"})
+    held = tuple(HeldPort(port=port, daemon=gateway.name) for port in (443, 8080))
+    state = with_host(facts.healthy_cluster(), "store-a", daemons=(gateway,), held_ports=held)
+    earlier = "rgw.s3.a=https://store-a:443"
+    assert probed((STORE,), state, earlier) == ["rgw.s3.a=http://store-a:8080"]

@@ -119,6 +119,16 @@ def listener(host: Host, gateway: Daemon, spec: ObjectStoreSpec) -> Listener:
     return Listener(scheme, next(bound_addresses, "") or addresses.host_address(host), port)
 
 
+def started_ports(gateway: Daemon) -> dict[int, str]:
+    """Return the ports of the gateway's last successful start, each with its scheme, if known."""
+    settings = gateway.hashed_settings
+    if endpoints := frontends.endpoints(str(settings.get(options.FRONTENDS, ""))):
+        return {each.port: "https" if each.tls else "http" for each in endpoints if each.port}
+    fields = {"port": "http", "securePort": "https"}
+    schemes = {ports.stored_port(settings, field): scheme for field, scheme in fields.items()}
+    return {port: scheme for port, scheme in schemes.items() if port}
+
+
 def _tls_ports(host: Host, gateway: Daemon) -> set[int]:
     """Return the gateway's HTTPS ports, in ceph.conf and at its last successful start."""
     section = host.conf.sections.get(DaemonType.RGW.traits.entity(gateway.id), {})
