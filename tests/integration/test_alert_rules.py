@@ -83,6 +83,7 @@ COLLECTIONS = 'ceph_prometheus_collect_duration_seconds_count{method="get_health
 RELOAD = 'prometheus_config_last_reload_successful{job="ceph-prometheus"}'
 EVALUATIONS = 'prometheus_rule_evaluation_failures_total{job="ceph-prometheus"}'
 NOTIFICATIONS = 'alertmanager_notifications_failed_total{job="ceph-alertmanager"}'
+ATTEMPTS = 'alertmanager_notification_requests_failed_total{job="ceph-alertmanager"}'
 CASES = {
     "all RGWs are down": Case(daemon_series("rgw", 0, 0), 6, "CephObjectStoreDown"),
     "all NFS servers are down": Case(daemon_series("nfs", 0, 0), 1, "CephNfsDown"),
@@ -192,6 +193,13 @@ CASES = {
     "a receiver fails once in five minutes": Case(
         {NOTIFICATIONS: "0 1x4 2x4 3x4 4x4 5x4"}, 20, "CephAlertingFails"
     ),
+    "a receiver is down, with a group interval of ten minutes": Case(
+        {NOTIFICATIONS: "0x9 1x9 2x9", ATTEMPTS: "0+1x30"}, 28, "CephAlertingFails"
+    ),
+    "a receiver is down, with a group interval of an hour": Case(
+        {NOTIFICATIONS: 0, ATTEMPTS: "0+1x20"}, 16, "CephAlertingFails"
+    ),
+    "a receiver answered after ten minutes of retries": Case({ATTEMPTS: "0+1x10 10x10"}, 16),
     "a receiver was down once": Case({RELOAD: 1, EVALUATIONS: 0, NOTIFICATIONS: "0 1x30"}, 30),
 }
 

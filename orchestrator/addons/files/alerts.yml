@@ -134,14 +134,16 @@
   labels: {severity: warning}
   annotations: {summary: "node-exporter does not answer on {{ $labels.instance }}"}
 
-# Both windows are shorter than `for`, or a short fault would fire when it is long over.
-# Alertmanager counts a failure only once in its group interval, by default five minutes.
+# All windows are shorter than `for`, or a short fault would fire when it is long over.
+# Alertmanager counts a failed notification only once in its group interval, by default five minutes.
+# The user's interval may be longer, so the requests count too: it retries them within 90 seconds.
 - alert: CephAlertingFails
   expr: >-
     max by (cluster, job, instance) (
       prometheus_config_last_reload_successful{job="ceph-prometheus"} == 0
       or increase(prometheus_rule_evaluation_failures_total{job="ceph-prometheus"}[3m]) > 0
       or increase(alertmanager_notifications_failed_total{job="ceph-alertmanager"}[7m]) > 0
+      or increase(alertmanager_notification_requests_failed_total{job="ceph-alertmanager"}[3m]) > 0
     )
   for: 15m
   labels: {severity: warning}
