@@ -439,6 +439,7 @@ def _modules_to_restart(context: Context, names: set[str]) -> tuple[str, ...]:
     mgrs = {cluster.mgr.active, *cluster.mgr.standbys}
     changed = {module_options.module_to_restart(name, mgrs) for name in names}
     running = {name for name in module_options.SERVING if name in cluster.mgr_modules.enabled}
+    running -= set(cluster.mgr_modules.failed)  # Ceph lists one that cannot load as enabled, too
     return tuple(sorted(changed & running & module_options.enabled_web_modules(context.spec)))
 
 

@@ -81,6 +81,18 @@ def test_the_plan_sets_the_port_of_the_second_mgr_and_restarts_the_module():
     ]
 
 
+def test_a_module_that_cannot_load_gets_its_option_and_no_restart():
+    cluster_facts, spec = both_mgrs_on_one_host()
+    failing = replace(cluster_facts.cluster.mgr_modules, failed={"prometheus": "no yaml"})
+    cluster = replace(cluster_facts.cluster, mgr_modules=failing)
+
+    plan = plan_for(spec, facts.with_changes(cluster_facts, cluster=cluster))
+
+    (step,) = plan.steps
+    assert ([change.action for change in step.changes], step.restarts) == (["set"], ())
+    assert "MgrModuleFailed" in [notice.code for notice in plan.notices]
+
+
 def test_a_new_cluster_has_the_ports_before_its_mgrs_start():
     spec = facts.make_spec(mgr={"count": 2, "allowMultiplePerNode": True}, mon={"count": 1})
 
