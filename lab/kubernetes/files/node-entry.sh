@@ -6,6 +6,12 @@ set -eu
 # Mounts of a pod must be visible to other pods of this node, but not outside of the node.
 mount --make-rshared /
 
+# With cgroup v1, podman mounts the machine's whole hierarchy of systemd over the node's own. There the
+# kubelet would take the pods of other nodes for orphans, and try to remove their groups every 2 s.
+if grep -q ' /\.\.[./]* /sys/fs/cgroup/systemd ' /proc/self/mountinfo; then
+  umount --lazy /sys/fs/cgroup/systemd
+fi
+
 # Show only this node's disks. Pods have their own sysfs, so base-spec.json below does the same.
 mount --bind /lab/block /sys/block
 mount --bind /lab/class-block /sys/class/block
