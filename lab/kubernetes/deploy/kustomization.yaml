@@ -6,3 +6,9 @@ resources:
   - ../../../deploy
 patches:
   - path: operator-config.yaml
+  # The example's daemons request no CPU. On a busy machine, a pod that does would starve the
+  # daemons of its node while it waits for them.
+  - target: {kind: Deployment|DaemonSet}
+    patch: |-
+      - op: remove
+        path: /spec/template/spec/containers/0/resources/requests/cpu
