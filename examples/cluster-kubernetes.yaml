@@ -18,6 +18,8 @@ spec:
     global:
       # The nodes of the demo share one machine. Ceph would warn of its full disk.
       mon_data_avail_warn: "1"
+      # After a busy moment of that machine, Ceph would warn of a slow network for up to 15 minutes.
+      mon_warn_on_slow_ping_time: "20000"
     osd:
       osd_memory_target: "939524096"
       # Without this, each new OSD first writes 400 MB to measure its disk.
