@@ -23,6 +23,7 @@ class Job:
     """A command. It starts when the jobs that it `needs` have passed.
 
     - `has_lab`: it starts hosts or nodes
+    - `after`: jobs that must have ended first, with whatever result
     - `then`: returns a job that takes its place when it has ended, or None
     """
 
@@ -32,6 +33,7 @@ class Job:
     has_lab: bool = False
     environment: Mapping[str, str] = field(default_factory=dict)
     then: Callable[[], "Job | None"] = lambda: None
+    after: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -74,9 +76,12 @@ class Jobs:
         waiting = list(jobs)
         ended: list[Ended] = []
         while True:
-            passed = {result.name for result in ended if result.code == 0}
             for job in list(waiting):
-                if passed.issuperset(job.needs) and self._has_room(job):
+                codes = {result.name: result.code for result in ended}
+                if any(codes.get(name, 0) != 0 for name in job.needs):
+                    waiting.remove(job)
+                    ended.append(Ended(job.name, None))
+                elif codes.keys() >= {*job.needs, *job.after} and self._has_room(job):
                     waiting.remove(job)
                     self._start(job)
             if not self._running:

@@ -2,6 +2,7 @@
 
 import os
 from collections.abc import Sequence
+from dataclasses import replace
 
 from tests.tiers.jobs import Job
 
@@ -66,7 +67,10 @@ def more() -> list[Job]:
     """Return all other tests that are not long. Each job with a lab builds it once."""
 
     def lab(name: str, arguments: Sequence[str], *needs: str) -> Job:
-        return pytest(name, "not long", arguments, *needs, has_lab=True)
+        # Even idle nodes use much of two cores, so each minute that another lab adds to their life
+        # is paid twice. Jobs without a lab take what the nodes leave.
+        after = ("nodes",) if _SPARE_CORES < 1 else ()
+        return replace(pytest(name, "not long", arguments, *needs, has_lab=True), after=after)
 
     ceph_20_image = "image-20"
     node_tests = files("kubernetes", "backups beside cluster leadership mending resources teardown")
@@ -80,11 +84,11 @@ def more() -> list[Job]:
         make(VENV),
         make(ceph_20_image),
         make("kubernetes"),
+        make("image-operator", VENV, ceph_20_image, "kubernetes"),
+        pytest("nodes", "not long", node_tests, "image-operator", has_lab=True),
+        lab("production", ["tests/e2e/production"], ceph_20_image),
         lab("ceph-20", hosts, ceph_20_image),
         lab("small", ["tests/e2e/small"], ceph_20_image),
-        make("image-operator", VENV, ceph_20_image, "kubernetes"),
-        lab("nodes", node_tests, "image-operator"),
-        lab("production", ["tests/e2e/production"], ceph_20_image),
         make("image-16"),
         make("image-cephadm"),
         make("image-guest", ceph_20_image),
@@ -96,6 +100,7 @@ def more() -> list[Job]:
         lab("adoption", files("e2e", "adoption"), ceph_20_image),
         lab("ceph-16", [*files("e2e", "cluster"), "-k", "ceph16"], "image-16"),
         lab("interruption", files("e2e", "interruption"), ceph_20_image),
+        make("lint-ansible", VENV),
         pytest("api-server", "not long and not first", [API_SERVER], "kubernetes"),
         pytest("control-plane", "not long", control_plane_tests, "kubernetes"),
         pytest("packaging", "not long", ["tests/packaging"], ceph_20_image),
@@ -107,6 +112,4 @@ def more() -> list[Job]:
             ceph_20_image,
             "promtool",
         ),
-        # It has no time limit, so it can take what the last labs leave of the processors.
-        Job("lint-ansible", ["nice", "-n19", "make", "lint-ansible"], (VENV,)),
     ]

@@ -42,6 +42,21 @@ def test_labs_take_turns_while_other_jobs_run_beside_them(tmp_path):
     assert [job.code for job in Jobs(tmp_path, at_once=3, labs=1).run(jobs)] == [0, 0, 0]
 
 
+@pytest.mark.parametrize(
+    ("build", "script", "code"), [("true", "true", 0), ("true", "false", 1), ("false", "", None)]
+)
+def test_a_job_runs_after_another_one_whatever_its_result(tmp_path, build, script, code):
+    jobs = [
+        shell("image", build),
+        shell("last", "true", after=("first",)),
+        shell("first", script, "image"),
+        shell("other", "true", after=("first",)),
+    ]
+    ended = Jobs(tmp_path, at_once=4, labs=1).run(jobs)
+    assert [(job.name, job.code) for job in ended[1:2]] == [("first", code)]
+    assert [job.code for job in ended[2:]] == [0, 0]
+
+
 def test_a_ctrl_c_reaches_the_running_jobs_and_starts_no_other(tmp_path):
     script = f"trap 'touch {tmp_path}/tidy; exit 1' INT; touch {tmp_path}/up; while :; do sleep .05; done"  # noqa: E501
     runner = Jobs(tmp_path, at_once=1, labs=1)
