@@ -12,7 +12,7 @@ import structlog
 from lab.kubernetes import kubectl
 from lab.kubernetes.plane import ControlPlane
 from orchestrator.controller.process import logs
-from orchestrator.stores.kubernetes.connection import Connection, connect
+from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Connection, connect
 from tests.integration.apiserver.site import Site, install_crds
 
 NUMBERS = count(1)
@@ -27,9 +27,16 @@ def connection(control_plane: ControlPlane) -> Connection:
 
 
 @pytest.fixture
-def site(connection: Connection, tmp_path: Path) -> Site:
-    """Create a new namespace for the test, and return its `Site`."""
-    return Site(connection, f"rook-ceph-{next(NUMBERS)}", tmp_path).create_namespace()
+def site(connection: Connection, tmp_path: Path) -> Iterator[Site]:
+    """Create a new namespace for the test, and yield its `Site`.
+
+    The test's clusters are deleted, because a later operator for all namespaces would work on each.
+    """
+    yield Site(connection, f"rook-ceph-{next(NUMBERS)}", tmp_path).create_namespace()
+    for cluster in connection.list(CEPH_CLUSTER, ""):
+        key = (cluster["metadata"]["namespace"], cluster["metadata"]["name"])
+        connection.patch(CEPH_CLUSTER, *key, {"metadata": {"finalizers": None}})
+        connection.delete(CEPH_CLUSTER, *key)
 
 
 @pytest.fixture(autouse=True)

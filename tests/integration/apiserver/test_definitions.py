@@ -6,7 +6,6 @@ minor version of Kubernetes.
 
 import json
 import re
-from collections.abc import Iterator
 from contextlib import suppress
 from typing import Any
 
@@ -58,13 +57,6 @@ def manifest(spec: Spec, kind: Kind = CEPH_CLUSTER, **metadata: Any) -> Spec:
         "metadata": {"name": "c1", **metadata},
         "spec": {**CLUSTER_SPEC, **spec},
     }
-
-
-@pytest.fixture(autouse=True)
-def _no_cluster_is_left(site: Site) -> Iterator[None]:
-    """Delete the CephCluster after each test. Operators of other tests watch all namespaces."""
-    yield
-    site.delete()
 
 
 @needs_cel

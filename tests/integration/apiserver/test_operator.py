@@ -125,16 +125,6 @@ def test_the_status_counts_refusals_of_all_restarts(site: Site) -> None:
         assert machines.restarted == []
 
 
-@pytest.fixture
-def _no_earlier_clusters(connection: Connection) -> None:
-    """Delete the clusters of earlier tests. An operator for all namespaces would work on each."""
-    for cluster in connection.list(CEPH_CLUSTER, ""):
-        key = (cluster["metadata"]["namespace"], cluster["metadata"]["name"])
-        connection.patch(CEPH_CLUSTER, *key, {"metadata": {"finalizers": None}})
-        connection.delete(CEPH_CLUSTER, *key)
-
-
-@pytest.mark.usefixtures("_no_earlier_clusters")
 def test_an_edit_in_mid_run_cancels_that_clusters_run_and_no_other(site: Site) -> None:
     site.runners.prepare = lambda runner: runner.held.set()
     other = Site(
@@ -458,7 +448,6 @@ def test_with_all_objects_lost_a_second_cluster_needs_consent_in_the_manifest(si
         eventually(site.is_ready)
 
 
-@pytest.mark.usefixtures("_no_earlier_clusters")
 def test_a_bug_in_one_cluster_does_not_affect_others(site: Site) -> None:
     class BrokenError(Exception):
         pass
