@@ -25,3 +25,7 @@ oomScoreAdj: 0
 # Short, so that tests see changes soon.
 syncFrequency: 10s
 nodeStatusUpdateFrequency: 4s
+# The Lease, renewed every 4 s, says that the node lives. Without a frequency of its own, the whole
+# status would be sent that often.
+nodeLeaseDurationSeconds: 16
+nodeStatusReportFrequency: 5m
