@@ -103,7 +103,7 @@ def _outages_at(ip: str, address: Address) -> Iterator[Reason]:
     for host in holders:
         if any(addon.name == proxy and addon.not_serving for addon in host.addons):
             cause = f"no RGW of {service} is known to serve"
-            if any(gateway.serves for _, gateway in address.daemons_with_hosts):
+            if address.has_serving_daemon:
                 cause = f"it stays on this host while {supervisor.addon_unit(proxy)} runs; "
                 cause += "if that hangs, restart or kill it"
             text = f"clients of {ip} are not served: {cause}"
@@ -140,7 +140,7 @@ def _can_serve_at_once(addon: Addon, address: Address, local_daemon: Daemon | No
     if addon.name.startswith("keepalived.") and _is_unknown_to_a_peer(addon, address.facts):
         return False
     if address.is_store and not addon.name.startswith("drain."):
-        return any(gateway.serves for _, gateway in address.daemons_with_hosts)
+        return address.has_serving_daemon
     cluster = address.facts.cluster
     if not (cluster and local_daemon and local_daemon.serves):
         return False

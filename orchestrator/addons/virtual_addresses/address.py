@@ -63,6 +63,10 @@ class Address:
             return list(gateways.existing_gateways(name, self.facts))
         return list(servers.existing(name, self.facts).values())
 
+    @property
+    def has_serving_daemon(self) -> bool:
+        return any(daemon.serves for _, daemon in self.daemons_with_hosts)
+
     @cached_property
     def requested_host_names(self) -> list[str]:
         return addon_requests.hosts_in(self.child.annotations, addon_requests.HOSTS)
