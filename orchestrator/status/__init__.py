@@ -196,13 +196,10 @@ def refresh_condition(plan: Plan, previous: Mapping[str, Any], *, deleting: bool
     condition = _pass_condition(plan, None, deleting=deleting)
     if condition.cause is Cause.CHANGES_PENDING:
         # A missing quorum matters more than the step, whose name sounds like routine work.
-        no_quorum = [
-            reason.message.partition("; ")[0]  # without the advice
-            for reason in (*plan.blocked, *plan.notices)
-            if reason.code == "NoQuorum"
-        ]
-        text = "; ".join((*no_quorum[:1], _NEXT_IN_PLAN + condition.message))
-        condition = replace(condition, message=shortened(text))
+        lacks_quorum = any(reason.code == "NoQuorum" for reason in (*plan.blocked, *plan.notices))
+        # That reason also stands for mons that cannot be reached.
+        lead = "no quorum of mons answers; " if lacks_quorum else ""
+        condition = replace(condition, message=shortened(lead + _NEXT_IN_PLAN + condition.message))
     return _with_last_failure(_with_notices(condition, plan), previous)
 
 

@@ -146,6 +146,6 @@ def test_a_lost_quorum_comes_before_the_next_step(
         looked = orchestrator_with_cluster("status", "-f", "F", "-i", "I", "-o", "json")
 
     assert json.loads(looked.stdout)["status"]["message"] == (
-        f"{activity}; the mons have no quorum yet; "
+        f"{activity}; no quorum of mons answers; "
         "next in the plan of `orchestrator run`: Configuring Ceph Mons"
     )
