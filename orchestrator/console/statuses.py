@@ -200,7 +200,7 @@ def _services(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[tu
     mgr = status.get("mgr") or {}
     if mgr.get("active"):
         host = f" on {mgr['host']}" if mgr.get("host") else ""
-        absent = "" if mgr.get("available") else ", and no mgr is active now"
+        absent = "" if mgr.get("available") else " was the last; none is active now"
         yield (
             "active mgr",
             f"{mgr['active']}{host}{absent}{_staleness_suffix('', outdated=_is_unreachable(ceph))}",

@@ -51,7 +51,7 @@ def test_the_table_tells_where_the_active_mgr_serves():
     assert ["active", "mgr", "b", "on", "store-b"] in table_rows({**STATUS, "mgr": mgr})
     lines = table_rows({**STATUS, "mgr": {**mgr, "available": False}})
     assert ["mgr", "metrics", "http://192.0.2.2:9283/", "(last", "known)"] in lines
-    assert "active mgr b on store-b, and no mgr is active now" in [
+    assert "active mgr b on store-b was the last; none is active now" in [
         " ".join(words) for words in lines
     ]
 
