@@ -214,17 +214,22 @@ class _ComparedNfs:
             return
         # A server on an unreachable host may still run. NFS servers are upgraded last.
         is_before_their_turn = view.upgrade and view.upgrade.current is not DaemonType.NFS
-        if (is_before_their_turn and self.servers.unreachable_ids) or any(
+        if any(
             server.serves
             and view.directive(host, server).is_pinned
             and not (server.image or supervisor.runs_image(host))
             for host, server in servers.existing(self._name, view).values()
         ):
-            text = (
-                f"the first export of CephNFS {self._name} waits until the upgrade of Ceph reaches "
-                "its servers, because the old ones could not load it"
-            )
-            yield Reason(code="NfsExportWaits", message=text, transient=True, awaits_upgrade=True)
+            cause = "the old ones could not load it"
+        elif is_before_their_turn and self.servers.unreachable_ids:
+            cause = "an old one may still run on an unreachable host, and could not load it"
+        else:
+            return
+        text = (
+            f"the first export of CephNFS {self._name} waits until the upgrade of Ceph reaches "
+            f"its servers, because {cause}"
+        )
+        yield Reason(code="NfsExportWaits", message=text, transient=True, awaits_upgrade=True)
 
     def _count_serving_if_settled(self) -> int:
         """Count the servers that should have loaded the exports, or 0 while any starts or stops."""

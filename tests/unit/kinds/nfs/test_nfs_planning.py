@@ -414,4 +414,5 @@ def test_a_first_export_waits_for_a_silent_server_that_may_be_old(turn, waits):
     plan = plan_nfs(replace(View.of(with_ceph_state(seen, made=markers)), upgrade=upgrade))
 
     assert ("create export /files of shares" in change_lines(plan)) != waits
-    assert ("NfsExportWaits" in reason_codes(plan.blocked)) == waits
+    messages = [reason.message for reason in plan.blocked if reason.code == "NfsExportWaits"]
+    assert ["on an unreachable host" in message for message in messages] == [True] * waits
