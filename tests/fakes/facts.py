@@ -51,6 +51,9 @@ def make_spec(**values: Any) -> CephClusterSpec:
     return make_ceph_cluster(**values).spec
 
 
+_DEFAULT_SPEC = make_spec()  # to parse it for each OSD would take a fifth of many tests' time
+
+
 def addrs(address: str) -> tuple[str, ...]:
     return (f"v2:{address}:3300/0", f"v1:{address}:6789/0")
 
@@ -131,7 +134,7 @@ def mgr(name: str, **values: Any) -> Daemon:
 
 def osd(osd_id: int, on: Host, **values: Any) -> Daemon:
     """Return a running OSD whose configuration is up to date for the default spec on host `on`."""
-    defaults = {"record": osds.osd_config_hash(make_spec(), on), "osd_uuid": osd_uuid(osd_id)}
+    defaults = {"record": osds.osd_config_hash(_DEFAULT_SPEC, on), "osd_uuid": osd_uuid(osd_id)}
     return daemon(DaemonType.OSD, str(osd_id), **{**defaults, **values})
 
 
