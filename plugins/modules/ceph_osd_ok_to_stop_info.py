@@ -67,10 +67,10 @@ if TYPE_CHECKING:
 
 def observe(client: CephClient, osds: Sequence[int]) -> dict[str, Any]:
     booted = _boot_epochs(client, osds)
-    answer = stoppable.check_osds(client, osds)
+    answer = stoppable.check_restart(client, osds)
     if not answer.answered:
         client.reconnect()
-        answer = stoppable.check_osds(client, osds)
+        answer = stoppable.check_restart(client, osds)
     return {"ok": answer.ok, "reason": answer.reason, "answered": answer.answered, "booted": booted}
 
 

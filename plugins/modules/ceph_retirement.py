@@ -37,12 +37,14 @@ options:
             OSD and use V(destroy), which does not ask again.
           - V(wiped) notes that the devices were wiped, and V(finish) ends a replacement.
           - V(noout) sets that flag on the host, V(return) unsets it and removes the request.
+          - V(await_return) lets later restarts of the host's OSDs end a maintenance that began
+            while a run held the lock.
           - V(hand_over) lets standbys take over from the mgrs and MDS in O(orders[].users).
           - V(drained) takes the empty host out of the CRUSH map.
         type: str
         required: true
-        choices: [check, store, forget, out, restore, destroy, wiped, finish, noout, hand_over,
-                  return, drained]
+        choices: [check, store, forget, out, restore, destroy, wiped, finish, noout, await_return,
+                  hand_over, return, drained]
       request:
         description: The request, for V(store).
         type: dict

@@ -93,6 +93,30 @@ def test_a_colleague_sees_a_rotation_that_was_killed(site):
     assert "key rotation" not in assert_succeeded(from_elsewhere(site, "status"))
 
 
+def test_a_restart_that_is_under_way_does_not_end_a_maintenance(site):
+    def are_up():
+        return [osd_dump_by_id(site)[osd]["up"] for osd in osds]
+
+    osds = site.ceph("osd ls-tree ceph-3")
+    site.ssh("ceph-1", "ceph osd set-group noup ceph-3")  # so the restart lasts until we end it
+    words = command_arguments(site, f"restart {' '.join(f'osd.{osd}' for osd in osds)}")
+    with subprocess.Popen(words, env=site.environment()):
+        try:
+            eventually(are_up, 300, until=lambda up: not any(up), pause=2)
+            assert_succeeded(from_elsewhere(site, "host maintenance ceph-3"))
+        finally:
+            site.ssh("ceph-1", "ceph osd unset-group noup ceph-3")
+    eventually(are_up, until=all, pause=2)
+    assert_succeeded(site.orchestrator("run"))
+    assert nodes_with_noout(site) == ["ceph-3"]
+
+    site.ssh("ceph-3", "systemctl restart 'ceph-osd@*'")
+    wait_until_clean(site)
+    eventually(are_up, until=all, pause=2)
+    assert_succeeded(site.orchestrator("run"))
+    assert nodes_with_noout(site) == []
+
+
 def test_an_interrupted_reboot_leaves_a_colleagues_maintenance_alone(site):
     pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
     words = command_arguments(site, "host reboot ceph-2 ceph-3 --yes")

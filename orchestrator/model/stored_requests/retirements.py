@@ -129,6 +129,7 @@ class HostRequest:
     - `boot_id`, `epoch`: the host's boot ID, and the epoch of the OSD map
     - `noout`: whether we set `noout` on the CRUSH `bucket`, and so must unset it later
     - `for_reboot`: whether `host reboot` has begun it, and so may end it
+    - `beside_run`: whether a run was at work, whose restarts of OSDs are not the host's return
     """
 
     host: HostName
@@ -141,6 +142,7 @@ class HostRequest:
     epoch: int = 0
     noout: bool = False
     for_reboot: bool = False
+    beside_run: bool = False
     force: bool = False
     done: bool = False
 
@@ -150,7 +152,8 @@ class HostRequest:
 
     @property
     def document(self) -> dict[str, Any]:
-        return dict(_HOST_ADAPTER.dump_python(self, mode="json"))
+        # The module that stores a maintenance looks at the lock, and adds `beside_run` itself.
+        return dict(_HOST_ADAPTER.dump_python(self, mode="json", exclude={"beside_run"}))
 
     @property
     def key(self) -> str:

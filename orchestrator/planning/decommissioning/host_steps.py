@@ -112,6 +112,11 @@ def maintenance_changes(facts: Facts, cluster: Cluster) -> Iterator[Decommission
             yield DecommissionChange(
                 Action.SET, subject, host, "the host is in maintenance", in_ceph
             )
+        elif request.beside_run:
+            in_ceph = {"orders": {"key": key, "action": "await_return"}}
+            subject = Subject(Noun.PART, "start of the maintenance")
+            why = "it began during a run, whose restarts are not the host's return"
+            yield DecommissionChange(Action.SET, subject, host, why, in_ceph)
 
 
 def drain_steps(layout: Layout, facts: Facts, cluster: Cluster) -> Iterator[Step]:
@@ -246,7 +251,9 @@ def notices(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
         undo = f"`orchestrator host return {host}`"
         if request.goal is HostGoal.MAINTENANCE:
             missing = ", ".join(_missing_daemons(request, facts, cluster))
-            until = "the next run" if is_back(request, facts) else "it has restarted"
+            until = "it has rebooted" if request.beside_run else "it has restarted"
+            if is_back(request, facts):
+                until = "the next run"
             if missing:
                 until = f"these are back: {missing}"
             text = f"its data and mons stay in place until {until}; {undo} ends that now"

@@ -72,7 +72,7 @@ def restart_blocker(client: CephClient, daemons: Sequence[str]) -> str:
     kind, __, name = daemons[0].partition(".")
     if kind == "osd":
         osds = [int(daemon.partition(".")[2]) for daemon in daemons]
-        return stoppable.check_osds(client, osds).reason
+        return stoppable.check_restart(client, osds).reason
     if kind != "mon":
         return ""
     status = client.command("quorum_status")

@@ -19,6 +19,7 @@ RetirementAction = Literal[
     "wiped",
     "finish",
     "noout",
+    "await_return",
     "hand_over",
     "return",
     "drained",

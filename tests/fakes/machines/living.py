@@ -208,7 +208,7 @@ class Living(Machines):
         self.wait(_RESTART_SECONDS)
 
     def require_consent(self, osds):
-        if not (answer := stoppable.check_osds(self.client, osds)).ok:
+        if not (answer := stoppable.check_restart(self.client, osds)).ok:
             raise TaskError(answer.reason)
 
     def new_osd(self, machine, disk, ids):

@@ -180,14 +180,15 @@ class Checks:
         - `lacks_noout`: the host has OSDs, but its CRUSH bucket does not have `noout`
         - `restarted`: every running OSD of the host was started after the maintenance began
 
-        `restarted` ignores OSDs that are down. It is false if no OSD is running.
+        `restarted` ignores OSDs that are down. It is false if no OSD is running, and as long as the
+        restarts may be those of a run (`beside_run`).
         """
         bucket = request.get("bucket", "")
         osds = [self.osds[osd_id] for osd_id in request.get("osds", ()) if osd_id in self.osds]
         restarted = [osd["up_from"] > request.get("epoch", 0) for osd in osds if osd["up"]]
         return {
             "lacks_noout": bool(bucket and osds) and not self.has_noout(bucket),
-            "restarted": bool(restarted) and all(restarted),
+            "restarted": bool(restarted) and all(restarted) and not request.get("beside_run"),
         }
 
 

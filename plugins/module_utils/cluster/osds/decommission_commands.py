@@ -14,15 +14,18 @@ Other fields of a request:
 
 - `id`: the OSD's id; `was_in`: whether the OSD was marked `in` when the request was made
 - `bucket`: the host's CRUSH bucket; `noout`: whether we have set `noout` on that bucket
+- `beside_run`: a maintenance began while a run held the lock, and so may have been restarting the
+  host's OSDs; `epoch`: only later starts of these OSDs show that the host is back
 - `source`: the origin of the request; `node gone` means that the OSD's node was deleted
 - `wiped`: the OSD's disks are wiped; `done`: the request has been carried out
 """
 
 from __future__ import annotations
 
+import time
 from typing import TYPE_CHECKING, Any
 
-from .. import commands, hand_over, stored_requests
+from .. import commands, hand_over, locks, stored_requests
 from . import decommission_checks
 
 if TYPE_CHECKING:
@@ -88,10 +91,27 @@ class DecommissionCommand:
             )
             raise RefusedError(f"{reason}. {remedy}")
         is_noout_set_by_us = bool(self._request.get("noout"))
+        claims = self._client.command("config-key dump", key=locks.PREFIX)
+        is_locked = bool(locks.describe_cluster_locks(claims, time.time()))
         self._store_request(
-            {**request, "epoch": self._checks.dump["epoch"], "noout": is_noout_set_by_us}
+            {
+                **request,
+                "epoch": self._checks.dump["epoch"],
+                "noout": is_noout_set_by_us,
+                # `host reboot` holds the lock itself.
+                "beside_run": is_locked and not request.get("for_reboot"),
+            }
         )
         self.set_noout()
+
+    def await_return(self) -> None:
+        """Let restarts of the host's OSDs end its maintenance from now on.
+
+        The caller holds the lock, so no step that was planned before the maintenance still runs.
+        """
+        if self._request.get("beside_run"):
+            epoch = self._checks.dump["epoch"]
+            self._store_request({**self._request, "epoch": epoch, "beside_run": False})
 
     def forget(self) -> None:
         """Delete the stored request."""
@@ -227,6 +247,7 @@ ACTIONS: Mapping[RetirementAction, Callable[[DecommissionCommand], None]] = {
     "wiped": DecommissionCommand.note_wipe,
     "finish": DecommissionCommand.finish_replacement,
     "noout": DecommissionCommand.set_noout,
+    "await_return": DecommissionCommand.await_return,
     "hand_over": DecommissionCommand.hand_over,
     "return": DecommissionCommand.return_host,
     "drained": DecommissionCommand.finish_drain,

@@ -18,7 +18,7 @@ from typing import TYPE_CHECKING, Any
 from ...ceph.ceph_client import CephError, decode_output
 from .. import stored_requests
 from . import failure_domains
-from .pg_copies import PgCopies, StopRisk
+from .pg_copies import PgCopies, StopRisk, boot_epochs
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
@@ -105,6 +105,22 @@ def check_osds(client: CephClient, osds: Sequence[int]) -> OkToStopResult:
     if in_maintenance and not answer.ok:
         return replace(answer, reason=f"{answer.reason} (a host in maintenance counts as off)")
     return answer
+
+
+def check_restart(client: CephClient, osds: Sequence[int]) -> OkToStopResult:
+    """Check whether these OSDs may restart together.
+
+    Their host's maintenance may have begun after the restart was planned. The restart would then
+    count as the host's return, and end the maintenance.
+    """
+    answer = check_osds(client, osds)
+    if not answer.ok:
+        return answer
+    try:
+        host = _host_that_is_not_back(client, osds)
+    except _NO_ANSWER_ERRORS as error:
+        return _unanswered(osds[0], error)
+    return OkToStopResult(osds[0], ok=False, reason=f"{host} is in maintenance") if host else answer
 
 
 def read_pg_reports(client: CephClient, osd: int) -> list[dict[str, Any]]:
@@ -214,10 +230,23 @@ def _reports(listing: Mapping[str, Any]) -> list[dict[str, Any]]:
     return list(listing.get("pg_stats", ()))
 
 
-def _osds_in_maintenance(client: CephClient) -> list[int]:
+def _maintenances(client: CephClient) -> list[dict[str, Any]]:
     requests = stored_requests.read_all(client).values()
-    hosts = (request for request in requests if request.get("goal") == "maintenance")
-    return sorted({osd for host in hosts for osd in host.get("osds", ())})
+    return [request for request in requests if request.get("goal") == "maintenance"]
+
+
+def _osds_in_maintenance(client: CephClient) -> list[int]:
+    return sorted({osd for host in _maintenances(client) for osd in host.get("osds", ())})
+
+
+def _host_that_is_not_back(client: CephClient, osds: Sequence[int]) -> str:
+    """Return the host on which one of `osds` has run since before its maintenance, or ""."""
+    for request in _maintenances(client):
+        if own_osds := set(osds) & set(request.get("osds", ())):
+            up_since = boot_epochs(client.command("osd dump"))
+            if any(up_since[osd] <= request.get("epoch", 0) for osd in own_osds & up_since.keys()):
+                return str(request["host"])
+    return ""
 
 
 def _ask_ceph(client: CephClient, osds: Sequence[int]) -> OkToStopResult:

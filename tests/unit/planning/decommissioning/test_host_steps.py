@@ -54,6 +54,17 @@ def test_the_mon_of_a_host_in_maintenance_is_not_replaced():
     assert (planned_changes(cluster_facts), make_plan(cluster_facts).blocked) == ([], ())
 
 
+def test_a_maintenance_that_began_during_a_run_gets_its_start_from_the_next_step():
+    cluster_facts = after_command(host_requests.maintenance, four_hosts())
+    intents = {
+        key: {**request, "beside_run": True}
+        for key, request in cluster_facts.cluster.intents.items()
+    }
+    beside = replace(cluster_facts, cluster=replace(cluster_facts.cluster, intents=intents))
+    assert planned_changes(beside) == ["set start of the maintenance"]
+    assert planned_changes(with_store_c(beside, boot_id="second")) == ["release host store-c"]
+
+
 def test_maintenance_ends_after_a_reboot_once_the_daemons_are_back():
     cluster_facts = after_command(host_requests.maintenance, four_hosts())
     stopped = facts.with_daemon_fields(

@@ -6,11 +6,16 @@ maintenance.
 """
 
 import json
+import time
 
 import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import lock_attempts
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import (
+    decommission_checks,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_retirement
 
-from tests.fakes.pg_maps import maps_with_pgs
+from tests.fakes.pg_maps import BOOT_EPOCH, maps_with_pgs
 from tests.unit.plugins.modules.conftest import timeout_answer
 
 OSD = {"osd": 2, "uuid": "old", "up": 0, "up_from": 1, "in": 0, "state": ["exists"]}
@@ -135,3 +140,40 @@ def test_a_timeout_does_not_advise_force(run_module, ceph):
 def test_only_our_own_noout_is_unset(run_action, ceph, is_set_by_us):
     run_action("return", {"goal": "maintenance", "bucket": "c", "noout": is_set_by_us})
     assert ("osd unset-group" in [prefix for prefix, _ in ceph.sent]) is is_set_by_us
+
+
+MAINTENANCE = {"host": "c", "goal": "maintenance", "bucket": "c", "osds": [2], "force": True}
+
+
+def stored_request(ceph):
+    (text,) = [arguments["inbuf"] for prefix, arguments in ceph.sent if prefix == "config-key set"]
+    return json.loads(text)
+
+
+@pytest.mark.parametrize(
+    ("lock_seconds", "for_reboot", "beside_run"),
+    [(None, False, False), (-60, False, False), (60, False, True), (60, True, False)],
+)
+def test_a_maintenance_notes_whether_a_run_is_at_work(
+    run_module, ceph, lock_seconds, for_reboot, beside_run
+):
+    ceph.answers["osd dump"] = {"epoch": 1, "osds": [OSD], "crush_node_flags": {"c": ["noout"]}}
+    ceph.answers["config-key dump"] = {}
+    if lock_seconds:
+        claim = lock_attempts.LockAttempt("a run", "1", 60, time.time() + lock_seconds)
+        ceph.answers["config-key dump"] = {"ceph-orchestrator/lock/1": claim.text()}
+    request = MAINTENANCE | {"for_reboot": for_reboot}
+    run_module(ceph_retirement, orders=[{"key": "host/c", "action": "store", "request": request}])
+    assert stored_request(ceph)["beside_run"] is beside_run
+
+
+@pytest.mark.parametrize(("up_from", "is_back"), [(BOOT_EPOCH, False), (10_000, True)])
+def test_the_restarts_of_a_run_are_not_the_return_of_a_host(run_action, ceph, up_from, is_back):
+    def has_restarted(request):
+        dump = {"osds": [OSD | {"up": 1, "up_from": up_from}]}
+        return decommission_checks.Checks(ceph, {}, dump).maintenance_state(request)["restarted"]
+
+    request = MAINTENANCE | {"epoch": 1, "beside_run": True}
+    assert not has_restarted(request)
+    run_action("await_return", request)
+    assert has_restarted(stored_request(ceph)) is is_back

@@ -14,7 +14,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import stoppable
 
-from tests.fakes.pg_maps import CURRENT_EPOCH, NO_OSD, SITES, maps_with_pgs
+from tests.fakes.pg_maps import BOOT_EPOCH, CURRENT_EPOCH, NO_OSD, SITES, maps_with_pgs
 
 INACTIVE = "pg 1.0 would become inactive"
 ONE_SITE = f"{INACTIVE} without a replica in each site"
@@ -102,6 +102,23 @@ def test_a_host_in_maintenance_counts_as_off_while_it_runs():
     maps.answers["config-key dump"] = lambda key: {f"{key}host/b": request}
     assert why_not(maps, 0) == f"{INACTIVE} (a host in maintenance counts as off)"
     assert why_not(maps, 3) == ""
+
+
+@pytest.mark.parametrize(
+    ("goal", "own", "epoch", "reason"),
+    [
+        ("maintenance", [0], BOOT_EPOCH, "a is in maintenance"),
+        ("maintenance", [0], BOOT_EPOCH - 1, ""),  # the host is back
+        ("maintenance", [3], BOOT_EPOCH, ""),
+        ("return", [0], BOOT_EPOCH, ""),
+    ],
+)
+def test_a_planned_restart_yields_to_a_maintenance_of_its_host(goal, own, epoch, reason):
+    maps = maps_with_pgs([0, 1, 2])
+    request = json.dumps({"host": "a", "goal": goal, "osds": own, "epoch": epoch})
+    maps.answers["config-key dump"] = lambda key: {f"{key}host/a": request}
+    answer = stoppable.check_restart(maps, [0])
+    assert (answer.ok, answer.reason) == (not reason, reason)
 
 
 def ok_to_stop_refusal(**report):
