@@ -73,10 +73,14 @@ def _check_failure_domains(name: str, spec: PoolSpec, cluster: Cluster) -> tuple
     needed = wording.pluralize(wanted, "failure domain")
     parts = "chunks" if spec.is_erasure_coded else "replicas"
     if len(domains) < minimum:
+        remedy = f"Add disks, or use fewer {parts} or a narrower failureDomain"
+        placed = [osd for osd in cluster.osds if osd.host in cluster.crush_hosts]
+        if placed and not any(_domain(osd, spec.failure_domain, cluster) for osd in placed):
+            available_text = "no OSD is in a CRUSH bucket of that type"
+            remedy = "Correct failureDomain, or put the hosts into such buckets"
         text = (
             f"pool {name} needs {needed} of the type {spec.failure_domain}, and "
-            f"{available_text}: nothing could be written. Add disks, or use fewer {parts} or a "
-            "narrower failureDomain"
+            f"{available_text}: nothing could be written. {remedy}"
         )
         return (Reason(code="PoolImpossible", message=text),), ()
     if len(domains) < wanted:

@@ -170,7 +170,7 @@ def test_a_new_store_of_an_existing_cluster_shows_its_addons():
         ),
         (
             [cluster_manifest(), pool_manifest(replicated={"size": 3}, failureDomain="rack")],
-            "there are 0 racks with OSDs",
+            "no OSD is in a CRUSH bucket of that type",
         ),
     ],
 )
