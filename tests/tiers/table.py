@@ -66,11 +66,13 @@ def first() -> list[Job]:
 def more() -> list[Job]:
     """Return all other tests that are not long. Each job with a lab builds it once."""
 
+    def after_nodes(job: Job) -> Job:
+        # Even idle nodes use much of two cores, so each minute that other jobs add to their life is
+        # paid twice. Only enough jobs without a lab run beside them to use what they leave.
+        return replace(job, after=("nodes",)) if _SPARE_CORES < 1 else job
+
     def lab(name: str, arguments: Sequence[str], *needs: str) -> Job:
-        # Even idle nodes use much of two cores, so each minute that another lab adds to their life
-        # is paid twice. Jobs without a lab take what the nodes leave.
-        after = ("nodes",) if _SPARE_CORES < 1 else ()
-        return replace(pytest(name, "not long", arguments, *needs, has_lab=True), after=after)
+        return after_nodes(pytest(name, "not long", arguments, *needs, has_lab=True))
 
     ceph_20_image = "image-20"
     node_tests = files("kubernetes", "backups beside cluster leadership mending resources teardown")
@@ -79,7 +81,7 @@ def more() -> list[Job]:
     )
     shared_lab_tests = files("e2e", "applications host_keys passwords pool_safety without_quorum")
     hosts = [*shared_lab_tests, "-k", "ceph20"]
-    integration = ["tests/integration", "--ignore", API_SERVER]
+    integration = ["tests/integration", "--ignore", API_SERVER, *files("e2e", "refusals")]
     return [
         make(VENV),
         make(ceph_20_image),
@@ -103,13 +105,7 @@ def more() -> list[Job]:
         make("lint-ansible", VENV),
         pytest("api-server", "not long and not first", [API_SERVER], "kubernetes"),
         pytest("control-plane", "not long", control_plane_tests, "kubernetes"),
-        pytest("packaging", "not long", ["tests/packaging"], ceph_20_image),
+        after_nodes(pytest("packaging", "not long", ["tests/packaging"], ceph_20_image)),
         make("promtool", VENV),
-        pytest(
-            "integration",
-            "not long",
-            [*integration, *files("e2e", "refusals")],
-            ceph_20_image,
-            "promtool",
-        ),
+        after_nodes(pytest("integration", "not long", integration, ceph_20_image, "promtool")),
     ]
