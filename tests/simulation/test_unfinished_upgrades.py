@@ -47,6 +47,9 @@ class Upgrading(Simulation):
         self.ceph.settle()
         self.ceph.boot("store-3")
 
+    def skip_checks(self, _number):
+        self.spec["skipUpgradeChecks"] = True
+
     def lose_hold(self, _number):
         """Make `noautoscale` the admin's own flag."""
         (key,) = (key for key in self.ceph.keys if "autoscale" in key)
@@ -165,6 +168,19 @@ def test_each_listed_daemon_is_in_the_totals_or_named(simulation, events, uncoun
     assert sum(part.total for part in plan.upgrade.parts) + len(uncounted.split()) == len(listed)
     text = "".join(upgrades.progress_lines(plan))
     assert (f"not counted: {uncounted.replace(' ', ', ')}" in text) == bool(uncounted)
+
+
+@pytest.mark.parametrize("checks", ["", "skip_checks"])
+@pytest.mark.parametrize(("kind", "total"), [("mon", 3), ("mgr", 2), ("osd", 3)])
+def test_a_stopped_daemon_stays_in_the_totals(after, checks, kind, total):
+    life, _, _ = after(f"{PAUSED} {checks}")
+    _, unit = next(iter(life.ceph.units(kind)))
+    unit.active = "inactive"
+    life.ceph.settle()
+
+    plan, _ = life.workstation().plan()
+
+    assert {part.type: part.total for part in plan.upgrade.parts}[kind] == total
 
 
 @pytest.mark.parametrize(

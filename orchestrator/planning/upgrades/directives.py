@@ -64,9 +64,9 @@ def mark_daemons_for_upgrade(
     progress = [parts.upgrade_progress(kind, facts, cluster, wanted) for kind in ORDER]
     if not any(_has_outdated_daemons(part, facts, wanted) for part in progress):
         return view
-    if spec.skip_upgrade_checks:
-        progress = [replace(part, absent=0) for part in progress]
-    unfinished = [part for part in progress if part.left or part.absent]
+    # Without the checks, the upgrade does not wait for absent daemons, but it still counts them.
+    awaited = [replace(part, absent=0) if spec.skip_upgrade_checks else part for part in progress]
+    unfinished = [part for part in awaited if part.left or part.absent]
     not_skipped = (
         part
         for part in unfinished
