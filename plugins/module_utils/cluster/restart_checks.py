@@ -78,10 +78,8 @@ def restart_blocker(client: CephClient, daemons: Sequence[str]) -> str:
     status = client.command("quorum_status")
     members = {mon["name"] for mon in status["monmap"]["mons"]}
     quorum = set(status["quorum_names"])
-    in_maintenance: set[str] = set()
-    for request in stored_requests.read_all(client).values():
-        if request.get("goal") == "maintenance":
-            in_maintenance.update(request.get("mons", ()))
+    maintenances = stored_requests.maintenances(stored_requests.read_all(client))
+    in_maintenance = {mon for request in maintenances for mon in request.get("mons", ())}
     remaining = quorum - in_maintenance - {name}
     has_majority = 2 * len(remaining) > len(members)
     if name not in quorum or has_majority:

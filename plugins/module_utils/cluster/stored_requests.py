@@ -55,6 +55,11 @@ def read_all(client: CephClient) -> dict[str, dict[str, Any]]:
     return parse(dump(client))
 
 
+def maintenances(requests: Mapping[str, dict[str, Any]]) -> list[dict[str, Any]]:
+    """Return the requests of the hosts that are in maintenance."""
+    return [request for request in requests.values() if request.get("goal") == "maintenance"]
+
+
 def dump(client: CephClient) -> Any:  # noqa: ANN401 - JSON
     return client.command("config-key dump", key=PREFIX)
 

@@ -90,8 +90,7 @@ class Move:
         }
         self._hosts_about_to_stop = [
             request["host"]
-            for request in stored.values()
-            if request.get("goal") == "maintenance"
+            for request in stored_requests.maintenances(stored)
             if any(self.maps.osds.get(osd, {}).get("up") for osd in request.get("osds", ()))
         ]
         options = (option for option in config_dump.read_options(client) if not option.get("mask"))

@@ -141,9 +141,7 @@ class Checks:
 
     @property
     def maintenances(self) -> list[Request]:
-        return [
-            request for request in self.requests.values() if request.get("goal") == "maintenance"
-        ]
+        return stored_requests.maintenances(self.requests)
 
     def reasons_not_to_stop(self, request: Request) -> Iterator[str]:
         """Yield the reasons why the OSDs, mons or MDS daemons of a host must not stop.

@@ -231,8 +231,7 @@ def _reports(listing: Mapping[str, Any]) -> list[dict[str, Any]]:
 
 
 def _maintenances(client: CephClient) -> list[dict[str, Any]]:
-    requests = stored_requests.read_all(client).values()
-    return [request for request in requests if request.get("goal") == "maintenance"]
+    return stored_requests.maintenances(stored_requests.read_all(client))
 
 
 def _osds_in_maintenance(client: CephClient) -> list[int]:
