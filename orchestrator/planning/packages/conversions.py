@@ -2,7 +2,7 @@
 
 A directive says what an operation requires of one daemon. Such a daemon gets a directive whose
 `redeploy_reason` says why it is redeployed. Each planner then restarts it by its usual rules, so no
-planner has to handle containers itself.
+planner has to handle containers itself. An OSD that has missed an upgrade restarts in the same way.
 
 `daemon.config_hash` is empty if another tool set the daemon up, and we have not adopted it yet.
 """
@@ -17,18 +17,41 @@ from orchestrator.model.plan import Action, Change, OsdStep, Reason, Step
 from orchestrator.model.view import Directives, View
 from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.proposals import Proposal
-from orchestrator.planning.upgrades import releases
+from orchestrator.planning.upgrades import osd_release, releases
 from orchestrator.shared.wording import join_limited
 
 
 def directives(view: View) -> Directives:
-    """Return the directives for daemons that must restart for their host's runtime or image."""
+    """Return the directives for daemons that must restart with what their host has now."""
     directive_by_daemon = {}
     for host, daemon in _daemons_on_container_hosts(view):
         if why := _redeployment_reason(host, daemon, view):
             directive = replace(view.directive(host, daemon), redeploy_reason=why)
             directive_by_daemon[host.name, daemon.name] = directive
+    for host, osd in view.daemons(DaemonType.OSD):
+        if why := _rejoin_reason(host, osd, view):
+            directive = replace(view.directive(host, osd), redeploy_reason=why)
+            directive_by_daemon[host.name, osd.name] = directive
     return directive_by_daemon
+
+
+def _rejoin_reason(host: Host, osd: Daemon, view: View) -> str:
+    """Return why an OSD that has missed an upgrade restarts now, or "" if that would not help.
+
+    During an upgrade it has its turn with the other OSDs. A pod follows its Deployment instead.
+    """
+    cluster = view.cluster
+    if cluster is None or view.upgrade or view.platform.has_one_image:
+        return ""
+    if not (osd.running and osd.config_hash and osd_release.is_locked_out(host, osd, cluster)):
+        return ""
+    installed = releases.parse_version(host.ceph_version)
+    oldest_mon = min(releases.count_daemons_by_version(cluster, DaemonType.MON), default=None)
+    if not (installed and oldest_mon) or installed > oldest_mon:
+        return ""  # no daemon may be newer than the mons
+    if osd_release.is_too_old(host.ceph_version, cluster):
+        return ""
+    return "it has missed an upgrade, and is too old to join the cluster"
 
 
 def waiting_daemons(facts: Facts) -> list[str]:

@@ -15,7 +15,7 @@ from orchestrator.model.objects import Objects
 from orchestrator.model.stored_requests.retirements import HostGoal
 from orchestrator.model.view import View
 from orchestrator.planning.packages import needs
-from orchestrator.planning.upgrades import host_target, releases
+from orchestrator.planning.upgrades import host_target, osd_release, releases
 from orchestrator.planning.upgrades.host_target import Tag, matching, versions
 
 MON_PROGRAM = DaemonType.MON.traits.program
@@ -141,7 +141,13 @@ def _host_demand(fresh_install: Demand, requested_tag: Tag, view: View) -> Deman
             fresh_install, upgrade, view
         )
         return replace(fresh_install, tag=target, upgrades=True, install_now=install_now)
-    runs_from_packages = any(daemon.running and not daemon.image for daemon in host.daemons)
+    # An old daemon that runs is left to an upgrade, unless it is an OSD that no upgrade counts.
+    runs_from_packages = any(
+        daemon.running
+        and not daemon.image
+        and not osd_release.is_locked_out(host, daemon, view.cluster)
+        for daemon in host.daemons
+    )
     if not upgrade and installed < cluster_tag and not runs_from_packages:
         return fresh_install  # the host has missed an upgrade
     if not upgrade and view.cluster and _may_be_fixed_by_patch(host, requested_tag):

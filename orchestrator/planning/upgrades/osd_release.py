@@ -7,10 +7,11 @@ cannot use the features of the new release, and Ceph shows the warning OSD_UPGRA
 import re
 from collections.abc import Iterator
 
-from orchestrator.model.facts import Cluster, Osd
+from orchestrator.model.facts import Cluster, Daemon, Host, Osd
 from orchestrator.model.formats.raw import mapping_at
 from orchestrator.model.plan import Action, Change
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning.upgrades import parts, releases
 
 _RELEASE = re.compile(r"ceph version \S+ \(\S*\) ([a-z]+)\b")
 
@@ -40,6 +41,24 @@ def awaited_osds(cluster: Cluster | None) -> list[Osd]:
 def release_to_require(cluster: Cluster | None) -> str:
     """Return the release that must be required now, or "" to keep the current one."""
     return "" if awaited_osds(cluster) else pending_release(cluster)
+
+
+def is_locked_out(host: Host, daemon: Daemon, cluster: Cluster | None) -> bool:
+    """Return whether this is an OSD that an upgrade has left out, and that is too old to join.
+
+    It stays down and out, so no upgrade ever counts it. If it tells no version, its host's counts.
+    """
+    if cluster is None:
+        return False
+    version = daemon.version or host.ceph_version
+    return is_too_old(version, cluster) and daemon.name in parts.dead_osds(cluster)
+
+
+def is_too_old(version: str, cluster: Cluster) -> bool:
+    """Return whether `require-osd-release` refuses OSDs of this version."""
+    parsed = releases.parse_version(version)
+    required = releases.major_version(cluster.required_osd_release)
+    return parsed is not None and required is not None and parsed[0] < required
 
 
 def changes(release: str, cluster: Cluster | None) -> Iterator[Change]:
