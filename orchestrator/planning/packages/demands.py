@@ -14,7 +14,8 @@ from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.objects import Objects
 from orchestrator.model.stored_requests.retirements import HostGoal
 from orchestrator.model.view import View
-from orchestrator.planning.packages import needs
+from orchestrator.planning.packages import lost_mons, needs
+from orchestrator.planning.packages.lost_mons import Failover
 from orchestrator.planning.upgrades import host_target, osd_release, releases
 from orchestrator.planning.upgrades.host_target import Tag, matching, versions
 
@@ -27,6 +28,7 @@ class Demand:
 
     - `upgrades`: whether the installation is part of a cluster upgrade
     - `install_now`: whether to install now; false until it is this host's turn in the upgrade
+    - `failover`: the state of the failover of a lost mon, if this host may run a mon
     """
 
     host: Host
@@ -34,6 +36,7 @@ class Demand:
     tag: Tag
     upgrades: bool = False
     install_now: bool = True
+    failover: Failover | None = None
 
 
 def find_demands(wanted: Objects, view: View) -> Iterator[Demand]:
@@ -44,8 +47,16 @@ def find_demands(wanted: Objects, view: View) -> Iterator[Demand]:
     needed = needs.programs(wanted, view)
     requested_tag = host_target.image_tag(wanted.cluster.spec)
     cluster_tag = _cluster_version(requested_tag, view)
+    installable = {host.name: needed[host.name] for host in hosts}
+    failover = lost_mons.failover(wanted.cluster.spec, view, installable)
     for host in hosts:
-        fresh_install = Demand(host=host, programs=needed[host.name], tag=cluster_tag)
+        programs = needed[host.name]
+        fresh_install = Demand(
+            host=host,
+            programs=programs,
+            tag=cluster_tag,
+            failover=failover if MON_PROGRAM in programs else None,
+        )
         if fresh_install.programs and (demand := _host_demand(fresh_install, requested_tag, view)):
             yield demand
 
@@ -137,9 +148,7 @@ def _host_demand(fresh_install: Demand, requested_tag: Tag, view: View) -> Deman
         return fresh_install
     target = releases.parse_version(upgrade.target) if upgrade else None
     if upgrade and target and installed != target:
-        install_now = is_reached_by_upgrade(host, upgrade) or _cannot_wait(
-            fresh_install, upgrade, view
-        )
+        install_now = is_reached_by_upgrade(host, upgrade) or _cannot_wait(fresh_install, upgrade)
         return replace(fresh_install, tag=target, upgrades=True, install_now=install_now)
     # An old daemon that runs is left to an upgrade, unless it is an OSD that no upgrade counts.
     runs_from_packages = any(
@@ -178,26 +187,18 @@ def is_reached_by_upgrade(host: Host, upgrade: Upgrade) -> bool:
     return not (upgrade.blockers or is_excluded) and earliest_turn <= ORDER.index(upgrade.current)
 
 
-def _cannot_wait(demand: Demand, upgrade: Upgrade, view: View) -> bool:
+def _cannot_wait(demand: Demand, upgrade: Upgrade) -> bool:
     """Return whether the host needs the new packages early, to get a stuck upgrade going.
 
     There are two cases:
-    - A mon is lost after all mons were upgraded. Its replacement needs the new Ceph release.
+    - A lost mon is replaced after all mons were upgraded. The new mon needs the new Ceph release.
     - A daemon on the host is down, and the new patch version may fix it.
     """
-    cluster = view.cluster
-    has_mon_out_of_quorum = cluster is not None and len(cluster.quorum_names) < len(cluster.mons)
-    if has_mon_out_of_quorum and mons_are_upgraded(view) and MON_PROGRAM in demand.programs:
+    if demand.failover is Failover.DUE:
         return True
     if any(not blocker.transient for blocker in upgrade.blockers):
         return False  # the upgrade is paused
     return _may_be_fixed_by_patch(demand.host, releases.parse_version(upgrade.target) or ())
-
-
-def mons_are_upgraded(view: View) -> bool:
-    """Return whether an upgrade is in progress, and no mon is left at the old version."""
-    parts = view.upgrade.parts if view.upgrade else ()
-    return any(part.type is DaemonType.MON and not part.left for part in parts)
 
 
 def _may_be_fixed_by_patch(host: Host, wanted: Tag) -> bool:

@@ -24,7 +24,7 @@ from orchestrator.model.view import View
 from orchestrator.planning.hosts import cluster_hosts
 from orchestrator.planning.identity import foreign_hosts
 from orchestrator.planning.inputs import Inputs
-from orchestrator.planning.packages import demands, images, needs, version_notices
+from orchestrator.planning.packages import demands, images, lost_mons, needs, version_notices
 from orchestrator.planning.packages.demands import Demand
 from orchestrator.planning.proposals import Proposal
 from orchestrator.planning.upgrades import host_target, known_versions, releases, version_checks
@@ -110,12 +110,9 @@ def plan_packages(wanted: Objects, gathered: Facts) -> PackagePlan:
     upgrade_has_begun = facts.upgrade is not None and any(
         part.upgraded for part in facts.upgrade.parts
     )
+    all_demands = list(demands.find_demands(wanted, facts))
     # Before an upgrade begins, also check the hosts whose turn comes later.
-    pending = [
-        demand
-        for demand in demands.find_demands(wanted, facts)
-        if demand.install_now or not upgrade_has_begun
-    ]
+    pending = [demand for demand in all_demands if demand.install_now or not upgrade_has_begun]
     mon_host_blockers = () if upgrade_has_begun else tuple(_mon_host_blockers(facts, pending))
     allowed = [demand for demand in pending if not (mon_host_blockers and demand.upgrades)]
     if without_offers := [demand for demand in allowed if demand.host.packages.offers is None]:
@@ -133,7 +130,7 @@ def plan_packages(wanted: Objects, gathered: Facts) -> PackagePlan:
     )
     return replace(
         plan,
-        predicted_hosts={**_too_old_for_a_mon(facts), **plan.predicted_hosts},
+        predicted_hosts={**_too_old_for_a_mon(facts, all_demands), **plan.predicted_hosts},
         blocked=(
             *plan.blocked,
             *mon_host_blockers,
@@ -206,18 +203,24 @@ def _mon_host_blockers(view: View, host_demands: Sequence[Demand]) -> Iterator[R
             yield Reason(code="UpgradeRefused", host=host.name, message=text)
 
 
-def _too_old_for_a_mon(view: View) -> dict[HostName, Host]:
+def _too_old_for_a_mon(view: View, host_demands: Sequence[Demand]) -> dict[HostName, Host]:
     """Return changed host facts that keep new mons away from hosts with old Ceph packages.
 
     The result is empty until all mons are upgraded. After that, a mon with the old version
     could not join them. So we pretend that hosts with old packages lack the `ceph-mon`
     program. This applies only to hosts without a mon.
+
+    While a failover is not due yet, no mon is added. The hosts that will get their packages for it
+    keep the program then. Otherwise its announcement would say that no host can take the new mon.
     """
-    hosts = _old_hosts(view) if demands.mons_are_upgraded(view) else ()
+    spare_hosts = {
+        demand.host.name for demand in host_demands if demand.failover is lost_mons.Failover.NOT_YET
+    }
+    hosts = _old_hosts(view) if lost_mons.mons_are_upgraded(view) else ()
     return {
         host.name: supervisor.without_program(host, demands.MON_PROGRAM)
         for host in hosts
-        if not host.daemons_of(DaemonType.MON)
+        if not host.daemons_of(DaemonType.MON) and host.name not in spare_hosts
     }
 
 

@@ -327,28 +327,6 @@ def test_a_version_whose_mon_does_not_start_can_be_replaced(version: str) -> Non
     assert installed_versions(plan_for_tag(facts, f"v{version}")) == {"store-a": version}
 
 
-@pytest.mark.parametrize(("quorum", "installed"), [("abc", {}), ("ab", {"store-d": NEW_VERSION})])
-def test_a_lost_mon_can_be_replaced_during_a_pause(quorum: str, installed: dict[str, str]) -> None:
-    facts = running_cluster_facts(package_state(ours=True), ceph_version=NEW_VERSION)
-    for name in ALL_HOSTS:
-        others = facts.hosts[name].daemons[1:]
-        facts = with_host_fields(
-            facts, name, daemons=(fake.mon(name[-1], version=NEW_VERSION), *others)
-        )
-    versions = {**facts.cluster.versions, "mon": {f"ceph version {NEW_VERSION}": 3}}
-    ceph_state = replace(
-        facts.cluster, versions=versions, quorum_names=tuple(quorum), intents={"upgrade/pause": {}}
-    )
-    spare = fake.host(
-        "store-d", ceph_version=OLD_VERSION, packages=package_state(NEW_VERSION, ours=True)
-    )
-
-    assert (
-        installed_versions(plan_for_tag(fake.with_changes(facts, spare, cluster=ceph_state), "v20"))
-        == installed
-    )
-
-
 GANESHA = dict.fromkeys(("nfs-ganesha", "nfs-ganesha-ceph", "nfs-ganesha-rados-grace"), "4.3-2")
 
 
