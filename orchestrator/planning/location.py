@@ -188,7 +188,16 @@ def _cluster_blockers(spec: CephClusterSpec, facts: Facts, *, deleting: bool) ->
         yield from unsupported_fields.blocking_reasons(spec, facts)
         yield from data_dir.blocking_reasons(spec, facts)
         yield from osd_networks.blocking_reasons(spec, facts)
-        yield from version_checks.blocking_reasons(spec, facts)
+        yield from _version_refusals(spec, facts)
+
+
+def _version_refusals(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
+    """Report a refused image, and that it holds back more than the upgrade."""
+    effect = "a run starts no stopped daemon and applies no other edit"
+    if facts.platform.places_daemons:  # pods restart by themselves, and resources have own plans
+        effect = "no mon, mgr or OSD is repaired, and no other edit of the CephCluster is applied"
+    for reason in version_checks.blocking_reasons(spec, facts):
+        yield replace(reason, message=f"{reason.message}. Meanwhile {effect}")
 
 
 def unreachable_host_reasons(facts: Facts) -> Iterator[Reason]:

@@ -210,3 +210,34 @@ def test_our_own_mirroring_daemons_do_not_stop_an_upgrade():
         cluster_facts, host, cluster=replace(cluster, versions=two_mirrors)
     )
     assert refusal_codes(beside_another, **spec) == ["UpgradeRefused"]
+
+
+@pytest.mark.parametrize(
+    ("running", "image", "code"),
+    [
+        ("20.2.4", "19.2.3", "DowngradeRefused"),
+        ("16.2.15", "20.2.4", "UpgradeTooFar"),
+        ("20.2.4", "22.2.0", "UpgradeRefused"),
+    ],
+)
+@pytest.mark.parametrize(
+    ("pods", "words"),
+    [(False, "starts no stopped daemon"), (True, "no mon, mgr or OSD is repaired")],
+)
+def test_a_refusal_says_that_it_holds_repairs_too(running, image, code, pods, words):
+    cluster_facts = facts_with_versions(running, image=image, pods=pods)
+    managed = (
+        replace(host, package_policy=Policy.MANAGED) for host in cluster_facts.hosts.values()
+    )
+    cluster_facts = facts.with_daemon_fields(
+        facts.with_changes(cluster_facts, *managed), "store-a", DaemonType.MGR, active="inactive"
+    )
+    cluster_facts = facts.with_daemon_fields(
+        cluster_facts, "store-a", DaemonType.MON, version=running
+    )
+
+    plan = plan_for(facts.make_spec(cephVersion={"image": f"ceph:v{image}"}), cluster_facts)
+
+    (reason,) = plan.blocked
+    assert (plan.steps, reason.code) == ((), code)
+    assert words in reason.message
