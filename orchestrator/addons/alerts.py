@@ -53,7 +53,7 @@ def open_operations(cluster: CephCluster, facts: Facts, now: datetime) -> list[L
     drain stays open for ever, and a throttled backfill or an upgrade may wait days for its hours.
     What only a person can resume stays in, because that person may have forgotten it.
     """
-    unfinished = operations.find_open(cluster.spec, facts)
+    unfinished = operations.find_open(cluster.spec, facts, cluster.annotations)
     if unfinished is None:
         return None
     # `move` is the throttled backfill. Outside its allowed hours (`is_time`), nothing is reported.

@@ -14,11 +14,13 @@ from orchestrator.model.subjects import Noun
 from orchestrator.planning import operations
 from orchestrator.planning.decommissioning.request_change import RefusedError
 from orchestrator.planning.upgrades import target
+from orchestrator.planning.upgrades.upgrade_blockers import PAUSE_ANNOTATION
 from orchestrator.reconcile.converge import WaitLimit
 from tests.fakes import stores
 from tests.simulation.lives import Crush, Simulation, maps, parse_events
 from tests.simulation.on_nodes import SimulationOnNodes
 from tests.simulation.with_clients import SimulationWithClients
+from tests.simulation.with_terms import WithTerms
 
 PAUSED = "pause_before_osds upgrade run"
 
@@ -273,6 +275,27 @@ def test_a_half_done_upgrade_is_watched_whatever_the_image_is(after, events):
     (labels,) = alerts.open_operations(life.workstation().cluster, facts, stores.NOW)
 
     assert labels["kind"] == "upgrade"
+
+
+@pytest.mark.parametrize(
+    ("hours", "pause", "are_paused"),
+    [
+        ("close_hours", "true", [True]),
+        ("close_hours", "mon", [True]),
+        ("close_hours", "rgw", []),  # not reached yet, so the upgrade waits only for its hours
+        ("close_hours", "false", []),
+        ("", "true", [True]),
+    ],
+)
+def test_an_upgrade_that_the_annotation_pauses_can_stall_at_any_hour(hours, pause, are_paused):
+    life = WithTerms(3, 1, 3, gently=False)
+    life.play(parse_events(f"upgrade killed_run:8 {hours}"))
+    life.pace[PAUSE_ANNOTATION] = pause
+    workstation, result = life.workstation(), life.run()
+
+    now = workstation.dependencies.now()
+    operations = alerts.open_operations(workstation.cluster, result.facts, now)
+    assert ["it is paused" in operation["progress"] for operation in operations] == are_paused
 
 
 def test_the_metric_of_a_maintenance_gives_no_advice_that_can_go_stale(after):
