@@ -33,6 +33,7 @@ from orchestrator.planning.keys import members, rotation
 from orchestrator.planning.moves import power_off
 from orchestrator.planning.packages import conversions
 from orchestrator.planning.upgrades import (
+    autoscaler,
     osd_release,
     releases,
     remainder,
@@ -237,7 +238,8 @@ def _upgrade(state: _State) -> Iterator[Operation]:
     if not left.is_unfinished:
         return
     planned_upgrade = state.view.upgrade
-    autoscaler_note = "; it holds the autoscaler" if left.holds_autoscaler else ""
+    is_held = left.holds_autoscaler and not _is_autoscaler_flag_unset(state.cluster)
+    autoscaler_note = "; it holds the autoscaler" if is_held else ""
     operation = Operation(
         kind="upgrade",
         subject=f"Ceph {planned_upgrade.target}" if planned_upgrade else "Ceph",
@@ -268,6 +270,12 @@ def _upgrade(state: _State) -> Iterator[Operation]:
     else:
         progress = f"{operation.progress}; the versions are mixed, but no upgrade is in progress"
         yield replace(operation, progress=progress, owner=_NOBODY, resume="", cancel="")
+
+
+def _is_autoscaler_flag_unset(cluster: Cluster) -> bool:
+    """Return whether Ceph says so. Our stored hold stays when the admin unsets the flag."""
+    flags = cluster.osd_flags.get("", ())  # the key "" has the cluster-wide flags
+    return "osd_flags" not in cluster.failed_queries and autoscaler.FLAG not in flags
 
 
 def _version_refusals(state: _State, upgrade: Upgrade | None) -> Iterator[str]:

@@ -105,6 +105,25 @@ def test_status_shows_the_hold_and_a_release_waits_for_it(upgrade_facts):
     assert operations.unfinished(facts.make_spec(), cluster_facts) == ["upgrade of Ceph"]
 
 
+@pytest.mark.parametrize("done", [("mon",), CORE_TYPES], ids=["half done", "last stage"])
+@pytest.mark.parametrize(
+    ("view", "is_held"),
+    [
+        ({"intents": NOTE, "osd_flags": FLAG}, True),
+        ({"intents": NOTE, "osd_flags": {}}, False),
+        ({"intents": NOTE, "osd_flags": {"": ("noout",)}}, False),
+        ({"intents": NOTE, "osd_flags": {}, "unanswered": ("osd_flags",)}, True),
+        ({"osd_flags": FLAG}, False),
+    ],
+    ids=["ours", "unset by the admin", "another flag", "unknown flags", "an admin's"],
+)
+def test_status_shows_the_hold_only_while_the_flag_is_set(upgrade_facts, done, view, is_held):
+    cluster_facts = with_upgraded(upgrade_facts, *done, **view)
+    (upgrade,) = operations.find_open(facts.make_spec(), cluster_facts)
+    assert ("it holds the autoscaler" in upgrade.progress) is is_held
+    assert upgrade.blocks_release is ("intents" in view)  # the note is ours to remove either way
+
+
 @pytest.mark.parametrize(
     ("old", "new", "mode", "option", "codes"),
     [
