@@ -171,6 +171,16 @@ def _proposal_for_current_daemons(
     # Each group gets its own step, so that a failure does not block the other groups.
     parts = [*removals, *(_now_and_later(view, group) for group in groups)]
     steps = [step for now, _ in parts for step in _steps(now, layout, view)]
+    blocked = (
+        why
+        for group in groups
+        for why in (
+            *group.validation_errors,
+            *_outages(view, group),
+            *_waits_for_peers(view, group),
+            *_held_proxies(view, group),
+        )
+    )
     return Proposal(
         steps=(*steps, *orch_backend.steps(objects.cluster, layout, view)),
         postponed=(
@@ -178,16 +188,7 @@ def _proposal_for_current_daemons(
             *(change for group in groups for change in _changes_after_edits(view, group)),
         ),
         package_queries=dict(_package_queries(groups, view)),
-        blocked=tuple(
-            why
-            for group in groups
-            for why in (
-                *group.validation_errors,
-                *_outages(view, group),
-                *_waits_for_peers(view, group),
-                *_held_proxies(view, group),
-            )
-        ),
+        blocked=(*blocked, *_held_removals(groups, objects, view)),
         notices=tuple(notice for group in groups for notice in _notices(group)),
     )
 
@@ -244,10 +245,22 @@ def _held_proxies(view: View, group: Group) -> Iterator[Reason]:
         installed = _installed(addon)
         is_serving = addon.name.startswith("haproxy.") and installed and installed.running
         if is_serving and addon.host.reachable and _change(addon) and not _may_change(view, addon):
-            cause = f"{addon.host.name} may not be changed now"
-            why = postponed_edits.reason(f"{addon.name} on {addon.host.name}", cause)
-            is_held = decommissioning.is_in_maintenance(addon.host, view)
-            yield replace(why, awaits_maintenance=is_held)
+            yield _waits_for_host(f"{addon.name} on {addon.host.name}", addon.host, view)
+
+
+def _held_removals(groups: Sequence[Group], objects: Objects, view: View) -> Iterator[Reason]:
+    """Say so if an unwanted add-on stays, because its host is to be left alone.
+
+    It goes on working there: a keepalived takes the virtual IP when the others are gone.
+    """
+    for host, name in _unwanted(groups, objects, view):
+        if host.reachable and not _is_usable(view, host):
+            yield _waits_for_host(f"{name} on {host.name} (its removal)", host, view)
+
+
+def _waits_for_host(subject: str, host: Host, view: View) -> Reason:
+    why = postponed_edits.reason(subject, f"{host.name} may not be changed now")
+    return replace(why, awaits_maintenance=decommissioning.is_in_maintenance(host, view))
 
 
 def _with_port_conflicts(group: Group, reserved: Mapping[HostName, Sequence[HeldPort]]) -> Group:
@@ -485,17 +498,22 @@ def _hosts_in_failover(service: str, view: View) -> set[HostName]:
 
 
 def _removals(groups: Sequence[Group], objects: Objects, view: View) -> Iterator[Change]:
+    for host, name in _unwanted(groups, objects, view):
+        if _is_usable(view, host):
+            subject = Subject(Noun.SERVICE, name)
+            why = "the manifest does not ask for it here"
+            yield Change(action=Action.REMOVE, subject=subject, host=host.name, reason=why)
+
+
+def _unwanted(groups: Sequence[Group], objects: Objects, view: View) -> Iterator[tuple[Host, str]]:
+    """Yield the host and name of each installed add-on that should go, now or later."""
     protected_names = {name for group in groups if group.validation_errors for name in group.names}
     protected_names |= virtual_addresses.addons_of_unlisted_resources(objects, view)
     desired = {(addon.host.name, addon.name) for group in groups for addon in group.addons}
     for host in view.hosts.values():
-        if not _is_usable(view, host):
-            continue
         for installed in reversed(host.addons):  # by name, so keepalived is removed before haproxy
             if installed.name not in protected_names and (host.name, installed.name) not in desired:
-                subject = Subject(Noun.SERVICE, installed.name)
-                why = "the manifest does not ask for it here"
-                yield Change(action=Action.REMOVE, subject=subject, host=host.name, reason=why)
+                yield host, installed.name
 
 
 def _follows_daemons(changes: Sequence[Change]) -> bool:

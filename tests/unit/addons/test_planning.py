@@ -21,7 +21,7 @@ from orchestrator.model.facts import Certificate, DaemonType, FoundAddon, HeldPo
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.phases import Phase
-from orchestrator.model.plan import Layout, Plan, Reason
+from orchestrator.model.plan import Action, Layout, Plan, Reason
 from orchestrator.model.stored_requests.retirements import HostGoal, HostRequest
 from orchestrator.planning import gate
 from orchestrator.planning.daemons import postponed_edits
@@ -769,3 +769,47 @@ def test_a_proxy_in_maintenance_follows_the_rgws_or_says_that_it_waits(edit, fol
 
     assert [change.host for change in planned.changes] == ["store-b"] * follows
     assert any("haproxy.rgw.s3 on store-b" in why.message for why in planned.blocked) is not follows
+
+
+WITH_PROMETHEUS = make_objects("", **{addon_requests.PROMETHEUS_HOSTS: "store-a, store-b"})
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "name"),
+    [
+        (make_objects(), make_objects(""), "keepalived.rgw.s3"),
+        (make_objects(), make_objects(""), "haproxy.rgw.s3"),
+        (make_objects(), objects_with_ip_on("store-a"), "keepalived.rgw.s3"),
+        (WITH_PROMETHEUS, make_objects(""), "prometheus"),
+        (WITH_PROMETHEUS, make_objects(""), "alertmanager"),
+        (WITH_PROMETHEUS, make_objects(""), "probe"),
+    ],
+)
+def test_a_removal_on_a_host_in_maintenance_says_that_it_waits(before, after, name):
+    state = facts.with_changes(converged_facts(after), converged_facts(before).hosts["store-b"])
+
+    held = plan_addons(after, decommissioning.with_requests(state, [MAINTENANCE_OF_B]))
+    back = plan_addons(after, state)
+
+    assert not [change for change in held.changes if change.action is Action.REMOVE]
+    (why,) = (why for why in held.blocked if f"{name} on store-b (its removal)" in why.message)
+    assert (why.code, why.transient, why.awaits_maintenance) == ("RestartWaits", True, True)
+    assert name in [
+        change.subject.name for change in back.changes if change.action is Action.REMOVE
+    ]
+    assert "RestartWaits" not in {why.code for why in back.blocked}
+
+
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [
+        (make_objects(), make_objects()),
+        (WITH_PROMETHEUS, WITH_PROMETHEUS),
+        (make_objects(), make_objects(port=80)),
+        (make_objects(), replace(make_objects(), children=())),
+    ],
+    ids=["same address", "same Prometheus", "a refused edit", "an unlisted store"],
+)
+def test_no_removal_waits_for_an_add_on_that_stays(before, after):
+    state = decommissioning.with_requests(converged_facts(before), [MAINTENANCE_OF_B])
+    assert "RestartWaits" not in {why.code for why in plan_addons(after, state).blocked}
