@@ -93,7 +93,10 @@ def _unlisted_notice(labels: Sequence[str]) -> Reason:
 
 
 def propose_deletion(inputs: Inputs, to_delete: Sequence[Child[Any]]) -> Proposal:
-    """Propose the step that deletes the given resources."""
+    """Propose the step that deletes the given resources: all of them, or none.
+
+    A blocked removal may list its changes, so that its resource still counts as one that exists.
+    """
     wanted, facts = inputs.objects, inputs.views.all_in_service
     if inputs.layout.admin_host is None:  # no host can run Ceph's commands
         return NOTHING
@@ -113,7 +116,7 @@ def propose_deletion(inputs: Inputs, to_delete: Sequence[Child[Any]]) -> Proposa
     if still_in_manifest:
         notices.append(_still_in_manifest_notice(still_in_manifest))
     return Proposal(
-        steps=(step,) if step and not refused else (),
+        steps=(step,) if step and not (refused or blocked) else (),
         blocked=(*refused, *blocked),
         notices=tuple(notices),
     )

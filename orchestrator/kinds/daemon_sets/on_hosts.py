@@ -19,6 +19,7 @@ from orchestrator.model.daemons import supervisor
 from orchestrator.model.deltas import Delta
 from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
+from orchestrator.model.names import ObjectKey
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.kube import Placement
@@ -57,6 +58,39 @@ def unreachable_ids(
     ):
         return ()
     return tuple(daemon_id for daemon_id in ids_with_cephx_keys if daemon_id not in present)
+
+
+def deletion_blockers(
+    owner: ObjectKey,
+    kind: DaemonType,
+    ids_with_cephx_keys: Iterable[str],
+    existing: Iterable[HostAndDaemon],
+    facts: Facts,
+) -> tuple[Reason, ...]:
+    """Return why a resource must not be deleted now: one of its daemons may be out of reach.
+
+    The daemon's unit would stay on its host without a key, and no later run would remove it.
+    """
+    # A host that has failed in this run is unreachable, but keeps its daemons in the facts.
+    present = {daemon.id for host, daemon in existing if host.reachable}
+    unseen = unreachable_ids(ids_with_cephx_keys, present, facts)
+    if not unseen:
+        return ()
+    hosts = [
+        host
+        for host in facts.hosts.values()
+        if not (host.reachable or decommissioning.is_drained(facts, host.name))
+    ]
+    labels = [
+        host.name + (" (in maintenance)" if decommissioning.is_in_maintenance(host, facts) else "")
+        for host in hosts
+    ]
+    text = (
+        f"{owner} is not deleted while {join_limited([f'{kind}.{name}' for name in unseen])} may "
+        f"be on an unreachable host: {join_limited(labels)}. Bring it back or, if it is gone for "
+        f"good, run `orchestrator host drain {hosts[0].name if len(hosts) == 1 else 'HOST'}`"
+    )
+    return (Reason(code="ObjectNotDeleted", message=text),)
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from orchestrator.kinds import known, takeover
+from orchestrator.kinds.daemon_sets import on_hosts
 from orchestrator.kinds.filesystems import mds, mirroring, planning
 from orchestrator.kinds.filesystems.spec import FilesystemSpec, MetadataServer, NamedPool
 from orchestrator.kinds.pools import owners
@@ -77,7 +78,15 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
         checked=mirroring.target_of(child).subject.lineage,
         roles={ROLE: {VARIABLE: [role_input]}} if changes else {},
         hosts=_mds_hosts(name, facts) if changes else {},
+        blocked=_unreachable_mds_blockers(child.key, facts),
     )
+
+
+def _unreachable_mds_blockers(key: ObjectKey, facts: Facts) -> tuple[Reason, ...]:
+    kind = DaemonType.MDS
+    with_prefix = on_hosts.ids_with_keys(kind, f"{key.name}-", facts)
+    ids = [mds_id for mds_id in with_prefix if mds.belongs_to_filesystem(key.name, mds_id)]
+    return on_hosts.deletion_blockers(key, kind, ids, facts.daemons(kind), facts)
 
 
 def _mds_hosts(filesystem: str, facts: Facts) -> dict[HostName, dict[str, Any]]:

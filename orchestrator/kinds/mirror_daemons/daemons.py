@@ -15,7 +15,7 @@ from functools import partial
 from typing import Any
 
 from orchestrator.kinds import pod_daemons
-from orchestrator.kinds.daemon_sets import in_pods
+from orchestrator.kinds.daemon_sets import in_pods, on_hosts
 from orchestrator.kinds.daemon_sets.on_hosts import HostSet
 from orchestrator.kinds.daemon_sets.wanted import DaemonSet, SetPlan
 from orchestrator.kinds.mirror_daemons.spec import MirrorSpec
@@ -28,6 +28,7 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
 from orchestrator.planning.options import resources
 from orchestrator.planning.options.config_hashes import hash_with_settings
+from orchestrator.planning.placement import host_choice
 from orchestrator.shared.wording import pluralize
 
 
@@ -36,6 +37,14 @@ def daemon_ids(kind: DaemonType, count: int) -> tuple[str, ...]:
     if kind is DaemonType.FS_MIRROR:
         return (str(kind),)
     return tuple(map(names.daemon_letter, range(count)))
+
+
+def ids_with_keys(kind: DaemonType, facts: Facts) -> list[str]:
+    """Return the ids that have a cephx user, and that `daemon_ids` can have given out."""
+    ids = on_hosts.ids_with_keys(kind, "", facts)
+    if kind is DaemonType.FS_MIRROR:
+        return [name for name in ids if name == str(kind)]
+    return [name for name in ids if name.isalpha() and len(name) <= host_choice.LONGEST_ID]
 
 
 def managed_daemons(kind: DaemonType, facts: Facts) -> tuple[tuple[Host, Daemon], ...]:

@@ -7,6 +7,7 @@ A `SetPlan` is the plan for a set of daemons: `to_set_up` has those to set up or
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
+from orchestrator.kinds.daemon_sets import on_hosts
 from orchestrator.kinds.daemon_sets.wanted import DaemonChange, SetPlan, host_variables
 from orchestrator.kinds.mirror_daemons import daemons
 from orchestrator.kinds.mirror_daemons.spec import MirrorSpec, RbdMirrorSpec
@@ -103,15 +104,20 @@ def plan_removal(kind: DaemonType, child: Child[MirrorSpec], facts: Facts) -> Ob
         )
         for host, daemon in daemons.managed_daemons(kind, facts)
     )
-    return _object_plan(kind, SetPlan(to_remove=surplus))
+    ids = daemons.ids_with_keys(kind, facts)
+    blocked = on_hosts.deletion_blockers(child.key, kind, ids, facts.daemons(kind), facts)
+    return _object_plan(kind, SetPlan(to_remove=surplus, blocked=blocked))
 
 
 def created_mirrors(kind: DaemonType, facts: Facts) -> Iterator[Child[MirrorSpec]]:
     """Yield a CephRBDMirror or CephFilesystemMirror for our existing mirror daemons.
 
     `kind` selects the daemon type. If we manage no such daemon, nothing is yielded. The
-    resource is named after the program, such as `rbd-mirror`.
+    resource is named after the program, such as `rbd-mirror`. A daemon that may be on an
+    unreachable host counts, so that its deletion is refused with the true reason.
     """
-    if count := len(daemons.managed_daemons(kind, facts)):
+    present = {daemon.id for _, daemon in facts.daemons(kind)}
+    unseen = on_hosts.unreachable_ids(daemons.ids_with_keys(kind, facts), present, facts)
+    if count := len(daemons.managed_daemons(kind, facts)) + len(unseen):
         spec = RbdMirrorSpec(count=count) if kind is DaemonType.RBD_MIRROR else MirrorSpec()
         yield Child(key=ObjectKey(KINDS[kind], facts.namespace, kind.traits.program), spec=spec)

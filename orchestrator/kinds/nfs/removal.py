@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from orchestrator.kinds import known, pod_daemons, takeover
+from orchestrator.kinds.daemon_sets import on_hosts
 from orchestrator.kinds.daemon_sets.wanted import host_variables
 from orchestrator.kinds.nfs import exports, planning, servers
 from orchestrator.kinds.nfs.servers import KIND
@@ -14,7 +15,7 @@ from orchestrator.kinds.nfs.spec import NfsSpec, Server
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
-from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.plan import Action, Change, ObjectPlan
 from orchestrator.model.subjects import Noun, Subject
 
 
@@ -24,12 +25,12 @@ def plan(child: Child[NfsSpec], facts: Facts) -> ObjectPlan:
     # Nothing is planned if the mons did not answer, or left out pools, filesystems or users.
     if facts.cluster is None or planning.is_unknown(facts):
         return ObjectPlan(blocked=(planning.UNKNOWN,))
-    # `unreachable_ids` has the ids of servers that have a Ceph user, but were not found on any
-    # host.
-    if unseen := servers.unreachable_ids(name, facts):
-        text = f"{child.key} is not deleted while {', '.join(unseen)} may be on an unreachable host"
-        return ObjectPlan(blocked=(Reason(code="NfsUnknown", message=text),))
     existing_servers = servers.existing(name, facts)
+    ids = servers.ids_with_keys(name, facts)
+    if blockers := on_hosts.deletion_blockers(
+        child.key, servers.NFS, ids, existing_servers.values(), facts
+    ):
+        return ObjectPlan(blocked=tuple(replace(why, code="NfsUnknown") for why in blockers))
     server_removals = [
         servers.removal(server_id, host, reason)
         for server_id, (host, _) in existing_servers.items()

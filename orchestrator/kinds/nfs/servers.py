@@ -62,11 +62,6 @@ def deployed_ids(name: str, facts: Facts) -> list[str]:
     return [server_id for server_id in ids_with_keys(name, facts) if server_id in stored]
 
 
-def unreachable_ids(name: str, facts: Facts) -> list[str]:
-    """Return the ids of servers that may be on an unreachable host."""
-    return list(on_hosts.unreachable_ids(ids_with_keys(name, facts), existing(name, facts), facts))
-
-
 def count_serving(child: Child[NfsSpec], facts: Facts, min_seconds: float = 0) -> int:
     """Count the servers that should have loaded the exports, and have run for `min_seconds`.
 

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from orchestrator.kinds import known, sites
+from orchestrator.kinds.daemon_sets import on_hosts
 from orchestrator.kinds.object_stores import planning
 from orchestrator.kinds.object_stores.rgw import gateways, options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec, Zone
@@ -36,9 +37,8 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> Objec
     # All stores share the root pool.
     own_pool_names = [pool.name for pool in created if pool.name != RGW_ROOT_POOL]
     pools_to_delete = [] if spec.preserve_pools_on_delete else own_pool_names
-    gateway_hosts = {
-        daemon.id: host.name for host, daemon in gateways.existing_gateways(store, facts)
-    }
+    existing = tuple(gateways.existing_gateways(store, facts))
+    gateway_hosts = {daemon.id: host.name for host, daemon in existing}
     ids = sorted({*gateway_hosts, *_gateway_ids_with_keys(store, cluster)})
     shared_pool = sites.shared_pool(store, cluster)
     # `sites.site_of_store` finds our stored entry that ties the store to a CephObjectZone.
@@ -64,6 +64,7 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> Objec
         changes=(change, *_gateway_removals(store, gateway_hosts)),
         roles={planning.ROLE: {"object_stores_removed": [entry]}},
         hosts={host: {} for host in gateway_hosts.values()},
+        blocked=on_hosts.deletion_blockers(child.key, RGW, ids, existing, facts),
     )
 
 
