@@ -288,10 +288,11 @@ def test_a_half_done_upgrade_is_watched_whatever_the_image_is(after, events):
     ],
 )
 def test_an_upgrade_that_the_annotation_pauses_can_stall_at_any_hour(hours, pause, are_paused):
-    life = WithTerms(3, 1, 3, gently=False)
-    life.play(parse_events(f"upgrade killed_run:8 {hours}"))
-    life.pace[PAUSE_ANNOTATION] = pause
-    workstation, result = life.workstation(), life.run()
+    with mock.patch.object(maps, "CrushMap", Crush):
+        life = WithTerms(3, 1, 3, gently=False)
+        life.play(parse_events(f"upgrade killed_run:8 {hours}"))
+        life.pace[PAUSE_ANNOTATION] = pause
+        workstation, result = life.workstation(), life.run()
 
     now = workstation.dependencies.now()
     operations = alerts.open_operations(workstation.cluster, result.facts, now)
