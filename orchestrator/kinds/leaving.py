@@ -110,7 +110,7 @@ def propose_deletion(inputs: Inputs, to_delete: Sequence[Child[Any]]) -> Proposa
     to_remove = [child for child, removal in removal_plans if removal.changes]
     # `source` is the file from which a resource was read, so it is set for those in the manifest.
     still_in_manifest = [label(child) for child in to_remove if child.source]
-    notices: list[Reason] = []
+    notices = [notice for _, removal in removal_plans for notice in removal.notices]
     for child in to_remove:
         notices += dependents.notices(_kind(child), child, facts)
     if still_in_manifest:

@@ -71,6 +71,21 @@ def plan_removal(claim: Claim, facts: Facts) -> Delivery:
     return _file_removals(claim, facts, wanted_hosts=())
 
 
+def left_file_notices(claim: Claim, facts: Facts) -> tuple[Reason, ...]:
+    """Name the hosts from which the file of a deleted claim cannot be removed.
+
+    Any unreachable host may have it: nothing records which hosts the claim has asked for.
+    """
+    if facts.platform.has_secrets:
+        return ()
+    text = f"it is unreachable; if it has {_file_subject(claim)}, remove that file yourself"
+    return tuple(
+        Reason(code="BucketFileNotWritten", host=host.name, message=text)
+        for host in facts.hosts.values()
+        if not host.reachable
+    )
+
+
 def _plan_objects(
     claim: Claim, binding: Binding, facts: Facts, *, is_changing: bool, new_keys: bool
 ) -> Delivery:

@@ -57,6 +57,7 @@ def plan(claim: Claim, facts: Facts) -> ObjectPlan:
         changes=(_change(claim, binding, bucket), *file_removals.changes),
         roles={planning.ROLE: variables},
         hosts=planning.file_variables([(claim, file_removals)]),
+        notices=delivery.left_file_notices(claim, facts),
     )
 
 

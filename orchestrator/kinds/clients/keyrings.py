@@ -41,9 +41,7 @@ def plan_files(
 
     `entity` is the user's name. `existing_user` is None if the user is not in Ceph yet.
     """
-    path = client.annotations.get(PATH) or f"/etc/ceph/ceph.{entity}.keyring"
-    listed_hosts = re.split(r"[,\s]+", client.annotations.get(HOSTS, ""))
-    names = [HostName(name) for name in dict.fromkeys(listed_hosts) if name]
+    path, names = _path_and_hosts(client, entity)
     if names and not _is_absolute_file_path(path):
         text = f"CephClient {client.key.name}: {PATH} must be the absolute path of a file: {path}"
         return Files(blocked=(Reason(code="KeyringNotWritten", message=text),))
@@ -59,6 +57,25 @@ def plan_files(
             _not_written_reason(name, path, facts) for name in names if name not in reachable_hosts
         ),
     )
+
+
+def left_file_notices(client: Child[ClientSpec], entity: str, facts: Facts) -> tuple[Reason, ...]:
+    """Name the listed hosts from which the keyring of a deleted client cannot be removed."""
+    if facts.platform.has_secrets:
+        return ()
+    path, names = _path_and_hosts(client, entity)
+    text = f"it is unreachable; if it has {path}, remove the key of {entity} there yourself"
+    return tuple(
+        Reason(code="KeyringNotWritten", host=name, message=text)
+        for name in names
+        if name in facts.hosts and not facts.hosts[name].reachable
+    )
+
+
+def _path_and_hosts(client: Child[ClientSpec], entity: str) -> tuple[str, list[HostName]]:
+    path = client.annotations.get(PATH) or f"/etc/ceph/ceph.{entity}.keyring"
+    listed_hosts = re.split(r"[,\s]+", client.annotations.get(HOSTS, ""))
+    return path, [HostName(name) for name in dict.fromkeys(listed_hosts) if name]
 
 
 def _is_absolute_file_path(path: str) -> bool:

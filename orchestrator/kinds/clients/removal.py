@@ -9,6 +9,7 @@ from collections.abc import Iterator
 
 from orchestrator.kinds import takeover
 from orchestrator.kinds.clients import access, planning, rules
+from orchestrator.kinds.clients.keyrings import left_file_notices
 from orchestrator.kinds.clients.spec import ClientSpec
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName, ObjectKey
@@ -48,6 +49,7 @@ def plan(child: Child[ClientSpec], facts: Facts) -> ObjectPlan:
             host: {"clients_keyrings_removed": [{"entity": entity, "path": path} for path in paths]}
             for host, paths in keyrings.items()
         },
+        notices=left_file_notices(child, entity, facts),
     )
 
 
