@@ -13,6 +13,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property, partial
 
 from orchestrator.model.daemons import overview, roster, supervisor
+from orchestrator.model.daemons.directive import Suspension
 from orchestrator.model.derived import grouped
 from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import (
@@ -48,7 +49,21 @@ _HOST_BOUND_TYPES = (DaemonType.MON, DaemonType.OSD)
 
 _MIN_REDUNDANT_MONS = 3
 
+_RESTING_PGS = (
+    r"^((active|peered|clean|undersized|degraded|scrubbing|deep|snaptrim|snaptrim_wait)(\+|$))+$"
+)
+"""A PG in such a state neither peers nor recovers, so time gives it no further replica."""
+
 _transient_reason = partial(Reason, transient=True)
+
+
+def is_stopped_for_maintenance(daemon: Daemon, suspension: Suspension | None) -> bool:
+    """Return whether the daemon is stopped, and no run starts it before its maintenance ends.
+
+    A daemon that is starting does not count. Nor does one whose host has rebooted, because that
+    ends its suspension.
+    """
+    return suspension is Suspension.MAINTENANCE and daemon.stopped
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -145,6 +160,28 @@ class Gate:
         answers = self.view.cluster.ok_to_stop if self.view.cluster else None
         return next((answer for answer in answers or () if answer.osd == osd), None)
 
+    @cached_property
+    def stopped_for_maintenance(self) -> set[str]:
+        """The names of the daemons that stay stopped until the maintenance of their host ends."""
+        return {
+            daemon.name
+            for host in self.view.hosts.values()
+            for daemon in host.daemons
+            if is_stopped_for_maintenance(daemon, self.view.directive(host, daemon).suspension)
+        }
+
+    @cached_property
+    def pgs_await_maintenance(self) -> bool:
+        """Whether the PGs get their missing replicas back only when a maintenance ends."""
+        cluster = self.view.cluster
+        osds = cluster.osds if cluster else ()
+        down = {f"osd.{osd.id}" for osd in osds if osd.in_ and not osd.up}
+        return (
+            bool(down)
+            and down <= self.stopped_for_maintenance
+            and ok_to_stop.are_pgs_healthy(ok_to_stop.pgmap(cluster), _RESTING_PGS)
+        )
+
     def _restart_blockers(self, name: str) -> Iterator[Reason]:
         kind, _, daemon_id = name.partition(".")
         is_stuck = name in self._stuck_if_stopped
@@ -169,7 +206,9 @@ class Gate:
         elif kind == DaemonType.OSD:
             yield from self._osd_outage_blockers
             if why := self._pg_wait_message:
-                yield _transient_reason(code="PgsNotClean", message=why)
+                yield _transient_reason(
+                    code="PgsNotClean", message=why, awaits_maintenance=self.pgs_await_maintenance
+                )
         else:
             yield from self._last_of_service_blockers(name, [name])
 
@@ -228,12 +267,24 @@ class Gate:
         out_of_quorum = [f"mon.{name}" for name in self._mons if name not in quorum]
         if not self._has_majority(quorum - {mon}, len(self._mons)):
             yield from outages
-            if out_of_quorum:
-                why = (
-                    f"{join_limited(out_of_quorum)} is out of quorum: "
-                    "bring it back, or let it be replaced"
-                )
-                yield _transient_reason(code="MonOutOfQuorum", message=why)
+            yield from self._out_of_quorum_blockers(out_of_quorum)
+
+    def _out_of_quorum_blockers(self, names: Sequence[str]) -> Iterator[Reason]:
+        """Yield the blockers for these mons. Those in maintenance are last, and never replaced."""
+        in_maintenance = {
+            name: outage.host
+            for name in names
+            if (outage := self._planned_outages.get(name)) and outage.awaits_maintenance
+        }
+        if others := [name for name in names if name not in in_maintenance]:
+            why = f"{join_limited(others)} is out of quorum: bring it back, or let it be replaced"
+            yield _transient_reason(code="MonOutOfQuorum", message=why)
+        for name, host in in_maintenance.items():
+            yield _transient_reason(
+                code="MonOutOfQuorum",
+                message=f"{name} is out of quorum, and {host} is in maintenance",
+                awaits_maintenance=name in self.stopped_for_maintenance,
+            )
 
     def _too_few_mons_blocker(self, name: str) -> Reason | None:
         """Block a mon's restart while there are fewer than three mons, but the manifest wants 3+.
@@ -540,7 +591,13 @@ def _ok_to_stop_blockers(osds: Sequence[OsdId], gate: Gate) -> dict[str, Reason]
         return {}
     no_answer_text = f"Ceph has not said yet whether {'it' if len(osds) == 1 else 'they'} may stop"
     why = answer.reason if answer and not answer.ok else no_answer_text
-    return {f"osd.{osd}": _transient_reason(code="RestartWaits", message=why) for osd in osds}
+    is_refused = bool(answer and answer.answered and not answer.ok)
+    blocker = _transient_reason(
+        code="RestartWaits",
+        message=why,
+        awaits_maintenance=is_refused and gate.pgs_await_maintenance,
+    )
+    return {f"osd.{osd}": blocker for osd in osds}
 
 
 def _mons_changed_by(step: Step) -> Sequence[str]:

@@ -12,6 +12,7 @@ from dataclasses import replace
 from typing import TypedDict
 
 from orchestrator.model.daemons import roster, supervisor
+from orchestrator.model.daemons.directive import Suspension
 from orchestrator.model.daemons.roster import Row
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.plan import Action, Change, Reason, RestartStep
@@ -85,13 +86,19 @@ def propose(inputs: Inputs) -> Proposal:
     if not queue:
         return NOTHING
     host, daemon = queue[0]
+    gate = Gate(spec=spec, view=facts)
     if why := next(_blockers(host, daemon, facts), ""):
         text = f"{daemon.name} does not restart while {why}. {CANCEL_RESTART}"
-        is_pinned = facts.directive(host, daemon).is_pinned
-        waits = Reason(code=CODE, message=text, transient=True, awaits_upgrade=is_pinned)
+        waits = Reason(
+            code=CODE,
+            message=text,
+            transient=True,
+            awaits_upgrade=facts.directive(host, daemon).is_pinned,
+            awaits_maintenance=_awaits_maintenance(host, daemon, gate),
+        )
         return Proposal(blocked=(waits,), postponed=tuple(changes.values()))
     policy = ok_to_stop.restart_policy(spec, len(facts.cluster.osds))
-    batch = _batch(queue, Gate(spec=spec, view=facts), facts.cluster)
+    batch = _batch(queue, gate, facts.cluster)
     variables: RestartVariables = {
         "restart_daemon": batch[0],
         "restart_other_osds": batch[1:],
@@ -164,14 +171,26 @@ def _blockers(host: Host, daemon: Daemon, view: View) -> Iterator[str]:
             f"it would get another version of Ceph ({host.ceph_version} instead of "
             f"{daemon.version}); {version_notices.upgrade_advice(host)}"
         )
+    if idle := _awaited_peers(host, daemon, view):
+        yield f"{join_limited(idle)} cannot stand in for it"
+
+
+def _awaits_maintenance(host: Host, daemon: Daemon, gate: Gate) -> bool:
+    """Return whether a maintenance holds the daemon itself, or a peer that must serve first."""
+    if gate.view.directive(host, daemon).suspension is Suspension.MAINTENANCE:
+        return True
+    return not gate.stopped_for_maintenance.isdisjoint(_awaited_peers(host, daemon, gate.view))
+
+
+def _awaited_peers(host: Host, daemon: Daemon, view: View) -> list[str]:
+    """Return the peers that must serve before this daemon restarts."""
     if daemon.type is DaemonType.OSD:  # OSDs have no standbys
-        return
+        return []
     rows = roster.rows(view)
     daemon_row = next(row for row in rows if (row.name, row.host) == (daemon.name, host.name))
     # A daemon that may be serving restarts only if its peers can take over.
     may_be_serving = daemon_row.serves is not False
-    if may_be_serving and (idle := _idle_peers(daemon_row, rows)):
-        yield f"{join_limited(idle)} cannot stand in for it"
+    return _idle_peers(daemon_row, rows) if may_be_serving else []
 
 
 def _comes_back_with_another_version(host: Host, daemon: Daemon) -> bool:

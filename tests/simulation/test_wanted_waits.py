@@ -1,5 +1,6 @@
 """A wait that the admin has asked for is no failure of the orchestrator, and raises no alert."""
 
+from functools import partialmethod
 from unittest import mock
 
 import pytest
@@ -9,6 +10,7 @@ from orchestrator.controller import next_pass
 from orchestrator.reconcile.converge import WaitLimit, converge
 from orchestrator.workstation import metrics_files
 from orchestrator.workstation.watching.pass_metrics import PassMetrics
+from tests.simulation.life import pick
 from tests.simulation.lives import Crush, maps, parse_events
 from tests.simulation.with_clients import SimulationWithClients
 from tests.simulation.with_terms import WithTerms, WithTermsOnNodes
@@ -17,6 +19,33 @@ from tests.unit.controller.test_worker import A, make_worker
 
 class WithServers(WithTerms, SimulationWithClients):
     pass
+
+
+class WithStops(WithServers):
+    """The events `stop_*` stop the daemons of one type on the host that `number` picks."""
+
+    def _units(self, number):
+        return self.ceph.machines[pick(self.ceph.machines, number)].units.values()
+
+    def _stop(self, kind, number):
+        (unit,) = (unit for unit in self._units(number) if unit.type == kind)
+        unit.active = "inactive"
+
+    stop_mon = partialmethod(_stop, "mon")
+    stop_osd = partialmethod(_stop, "osd")
+    stop_rgw = partialmethod(_stop, "rgw")
+
+    def units_start(self, number):
+        """Let systemd begin to start what is stopped, as in a container that keeps its boot id."""
+        for unit in self._units(number):
+            if unit.active == "inactive":
+                unit.active = "activating"
+
+    def require_clean_pgs(self, _number):
+        self.spec["upgradeOSDRequiresHealthyPGs"] = True
+
+    def limit_wait_for_pgs(self, _number):
+        self.spec["continueUpgradeAfterChecksEvenIfNotHealthy"] = True
 
 
 @pytest.fixture(autouse=True)
@@ -89,6 +118,15 @@ def test_a_run_does_not_wait_for_a_restart_that_a_paused_upgrade_holds():
 
 
 PAUSED = "upgrade killed_run:8 pause_upgrade"
+STOPPED_AND_NEEDED = (
+    "stop_mon:1 edit_mons",
+    "stop_mon:1 restart_mon:0",
+    "stop_osd:1 edit_osds",
+    "stop_osd:1 restart_osd:0",
+    "stop_osd:1 require_clean_pgs edit_osds",
+    "stop_rgw:1 edit_gateway_port",
+    "stop_rgw:1 restart_server:1",
+)
 
 
 @pytest.mark.parametrize(
@@ -111,10 +149,18 @@ PAUSED = "upgrade killed_run:8 pause_upgrade"
         (f"{PAUSED} rotate_keys", False),
         ("maintenance:2 host_fails:2 edit_mons", True),  # the host may be rebooting
         ("killed_reboot:1 edit_mons", True),  # `host reboot` ends its own maintenance
+        ("restart_mon:2 maintenance:2", False),
+        ("restart_osd:2 maintenance:2", False),
+        ("restart_server:4 maintenance:1", False),
+        *((f"maintenance:1 {events}", False) for events in STOPPED_AND_NEEDED),
+        *((f"maintenance:1 {events} units_start:1", True) for events in STOPPED_AND_NEEDED),
+        ("maintenance:1 stop_osd:1 edit_osds host_fails:1", True),
+        ("maintenance:1 stop_osd:1 limit_wait_for_pgs edit_osds", True),
+        ("maintenance:1 stop_osd:1 stop_mon:1 convert", False),
     ],
 )
 def test_a_run_waits_only_for_what_can_end_without_a_person(events, waits):
-    life = WithServers(3, 1, 3, gently=False)
+    life = WithStops(3, 1, 3, gently=False)
     life.play(parse_events(events))
     life.run()
     dependencies = life.dependencies()

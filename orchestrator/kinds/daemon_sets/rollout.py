@@ -105,7 +105,18 @@ def plan(
             f"{wanted.owner}: the change of {names} waits for {', '.join(awaited_daemons)} to serve"
         )
         is_transient = bool(blocked) and all(reason.transient for reason in blocked)
-        wait_for_peers = Reason(code="RestartWaits", message=text, transient=is_transient)
+        stopped_for_maintenance = {
+            member.daemon.name
+            for member in members
+            if gate.is_stopped_for_maintenance(member.daemon, member.suspension)
+        }
+        wait_for_peers = Reason(
+            code="RestartWaits",
+            message=text,
+            transient=is_transient,
+            # Any other awaited daemon may end the wait, by serving in their place.
+            awaits_maintenance=stopped_for_maintenance.issuperset(awaited_daemons),
+        )
         blocked.append(wait_for_peers)
     return SetPlan(
         to_set_up=changes_now,

@@ -67,11 +67,12 @@ def plan_round(
     policy = ok_to_stop.restart_policy(context.spec, osd_count)
     order = ok_to_stop.sort_for_ok_to_stop(waiting, answers, context.view.restarts.waiting)
     restarts = _restart_progress(context, order, policy.max_parallel)
+    stop_gate = gate.Gate(spec=context.spec, view=context.view)
     # An encrypted OSD cannot start again if its lockbox user, which reads the passphrase, is lost.
     blocker = (
         next(lockboxes.lost_reasons(context.view, waiting), None)
         or canaries.blocker(waiting, context.view.namespace)
-        or _gate_reason(context, waiting)
+        or _gate_reason(stop_gate, waiting)
     )
     if blocker:
         return Round(restarts=restarts, blocked=(blocker,))
@@ -87,6 +88,8 @@ def plan_round(
         remedy = f"these pools have a min_size that is their size: {pools}. Lower it, "
         remedy += OVERRIDE_ADVICE.removeprefix("wait, ")
     reason = _progress_reason(restarts, batch, remaining, remedy)
+    if are_all_refused and policy.force_after_seconds is None:  # or else time ends the wait
+        reason = replace(reason, awaits_maintenance=stop_gate.pgs_await_maintenance)
     next_restarts = replace(
         restarts,
         waiting=tuple(remaining),
@@ -140,14 +143,14 @@ def _osds_for_next_check(
     return tuple(osd for osd in order if host_of.get(osd) in hosts)
 
 
-def _gate_reason(context: Context, waiting: Sequence[OsdId]) -> Reason | None:
+def _gate_reason(stop_gate: gate.Gate, waiting: Sequence[OsdId]) -> Reason | None:
     """Return the blocker from `gate.py` if none of the waiting OSDs may restart.
 
     The gate delays each step that stops a daemon which the cluster needs now. An ok-to-stop check
     would then be wasted, because no manifest field overrides that blocker.
     """
     names = [f"osd.{osd}" for osd in waiting]
-    blocker = gate.Gate(spec=context.spec, view=context.view).blocker_of_all(names)
+    blocker = stop_gate.blocker_of_all(names)
     return gate.delay_reason(names, blocker) if blocker else None
 
 

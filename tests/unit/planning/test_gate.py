@@ -106,6 +106,60 @@ def test_an_edit_waits_for_a_mon_that_is_lost():
     assert f"{text} replaced" in [reason.message for reason in make_plan(cluster_facts).blocked]
 
 
+def stopped_in_maintenance(kind, active="inactive", boot_id="first"):
+    """Return the facts after store-c's daemon of this type was stopped during a maintenance."""
+    begun = in_maintenance(with_store_c(OUTDATED, boot_id="first"))
+    stopped = facts.with_daemon_fields(begun, "store-c", kind, active=active)
+    return with_store_c(stopped, boot_id=boot_id)
+
+
+@pytest.mark.parametrize(
+    ("active", "boot_id", "is_awaited"),
+    [
+        ("inactive", "first", False),
+        ("inactive", "second", True),  # the host has just rebooted
+        ("activating", "first", True),
+        ("active", "first", True),
+    ],
+)
+def test_a_mon_in_maintenance_is_awaited_only_while_it_comes_up(active, boot_id, is_awaited):
+    stopped = stopped_in_maintenance(DaemonType.MON, active, boot_id)
+    planned = make_plan(with_ceph_state(stopped, quorum_names=("a", "b")))
+    (reason,) = (why for why in planned.blocked if why.code == "MonOutOfQuorum")
+    assert (reason in planned.worth_waiting_for) == is_awaited
+
+
+def test_nobody_is_advised_to_let_a_mon_in_maintenance_be_replaced():
+    stopped = with_ceph_state(stopped_in_maintenance(DaemonType.MON), quorum_names=("a", "b"))
+    text = "the change of mon.a waits while mon.c is out of quorum, and store-c is in maintenance"
+    assert text in [reason.message for reason in make_plan(stopped).blocked]
+
+
+@pytest.mark.parametrize(
+    ("state", "boot_id", "is_other_osd_up", "is_held"),
+    [
+        ("active+undersized+degraded", "first", True, True),
+        ("active+undersized+degraded", "second", True, False),
+        ("active+undersized+degraded", "first", False, False),
+        ("active+recovering+undersized+degraded", "first", True, False),
+        ("peering", "first", True, False),
+        ("unknown", "first", True, False),
+    ],
+)
+def test_pgs_await_a_maintenance_only_if_nothing_else_can_give_them_a_replica(
+    state, boot_id, is_other_osd_up, is_held
+):
+    stopped = with_osd2(stopped_in_maintenance(DaemonType.OSD, boot_id=boot_id), up=False)
+    first, *others = stopped.cluster.osds
+    seen = with_ceph_state(
+        stopped,
+        osds=(replace(first, up=is_other_osd_up), *others),
+        status={"pgmap": {"num_pgs": 8, "pgs_by_state": [{"state_name": state, "count": 8}]}},
+    )
+    gate = Gate(spec=facts.make_spec(), view=planner_inputs(seen).views.all_hosts)
+    assert gate.pgs_await_maintenance == is_held
+
+
 def test_ports_do_not_change_during_a_maintenance():
     network = {"connections": {"requireMsgr2": True}}
     assert "update mon.a" in planned_changes(three_host_facts(), network=network)
