@@ -50,7 +50,7 @@ def test_ci_runs_each_linter_once():
 def test_a_job_needs_only_jobs_of_its_tier(tier):
     names = [job.name for job in tier()]
     assert len(names) == len(set(names))
-    assert {name for job in tier() for name in job.needs} <= set(names)
+    assert {name for job in tier() for name in (*job.needs, *job.after)} <= set(names)
 
 
 def test_each_file_with_real_or_long_tests_is_in_a_part():

@@ -66,13 +66,13 @@ def first() -> list[Job]:
 def more() -> list[Job]:
     """Return all other tests that are not long. Each job with a lab builds it once."""
 
-    def after_nodes(job: Job) -> Job:
+    def after(earlier: str, job: Job) -> Job:
         # Even idle nodes use much of two cores, so each minute that other jobs add to their life is
-        # paid twice. Only enough jobs without a lab run beside them to use what they leave.
-        return replace(job, after=("nodes",)) if _SPARE_CORES < 1 else job
+        # paid twice. Only one job without a lab runs beside them, to use what they leave.
+        return replace(job, after=(earlier,)) if _SPARE_CORES < 1 else job
 
     def lab(name: str, arguments: Sequence[str], *needs: str) -> Job:
-        return after_nodes(pytest(name, "not long", arguments, *needs, has_lab=True))
+        return after("nodes", pytest(name, "not long", arguments, *needs, has_lab=True))
 
     ceph_20_image = "image-20"
     node_tests = files("kubernetes", "backups beside cluster leadership mending resources teardown")
@@ -102,10 +102,12 @@ def more() -> list[Job]:
         lab("adoption", files("e2e", "adoption"), ceph_20_image),
         lab("ceph-16", [*files("e2e", "cluster"), "-k", "ceph16"], "image-16"),
         lab("interruption", files("e2e", "interruption"), ceph_20_image),
-        make("lint-ansible", VENV),
-        pytest("api-server", "not long and not first", [API_SERVER], "kubernetes"),
-        pytest("control-plane", "not long", control_plane_tests, "kubernetes"),
-        after_nodes(pytest("packaging", "not long", ["tests/packaging"], ceph_20_image)),
         make("promtool", VENV),
-        after_nodes(pytest("integration", "not long", integration, ceph_20_image, "promtool")),
+        pytest("api-server", "not long and not first", [API_SERVER], "kubernetes"),
+        after("api-server", pytest("control-plane", "not long", control_plane_tests, "kubernetes")),
+        after("control-plane", make("lint-ansible", VENV)),
+        after("lint-ansible", pytest("packaging", "not long", ["tests/packaging"], ceph_20_image)),
+        after(
+            "packaging", pytest("integration", "not long", integration, ceph_20_image, "promtool")
+        ),
     ]
