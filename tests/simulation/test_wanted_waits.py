@@ -32,6 +32,7 @@ class WithStops(WithServers):
         unit.active = "inactive"
 
     stop_mon = partialmethod(_stop, "mon")
+    stop_mgr = partialmethod(_stop, "mgr")
     stop_osd = partialmethod(_stop, "osd")
     stop_rgw = partialmethod(_stop, "rgw")
 
@@ -126,6 +127,7 @@ STOPPED_AND_NEEDED = (
     "stop_osd:1 require_clean_pgs edit_osds",
     "stop_rgw:1 edit_gateway_port",
     "stop_rgw:1 restart_server:1",
+    "stop_osd:1 stop_mon:1 upgrade",
 )
 
 
@@ -157,6 +159,13 @@ STOPPED_AND_NEEDED = (
         ("maintenance:1 stop_osd:1 edit_osds host_fails:1", True),
         ("maintenance:1 stop_osd:1 limit_wait_for_pgs edit_osds", True),
         ("maintenance:1 stop_osd:1 stop_mon:1 convert", False),
+        ("maintenance:1 stop_osd:1 stop_mon:1 rotate_keys", False),
+        ("maintenance:1 stop_mon:1 rotate_keys host_fails:1", True),
+        ("maintenance:1 stop_mon:1 upgrade host_fails:1", True),
+        ("upgrade killed_run:8 maintenance:1 stop_mon:1", False),
+        ("upgrade killed_run:8 maintenance:1 stop_mgr:1", False),
+        ("upgrade killed_run:8 maintenance:1 stop_mgr:1 units_start:1", True),
+        ("upgrade killed_run:12 maintenance:1 stop_osd:1", False),
     ],
 )
 def test_a_run_waits_only_for_what_can_end_without_a_person(events, waits):

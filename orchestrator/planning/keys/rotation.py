@@ -359,16 +359,17 @@ class Rotation:
         if len(running) > 1:
             why = _waiting_reason("the daemons run different versions of Ceph")
             yield replace(why, awaits_upgrade=facts.upgrade is not None)
+        # Before the mons, because a maintenance holds the rotation whatever the mons do.
+        for request in decommissioning.host_requests(facts):
+            if request.goal is HostGoal.MAINTENANCE:
+                why = _waiting_reason(f"{request.host} is in maintenance")
+                yield replace(why, awaits_maintenance=True)
         unreachable = {
             member.name for member in filter(self._may_be_on_unreachable_host, self._members)
         }
         for mon in cluster.mons:
             if mon.name not in cluster.quorum_names and f"mon.{mon.name}" not in unreachable:
                 yield _waiting_reason(f"mon.{mon.name} is out of quorum")
-        for request in decommissioning.host_requests(facts):
-            if request.goal is HostGoal.MAINTENANCE:
-                why = _waiting_reason(f"{request.host} is in maintenance")
-                yield replace(why, awaits_maintenance=True)
 
     @cached_property
     def _names_by_group(self) -> Mapping[str, Sequence[str]]:

@@ -7,9 +7,11 @@ import re
 from collections.abc import Collection, Iterator
 
 from orchestrator.model.daemons import supervisor
+from orchestrator.model.daemons.directive import Suspension
 from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.formats.raw import mapping_at
+from orchestrator.model.view import View
 from orchestrator.planning.upgrades import health_checks
 
 _RECOVERING_MDS = ("replay", "resolve", "reconnect", "rejoin", "clientreplay")
@@ -43,6 +45,31 @@ def not_serving_cause(kind: DaemonType, facts: Facts) -> str:
     return next(_causes(kind, facts, facts.cluster), "") if facts.cluster else ""
 
 
+def stopped_for_maintenance(kind: DaemonType, view: View) -> set[str]:
+    """Return the names of the daemons of this type that stay stopped until a maintenance ends."""
+    # The rule of `gate.is_stopped_for_maintenance`, which this package may not import.
+    return {
+        daemon.name
+        for host, daemon in view.daemons(kind)
+        if daemon.stopped and view.directive(host, daemon).suspension is Suspension.MAINTENANCE
+    }
+
+
+def check_awaits_maintenance(description: str, view: View, cluster: Cluster) -> bool:
+    """Return whether a health check stays until a maintenance ends."""
+    kind = _DAEMONS_OF_CHECKS.get(description.partition(" ")[0])
+    if kind is None or not (stopped := stopped_for_maintenance(kind, view)):
+        return False
+    if kind is DaemonType.MON:  # MON_DOWN ends only when all mons are back
+        return True
+    # Another OSD or MDS that comes up may serve in their place.
+    if kind is DaemonType.OSD:
+        down = {f"osd.{osd.id}" for osd in cluster.osds if osd.in_ and not osd.up}
+    else:
+        down = {daemon.name for _, daemon in view.daemons(kind) if not daemon.running}
+    return bool(down) and down <= stopped and not any(_causes_that_time_ends(kind, view, cluster))
+
+
 def _causes(kind: DaemonType, facts: Facts, cluster: Cluster) -> Iterator[str]:
     daemons = () if kind is DaemonType.MDS else facts.daemons(kind)
     for host, daemon in daemons:
@@ -54,6 +81,10 @@ def _causes(kind: DaemonType, facts: Facts, cluster: Cluster) -> Iterator[str]:
         stops_osds = kind is DaemonType.OSD and bool(request.osds)
         if stops_mons or stops_osds:
             yield f"{request.host} is in maintenance"
+    yield from _causes_that_time_ends(kind, facts, cluster)
+
+
+def _causes_that_time_ends(kind: DaemonType, facts: Facts, cluster: Cluster) -> Iterator[str]:
     if kind is DaemonType.MON:
         yield from _just_started(facts, kind, except_ids=cluster.quorum_names)
     elif kind is DaemonType.MDS:

@@ -18,6 +18,7 @@ from orchestrator.planning.upgrades import (
     health_checks,
     host_target,
     mds_ranks,
+    parts,
     passing_causes,
     releases,
 )
@@ -127,3 +128,18 @@ def safety_blockers(
         daemons = wording.pluralize(part.absent, f"{part.type} daemon")
         text = f"the upgrade waits until Ceph lists {daemons} again, with the new version"
         yield UpgradeBlocker(code="UpgradeWaits", message=text)
+
+
+def awaits_maintenance(spec: CephClusterSpec, view: View, part: Part) -> bool:
+    """Return whether the upgrade cannot go on without a daemon that is stopped for a maintenance.
+
+    `safety_blockers` cannot tell, because the daemons are suspended only after it has run.
+    """
+    cluster = view.cluster
+    if cluster is None:
+        return False
+    stopped = passing_causes.stopped_for_maintenance(part.type, view) - parts.dead_osds(cluster)
+    if stopped and part.absent and not spec.skip_upgrade_checks:
+        return True
+    checks = health_checks.checks_blocking_restart(spec, cluster, part.type)
+    return any(passing_causes.check_awaits_maintenance(check, view, cluster) for check in checks)

@@ -7,7 +7,7 @@ from orchestrator.model.daemons import roster
 from orchestrator.model.daemons.upgrade import Part, Upgrade
 from orchestrator.model.derived import grouped
 from orchestrator.model.disks import decommissioning
-from orchestrator.model.facts import Daemon, Facts, Host
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.model.view import View
 from orchestrator.planning.inputs import Inputs
@@ -17,7 +17,9 @@ from orchestrator.planning.upgrades import (
     insecure_keys,
     multisite,
     parts,
+    passing_causes,
     releases,
+    upgrade_blockers,
     version_warnings,
 )
 from orchestrator.shared import wording
@@ -30,11 +32,20 @@ def propose(inputs: Inputs) -> Proposal:
     # `views.cluster_hosts` has the facts of this cluster's hosts, and the state of the upgrade.
     spec, view = inputs.spec, inputs.views.cluster_hosts
     blockers = view.upgrade.blockers if view.upgrade else ()
+    # If a maintenance holds the upgrade, it is of no use to wait for its other blockers either.
+    is_held = view.upgrade is not None and upgrade_blockers.awaits_maintenance(
+        spec, view, _current_part(view.upgrade)
+    )
     return Proposal(
         # `stops_upgrade` means that a host cannot get its packages, so the upgrade cannot begin.
         upgrade=None if inputs.packages.stops_upgrade else _with_uncounted(view),
         blocked=tuple(
-            Reason(code=blocker.code, message=blocker.message, transient=blocker.transient)
+            Reason(
+                code=blocker.code,
+                message=blocker.message,
+                transient=blocker.transient,
+                awaits_maintenance=is_held and blocker.transient,
+            )
             for blocker in blockers
         ),
         report_first=True,  # these blockers cause those of other planners
@@ -92,6 +103,9 @@ def waiting_reasons(plan: Plan, facts: Facts) -> Iterator[Reason]:
         decommissioning.is_in_maintenance(host, facts)
         for host, _ in _waiting_daemons(upgrade, facts)
     )
+    if upgrade.current is DaemonType.MON and _current_part(upgrade).unseen:
+        # Ceph goes on counting the old version of a mon that is down.
+        is_held |= bool(passing_causes.stopped_for_maintenance(DaemonType.MON, View.of(facts)))
     yield Reason(code="UpgradeWaits", message=text, transient=True, awaits_maintenance=is_held)
 
 

@@ -7,10 +7,13 @@ from dataclasses import replace
 
 import pytest
 
+from orchestrator.model.daemons.upgrade import Part, Upgrade
 from orchestrator.model.facts import DaemonType, Filesystem
-from orchestrator.planning.upgrades import passing_causes
+from orchestrator.model.plan import Plan
+from orchestrator.planning.upgrades import passing_causes, upgrade_reasons
 from tests.fakes import gate_cases as cases
 from tests.fakes.facts import mgr
+from tests.fakes.plans import planner_inputs
 
 
 def eviction_edits(name):
@@ -92,3 +95,42 @@ def test_errors_get_no_override_if_all_of_them_pass(codes, remedy):
     facts = add_mds(running_seconds=5.0)(cases.make_facts())
     facts = cases.set_ceph_state(status={"health": {"checks": checks}})(facts)
     assert passing_causes.remedy_of_errors(facts, "override") == remedy
+
+
+OSD_STOPPED = [cases.set_daemon_fields("osd.2", active="inactive"), cases.osd_down(2)]
+BELOW_MIN_SIZE = cases.set_pg_states("undersized+degraded+peered")
+
+
+@pytest.mark.parametrize(
+    ("check", "edits", "is_held"),
+    [
+        ("MON_DOWN", [cases.set_daemon_fields("mon.c", active="inactive")], True),
+        ("MON_DOWN", [cases.set_daemon_fields("mon.c", active="activating")], False),
+        ("MON_DOWN", [cases.set_daemon_fields("mon.b", active="inactive")], False),
+        ("PG_AVAILABILITY", [*OSD_STOPPED, BELOW_MIN_SIZE], True),
+        ("PG_AVAILABILITY", [*OSD_STOPPED, BELOW_MIN_SIZE, cases.osd_down(1)], False),
+        ("PG_AVAILABILITY", [*OSD_STOPPED, cases.set_pg_states("peering")], False),
+        ("MDS_ALL_DOWN", [add_mds(active="inactive")], True),
+        ("FS_DEGRADED", [add_mds(active="inactive"), *mds_in("up:reconnect")], False),
+        ("OSD_FULL", OSD_STOPPED, False),
+    ],
+)
+def test_a_check_awaits_a_maintenance_only_if_time_cannot_end_it(check, edits, is_held):
+    facts = cases.start_maintenance("c")(cases.make_facts())
+    for edit in edits:
+        facts = edit(facts)
+    view = planner_inputs(facts).views.cluster_hosts
+    assert passing_causes.check_awaits_maintenance(check, view, view.cluster) == is_held
+
+
+@pytest.mark.parametrize(("active", "is_held"), [("inactive", True), ("activating", False)])
+def test_the_old_version_of_a_stopped_mon_counts_until_its_maintenance_ends(active, is_held):
+    """With `skipUpgradeChecks`, the upgrade has no blocker that would say so."""
+    begun = cases.start_maintenance("c")(cases.make_facts())
+    view = planner_inputs(cases.set_daemon_fields("mon.c", active=active)(begun)).views.all_hosts
+    mons = Part(type=DaemonType.MON, upgraded=2, unseen=1)
+    upgrade = Upgrade(sources=("20.2.3",), target="20.2.4", parts=(mons,), current=mons.type)
+
+    (reason,) = upgrade_reasons.waiting_reasons(Plan(upgrade=upgrade), view)
+
+    assert reason.awaits_maintenance == is_held
