@@ -391,7 +391,9 @@ def _uninformed_peers(view: View, group: Group) -> list[HostName]:
 def _waits_for_peers(view: View, group: Group) -> Iterator[Reason]:
     if hosts := _uninformed_peers(view, group):
         cause = f"{join_limited(hosts)} must learn of the new hosts first, and may not be changed"
-        yield postponed_edits.reason(group.names[0], cause)
+        # Each of them must learn it, so one maintenance is enough to hold the new host.
+        is_held = any(decommissioning.is_in_maintenance(view.hosts[name], view) for name in hosts)
+        yield replace(postponed_edits.reason(group.names[0], cause), awaits_maintenance=is_held)
 
 
 def _changes_after_edits(view: View, group: Group) -> Iterator[Change]:

@@ -115,7 +115,9 @@ def test_no_host_joins_while_a_peer_in_maintenance_could_keep_the_address(unit, 
     planned = plan_addons(make_objects(), state)
 
     assert {change.host for change in planned.changes} == ({"store-c"} if joins else set())
-    assert ("RestartWaits" in {why.code for why in planned.blocked}) is not joins
+    waits = [why for why in planned.blocked if why.code == "RestartWaits"]
+    assert bool(waits) is not joins
+    assert all(why.awaits_maintenance for why in waits)
 
 
 def objects_with_ip_on(names):
