@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
+from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Daemon, DaemonType, Facts
 from orchestrator.model.mons import endpoints, without_quorum
 from orchestrator.model.names import HostName
@@ -16,6 +17,12 @@ from orchestrator.planning.network import addresses
 def members(facts: Facts) -> tuple[PlacedMon, ...]:
     """Return the mons that clients are to use: ours, and the external ones in quorum."""
     return (*own(facts), *published_external(facts))
+
+
+def maintenance_hosts(facts: Facts) -> dict[str, HostName]:
+    """Return the host of each mon that is in maintenance, by the mon's name."""
+    requests = decommissioning.maintenances(facts)
+    return {name: request.host for request in requests for name in request.mons}
 
 
 def own(facts: Facts) -> tuple[PlacedMon, ...]:

@@ -234,6 +234,7 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
         quorum=_expected_quorum(facts, members, faults),
         faults=faults,
         external=mon_members.external(facts),
+        maintenance_hosts=mon_members.maintenance_hosts(facts),
     )
     unused_names = iter(_unused_ids(spec, 2 * MOST_MONS, _used_ids(facts, members)))
     unjoined = _unjoined_mons(facts, members)

@@ -7,9 +7,10 @@
   if the leaving mon failed to vote.
 """
 
-from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 
+from orchestrator.model.names import HostName
 from orchestrator.model.plan import PlacedMon, Reason
 
 PAIR = 2
@@ -25,12 +26,15 @@ class Monmap:
 
     `faults` says why a member must be replaced. The `external` mons are not among `members`. They
     are never added or removed, but each has a vote.
+
+    `maintenance_hosts` has the host of each mon that is in maintenance.
     """
 
     members: tuple[PlacedMon, ...]
     quorum: frozenset[str]
     faults: Mapping[str, str]
     external: tuple[PlacedMon, ...] = ()
+    maintenance_hosts: Mapping[str, HostName] = field(default_factory=dict)
 
     @property
     def voters(self) -> tuple[PlacedMon, ...]:
@@ -191,6 +195,18 @@ def _no_replacement_reason(monmap: Monmap) -> Reason:
 
 def out_of_quorum_reason(monmap: Monmap, consequence: str) -> Reason:
     external = (mon.name for mon in monmap.external if mon.name not in monmap.quorum)
-    names = ", ".join(f"mon.{name}" for name in (*monmap.out_of_quorum, *external))
-    text = f"{consequence} while {names} is out of quorum: bring it back, or let it be replaced"
+    names = (*monmap.out_of_quorum, *external)
+    text = f"{consequence} while {out_of_quorum_text(names, monmap.maintenance_hosts)}"
     return Reason(code="MonOutOfQuorum", message=text, transient=True)
+
+
+def out_of_quorum_text(names: Sequence[str], maintenance_hosts: Mapping[str, HostName]) -> str:
+    """Say that these mons are out of quorum, and what helps.
+
+    While one of them is in maintenance, the failover timeout replaces none of them.
+    """
+    text = f"{', '.join(f'mon.{name}' for name in names)} is out of quorum"
+    hosts = dict.fromkeys(maintenance_hosts[name] for name in names if name in maintenance_hosts)
+    if hosts:
+        return f"{text}, and {', '.join(hosts)} is in maintenance"
+    return f"{text}: bring it back, or let it be replaced"

@@ -38,6 +38,7 @@ from orchestrator.planning.daemons.daemon_repair import (
     needed_repair,
 )
 from orchestrator.planning.mons import (
+    mon_members,
     mon_messengers,
     mon_peers,
     mon_pvcs,
@@ -45,7 +46,7 @@ from orchestrator.planning.mons import (
     mon_stores,
 )
 from orchestrator.planning.mons.mon_places import Mons, port_change
-from orchestrator.planning.mons.monmap_order import Remove, Transition
+from orchestrator.planning.mons.monmap_order import Remove, Transition, out_of_quorum_text
 from orchestrator.planning.options import full_ratios, option_values, resources
 from orchestrator.planning.options.config_hashes import hash_with_settings
 from orchestrator.planning.options.mutes import NO_MUTES, Mutes
@@ -254,14 +255,10 @@ def postponed_restart_reasons(view: View, fsid: Fsid | None, mons: Mons) -> Iter
     names = () if mons.is_new_cluster else _repairs(view, fsid, mons).waiting
     if names and view.cluster:
         quorum = view.cluster.quorum_names
-        outside = [
-            f"mon.{member.name}" for member in view.cluster.mons if member.name not in quorum
-        ]
+        outside = [member.name for member in view.cluster.mons if member.name not in quorum]
         waiting = [f"mon.{name}" for name in names]
-        text = (
-            f"{', '.join(waiting)} cannot start again while "
-            f"{', '.join(outside)} is out of quorum: bring it back, or let it be replaced"
-        )
+        cause = out_of_quorum_text(outside, mon_members.maintenance_hosts(view))
+        text = f"{', '.join(waiting)} cannot start again while {cause}"
         yield Reason(code="MonOutOfQuorum", message=text, transient=True)
 
 
