@@ -13,7 +13,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property, partial
 
 from orchestrator.model.daemons import overview, roster, supervisor
-from orchestrator.model.daemons.directive import Suspension
+from orchestrator.model.daemons.directive import is_stopped_for_maintenance
 from orchestrator.model.derived import grouped
 from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import (
@@ -55,15 +55,6 @@ _RESTING_PGS = (
 """A PG in such a state neither peers nor recovers, so time gives it no further replica."""
 
 _transient_reason = partial(Reason, transient=True)
-
-
-def is_stopped_for_maintenance(daemon: Daemon, suspension: Suspension | None) -> bool:
-    """Return whether the daemon is stopped, and no run starts it before its maintenance ends.
-
-    A daemon that is starting does not count. Nor does one whose host has rebooted, because that
-    ends its suspension.
-    """
-    return suspension is Suspension.MAINTENANCE and daemon.stopped
 
 
 @dataclass(frozen=True, kw_only=True)

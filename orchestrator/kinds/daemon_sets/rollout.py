@@ -10,7 +10,7 @@ from dataclasses import dataclass
 
 from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, SetPlan
 from orchestrator.model.daemons import supervisor
-from orchestrator.model.daemons.directive import Suspension
+from orchestrator.model.daemons.directive import Suspension, is_stopped_for_maintenance
 from orchestrator.model.facts import Daemon, Facts, Host
 from orchestrator.model.plan import WANTED_WAITS, Reason
 from orchestrator.planning import gate
@@ -108,7 +108,7 @@ def plan(
         stopped_for_maintenance = {
             member.daemon.name
             for member in members
-            if gate.is_stopped_for_maintenance(member.daemon, member.suspension)
+            if is_stopped_for_maintenance(member.daemon, member.suspension)
         }
         wait_for_peers = Reason(
             code="RestartWaits",

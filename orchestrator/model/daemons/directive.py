@@ -6,6 +6,8 @@ Directives are decided during planning, so they are stored in the `View` and not
 from dataclasses import dataclass
 from enum import StrEnum
 
+from orchestrator.model.facts import Daemon
+
 
 class Suspension(StrEnum):
     """Why a daemon is suspended: it is neither started, nor repaired, nor restarted."""
@@ -13,6 +15,15 @@ class Suspension(StrEnum):
     LABEL = "it has the label ceph.rook.io/do-not-reconcile"
     MAINTENANCE = "its host is in maintenance"
     UNKNOWN = "Ceph did not say whether its host is in maintenance"
+
+
+def is_stopped_for_maintenance(daemon: Daemon, suspension: Suspension | None) -> bool:
+    """Return whether the daemon is stopped, and no run starts it before its maintenance ends.
+
+    A daemon that is starting does not count. Nor does one whose host has rebooted, because that
+    ends its suspension.
+    """
+    return suspension is Suspension.MAINTENANCE and daemon.stopped
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

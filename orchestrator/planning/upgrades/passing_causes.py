@@ -7,7 +7,7 @@ import re
 from collections.abc import Collection, Iterator
 
 from orchestrator.model.daemons import supervisor
-from orchestrator.model.daemons.directive import Suspension
+from orchestrator.model.daemons.directive import is_stopped_for_maintenance
 from orchestrator.model.disks import decommissioning
 from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.formats.raw import mapping_at
@@ -47,11 +47,10 @@ def not_serving_cause(kind: DaemonType, facts: Facts) -> str:
 
 def stopped_for_maintenance(kind: DaemonType, view: View) -> set[str]:
     """Return the names of the daemons of this type that stay stopped until a maintenance ends."""
-    # The rule of `gate.is_stopped_for_maintenance`, which this package may not import.
     return {
         daemon.name
         for host, daemon in view.daemons(kind)
-        if daemon.stopped and view.directive(host, daemon).suspension is Suspension.MAINTENANCE
+        if is_stopped_for_maintenance(daemon, view.directive(host, daemon).suspension)
     }
 
 
