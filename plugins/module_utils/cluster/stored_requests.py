@@ -55,7 +55,7 @@ def read_all(client: CephClient) -> dict[str, dict[str, Any]]:
     return parse(dump(client))
 
 
-def maintenances(requests: Mapping[str, dict[str, Any]]) -> list[dict[str, Any]]:
+def maintenances(requests: Mapping[str, Mapping[str, Any]]) -> list[Mapping[str, Any]]:
     """Return the requests of the hosts that are in maintenance."""
     return [request for request in requests.values() if request.get("goal") == "maintenance"]
 

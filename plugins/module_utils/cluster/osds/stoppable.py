@@ -230,7 +230,7 @@ def _reports(listing: Mapping[str, Any]) -> list[dict[str, Any]]:
     return list(listing.get("pg_stats", ()))
 
 
-def _maintenances(client: CephClient) -> list[dict[str, Any]]:
+def _maintenances(client: CephClient) -> list[Mapping[str, Any]]:
     return stored_requests.maintenances(stored_requests.read_all(client))
 
 
