@@ -28,7 +28,9 @@ def directives(view: View) -> Directives:
         if why := _redeployment_reason(host, daemon, view):
             directive = replace(view.directive(host, daemon), redeploy_reason=why)
             directive_by_daemon[host.name, daemon.name] = directive
-    for host, osd in view.daemons(DaemonType.OSD):
+    # During an upgrade, an OSD has its turn with the others. A pod follows its Deployment.
+    can_rejoin = not (view.upgrade or view.platform.has_one_image)
+    for host, osd in view.daemons(DaemonType.OSD) if can_rejoin else ():
         if why := _rejoin_reason(host, osd, view):
             directive = replace(view.directive(host, osd), redeploy_reason=why)
             directive_by_daemon[host.name, osd.name] = directive
@@ -36,12 +38,9 @@ def directives(view: View) -> Directives:
 
 
 def _rejoin_reason(host: Host, osd: Daemon, view: View) -> str:
-    """Return why an OSD that has missed an upgrade restarts now, or "" if that would not help.
-
-    During an upgrade it has its turn with the other OSDs. A pod follows its Deployment instead.
-    """
+    """Return why an OSD that has missed an upgrade restarts now, or "" if that would not help."""
     cluster = view.cluster
-    if cluster is None or view.upgrade or view.platform.has_one_image:
+    if cluster is None:
         return ""
     if not (osd.running and osd.config_hash and osd_release.is_locked_out(host, osd, cluster)):
         return ""
