@@ -112,7 +112,7 @@ def _stage_lines(plan: Plan, cluster: Cluster | None, left: Remainder) -> list[s
 )
 @ending.report_user_errors
 def pause(target: options.Target, before: str | None) -> None:
-    """Pause the upgrade until `upgrade resume`. A restart that has begun will be completed.
+    """Pause the upgrade until `upgrade resume`. A step that is already planned still runs.
 
     The pause is stored in the cluster. It also applies to an upgrade that has not begun yet.
     """
@@ -123,6 +123,8 @@ def pause(target: options.Target, before: str | None) -> None:
     else:
         key = _store_pause(target, paused=True, before=before or "").key
     echo(f"{key}: upgrades pause before the next {before or 'daemon'}")
+    # A step is planned from the last look, and does not read the pause again.
+    echo("a step that was planned before this moment still runs, and may restart daemons")
 
 
 @upgrade.command()

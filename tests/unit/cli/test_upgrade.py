@@ -46,9 +46,9 @@ def test_a_pause_is_stored_while_another_run_works(
     orchestrator_with_cluster, applied_extra_vars, tmp_path
 ):
     with files.FileLock(state_home(tmp_path)).hold(CLUSTER_KEY):
-        assert (
-            orchestrator_with_cluster("upgrade", "pause", "--before", "osd", *HOSTS).exit_code == 0
-        )
+        paused = orchestrator_with_cluster("upgrade", "pause", "--before", "osd", *HOSTS)
+    assert paused.exit_code == 0
+    assert "a step that was planned before this moment still runs" in paused.stdout
     assert orchestrator_with_cluster("upgrade", "resume", *HOSTS).exit_code == 0
     stored = [
         (extra["upgrade_paused"], extra["upgrade_pause_before"]) for extra in applied_extra_vars
