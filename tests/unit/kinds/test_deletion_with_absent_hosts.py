@@ -33,46 +33,50 @@ DAEMONS = {
 each_kind = pytest.mark.parametrize("kind", DAEMONS)
 
 
-def with_ceph(found, **values):
-    return replace(found, cluster=replace(found.cluster, **values))
+def with_ceph(cluster_facts, **values):
+    return replace(cluster_facts, cluster=replace(cluster_facts.cluster, **values))
 
 
 def serving(kind):
     """Return the facts of a cluster with a resource of this kind, whose daemon is on store-c."""
     daemon_type, daemon_id = DAEMONS[kind]
-    found = {
+    cluster_facts = {
         "CephObjectStore": store_facts(*OUR_POOLS),
         "CephNFS": facts_with_filesystem(made={"CephNFS/shares": "5e-0"}),
     }.get(kind, facts_with_filesystem())
-    host = found.hosts[HOST]
+    host = cluster_facts.hosts[HOST]
     daemons = (*host.daemons, facts.daemon(daemon_type, daemon_id, record="5e"))
     user = AuthEntity(entity=daemon_type.traits.entity(daemon_id), caps={})
-    found = facts.with_changes(found, replace(host, daemons=daemons))
-    return with_ceph(found, auth=(user,), pools=(*found.cluster.pools, replace(OUR_POOL, id=99)))
+    cluster_facts = facts.with_changes(cluster_facts, replace(host, daemons=daemons))
+    return with_ceph(
+        cluster_facts, auth=(user,), pools=(*cluster_facts.cluster.pools, replace(OUR_POOL, id=99))
+    )
 
 
-def off(found, name=HOST):
-    return facts.with_changes(found, facts.unreachable_host(name))
+def off(cluster_facts, name=HOST):
+    return facts.with_changes(cluster_facts, facts.unreachable_host(name))
 
 
-def failed_in_run(found):
+def failed_in_run(cluster_facts):
     """Such a host keeps its daemons in the facts."""
-    return facts.with_changes(found, replace(found.hosts[HOST], reachable=False))
+    return facts.with_changes(cluster_facts, replace(cluster_facts.hosts[HOST], reachable=False))
 
 
-def requested(goal, found):
-    return decommissioning.with_requests(found, [HostRequest(host=HOST, goal=goal)])
+def requested(goal, cluster_facts):
+    return decommissioning.with_requests(cluster_facts, [HostRequest(host=HOST, goal=goal)])
 
 
-def created(found, *kinds):
-    children = tuple(child for child in leaving.created_resources(found) if child.key.kind in kinds)
+def created(cluster_facts, *kinds):
+    children = tuple(
+        child for child in leaving.created_resources(cluster_facts) if child.key.kind in kinds
+    )
     assert len(children) == len(kinds)
     return children
 
 
-def delete(children, found):
+def delete(children, cluster_facts):
     memory = planner.Memory(mode=planner.ObjectDeletion(children))
-    return plan_for(facts.make_spec(), found, memory=memory)
+    return plan_for(facts.make_spec(), cluster_facts, memory=memory)
 
 
 @each_kind
@@ -94,19 +98,19 @@ def test_it_can_still_be_named_after_it_has_left_the_manifest(kind):
 
 @each_kind
 def test_a_host_in_maintenance_loses_its_daemon_unless_it_is_off(kind):
-    found = requested(HostGoal.MAINTENANCE, serving(kind))
-    plan = delete(created(found, kind), found)
+    cluster_facts = requested(HostGoal.MAINTENANCE, serving(kind))
+    plan = delete(created(cluster_facts, kind), cluster_facts)
     assert (plan.blocked, [HOST in step.hosts for step in plan.steps]) == ((), [True])
 
-    plan = delete(created(found, kind), off(found))
+    plan = delete(created(cluster_facts, kind), off(cluster_facts))
     assert plan.steps == ()
     assert "store-c (in maintenance)" in plan.blocked[0].message
 
 
 @each_kind
 def test_a_drain_lets_the_deletion_go_on(kind):
-    found = serving(kind)
-    plan = delete(created(found, kind), off(requested(HostGoal.DRAIN, found)))
+    cluster_facts = serving(kind)
+    plan = delete(created(cluster_facts, kind), off(requested(HostGoal.DRAIN, cluster_facts)))
     assert plan.blocked == ()
     assert plan.steps or "Mirror" in kind  # that has nothing but its daemon
 
@@ -119,9 +123,9 @@ def test_a_host_without_its_daemons_delays_nothing(kind):
 
 @each_kind
 def test_in_kubernetes_a_lost_node_delays_nothing(kind):
-    found = off(serving(kind))
+    cluster_facts = off(serving(kind))
     in_pods = facts.with_changes(
-        found, *(replace(host, pods=True) for host in found.hosts.values())
+        cluster_facts, *(replace(host, pods=True) for host in cluster_facts.hosts.values())
     )
     (child,) = created(serving(kind), kind)
     assert KINDS[kind].remove(child, in_pods).blocked == ()
@@ -129,5 +133,7 @@ def test_in_kubernetes_a_lost_node_delays_nothing(kind):
 
 @pytest.mark.parametrize("user", ["rbd-mirror.store-9", "rbd-mirror-peer", "fs-mirror-remote"])
 def test_the_key_of_somebody_else_is_no_mirror_daemon_of_ours(user):
-    found = with_ceph(facts.healthy_cluster(), auth=(AuthEntity(entity=f"client.{user}", caps={}),))
-    assert leaving.created_resources(off(found)) == ()
+    cluster_facts = with_ceph(
+        facts.healthy_cluster(), auth=(AuthEntity(entity=f"client.{user}", caps={}),)
+    )
+    assert leaving.created_resources(off(cluster_facts)) == ()

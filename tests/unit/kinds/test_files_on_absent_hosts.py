@@ -16,19 +16,21 @@ from tests.unit.kinds.test_deletion_with_absent_hosts import HOST, KINDS, delete
 
 def with_claim():
     binding = '{"store": "objects", "bucket": "photos", "user": "obc"}'
-    found = facts_with_filesystem(made={"ObjectBucketClaim/default/photos": binding})
-    (claim,) = claim_removal.created_claims(found)
-    return claim, found
+    cluster_facts = facts_with_filesystem(made={"ObjectBucketClaim/default/photos": binding})
+    (claim,) = claim_removal.created_claims(cluster_facts)
+    return claim, cluster_facts
 
 
 def with_client():
-    found = facts_with_filesystem(auth=(AuthEntity(entity="client.app", caps={}),))
+    cluster_facts = facts_with_filesystem(auth=(AuthEntity(entity="client.app", caps={}),))
     client = Child(
         key=ObjectKey("CephClient", "rook-ceph", "app"),
         spec=KINDS["CephClient"].spec(caps={}),
         annotations={keyrings.HOSTS: "store-a, store-c"},
     )
-    return client, with_ceph(found, owned=replace(found.cluster.owned, clients=("client.app",)))
+    return client, with_ceph(
+        cluster_facts, owned=replace(cluster_facts.cluster.owned, clients=("client.app",))
+    )
 
 
 @pytest.mark.parametrize(
@@ -39,15 +41,15 @@ def with_client():
     ],
 )
 def test_a_note_names_the_host_that_keeps_a_file(setup, path):
-    child, found = setup()
-    assert delete((child,), found).notices == ()
+    child, cluster_facts = setup()
+    assert delete((child,), cluster_facts).notices == ()
 
-    plan = delete((child,), off(found))
+    plan = delete((child,), off(cluster_facts))
     assert (plan.blocked, len(plan.steps)) == ((), 1)
     (note,) = plan.notices
     assert path in note.message
     assert note.host == HOST
 
-    hosts = (replace(host, pods=True) for host in off(found).hosts.values())
-    removal = KINDS[child.key.kind].remove(child, facts.with_changes(found, *hosts))
+    hosts = (replace(host, pods=True) for host in off(cluster_facts).hosts.values())
+    removal = KINDS[child.key.kind].remove(child, facts.with_changes(cluster_facts, *hosts))
     assert not any(notice.host == HOST for notice in removal.notices)
