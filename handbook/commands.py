@@ -39,15 +39,20 @@ EXIT_CODES = """
 |---|---|
 | 0 | `run`, `delete`: done. `plan`: nothing to do |
 | 1 | a run failed; or the answer is not known, as when there was no run yet |
-| 2 | a mistake in the options, the manifest or the inventory; no host was touched |
+| 1 | `delete`, `host`, `osd`: you did not confirm |
+| 2 | a mistake in the options, the manifest or the inventory; no host was changed |
 | 3 | blocked: this cannot be done now, or Kubernetes refused it; the message has the reason |
 | 3, 4 | `audit`: [a warning, or a critical finding](audit.md#for-cron-and-ci) |
-| 10 | `plan`, `run --check`: changes are pending |
+| 10 | `plan`, `--check`: changes are pending |
 | 128 + signal | interrupted |
 
 If no host is reachable, `plan` ends with 3, while `status` and `daemons` say so and end with 0.
 
-With code 2 the message names every mistake at once, with file, line, field, value and remedy.
+If another run holds the lock, `plan` still shows the pending changes. `run` waits for the lock up
+to `--timeout`, and then ends with 3. It does not wait for the same user on the same workstation.
+
+With code 2, a mistake in a field is named with file, line, value and remedy. Once it is corrected,
+later checks may find more.
 With `--allow-partial`, work that is [done except on dead hosts](large-clusters.md) exits with 0.
 """
 

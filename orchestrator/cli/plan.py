@@ -51,7 +51,7 @@ def plan(  # noqa: PLR0913 - one for each option
     page: Path | None,
     save: Path | None,
 ) -> NoReturn:
-    """Show every change that `run` would make now. Nothing is changed.
+    """Show the changes that `run` would make now. Nothing is changed.
 
     With --kubeconfig and -f, the plan is for the manifest in the file, as if it were applied.
     """

@@ -27,7 +27,11 @@ if TYPE_CHECKING:
 @options.allow_partial_option
 @click.option("--check", is_flag=True, help="Run in Ansible's check mode and change nothing.")
 @click.option(
-    "-y", "--yes", is_flag=True, help="Do not ask before a pool goes down to one replica."
+    "-y",
+    "--yes",
+    is_flag=True,
+    help="Do not ask before a pool goes down to one replica. Without a terminal, a run goes on "
+    "without asking anyway.",
 )
 @click.option(
     "--plan",
@@ -49,7 +53,7 @@ if TYPE_CHECKING:
     type=click.FloatRange(min=1),
     default=300.0,
     show_default=True,
-    help="With --watch: run again after this many seconds, even if nothing has changed. "
+    help="With --watch: run again after about this many seconds, or sooner if work is left. "
     "With 3 or more mons, half of their timeout is the limit.",
 )
 @click.option(

@@ -34,8 +34,8 @@ If `success` is True, the command exits with code 0. Without --wait, it is alway
 def status(target: options.Target, output: str, wait_seconds: float) -> NoReturn:
     """Show the cluster's status, in the fields of Rook's CephCluster.
 
-    With -f and -i, it reads the status from the hosts. Without -i, it shows the last saved status.
-    With --kubeconfig, it reads the status from Kubernetes.
+    With -f and -i, or in the folder of `init`, it reads the status from the hosts. With
+    --kubeconfig, it reads it from Kubernetes. Otherwise it shows the last saved status.
     """
     from orchestrator.cli.common import kubernetes
     from orchestrator.console import documents, statuses, styled

@@ -140,7 +140,7 @@ lock_option = click.option(
     type=click.FloatRange(min=5),
     default=LOCK_SECONDS,
     show_default=True,
-    help="If this run is killed, others must wait this many seconds for its lock.",
+    help="If this run is killed, others must wait up to this many seconds for its lock.",
 )
 kubeconfig_option = click.option(
     "--kubeconfig",

@@ -28,7 +28,7 @@ def host() -> None:
 def drain(call: Invocation, host_name: HostName, *, zap: bool, force: bool) -> None:
     """Remove the OSDs of a host, and move its other daemons to other hosts.
 
-    This also works for a host that stays unreachable for good.
+    This also works for a host that stays unreachable for good. Pending edits are applied too.
     """
     from orchestrator.cli.maintenance import decommissioning
     from orchestrator.planning.decommissioning import host_requests
@@ -45,8 +45,8 @@ def drain(call: Invocation, host_name: HostName, *, zap: bool, force: bool) -> N
 def maintenance(call: Invocation, host_name: HostName, *, force: bool) -> None:
     """Ask Ceph whether a host may stop, and set noout for it alone.
 
-    Nothing is stopped, so there is no question. The first run after the host has restarted ends
-    the maintenance.
+    Nothing is stopped, so there is no question; --yes, --wait and --timeout have no effect. A run
+    ends the maintenance once the host has restarted, and its mon and OSDs are back.
     """
     from orchestrator.cli.maintenance import decommissioning
     from orchestrator.planning.decommissioning import host_requests
@@ -59,7 +59,10 @@ def maintenance(call: Invocation, host_name: HostName, *, force: bool) -> None:
 @host_argument
 @request_options.shared_options
 def return_host(call: Invocation, host_name: HostName) -> None:
-    """End the maintenance or the drain of a host."""
+    """End the maintenance or the drain of a host.
+
+    OSDs that the drain has destroyed do not come back. Pending edits are applied too.
+    """
     from orchestrator.cli.maintenance import decommissioning
     from orchestrator.planning.decommissioning import host_requests
 
@@ -98,6 +101,7 @@ def reboot(
     """Reboot hosts, one failure domain at a time, while clients are served.
 
     It stops at the first host that does not come back, and goes on when it is called again.
+    A host that is unreachable before its turn is left for later.
     """
     from orchestrator.cli.maintenance import reboot_dialog
     from orchestrator.workstation.procedures.reboot import RebootOptions

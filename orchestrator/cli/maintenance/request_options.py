@@ -28,7 +28,7 @@ _OPTIONS = (
     options.target_options,
     click.option("-y", "--yes", is_flag=True, help="Go on without asking."),
     click.option("--check", is_flag=True, help="Only show what would be done."),
-    click.option("--wait", is_flag=True, help="Stay until the request is carried out."),
+    click.option("--wait", is_flag=True, help="Stay until the request is carried out, or stuck."),
     click.option(
         "--timeout",
         type=click.FloatRange(min=0),

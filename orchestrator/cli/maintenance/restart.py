@@ -43,10 +43,12 @@ def restart(  # noqa: PLR0913 - one for each option
     timeout_seconds: float,
     lock_seconds: float,
 ) -> NoReturn:
-    """Restart daemons in turn, each only while the cluster can do without it.
+    """Restart daemons in turn, so that their peers can stand in for them.
 
-    NAME is a daemon such as osd.3, or a resource's daemons such as rgw.objects. If the command is
-    interrupted, the next run or the operator goes on.
+    NAME is a daemon such as osd.3, or a resource's daemons such as rgw.objects. A daemon with too
+    few peers, such as an only RGW, restarts after a warning, and its clients have no service
+    meanwhile. If the command is interrupted, its requests stay for a day, and the next run or the
+    operator goes on.
     """
     from orchestrator.cli.common import reading, workstations
     from orchestrator.console import documents

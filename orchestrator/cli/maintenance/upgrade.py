@@ -33,7 +33,10 @@ def upgrade() -> None:
 @options.output_format_option("text")
 @ending.report_user_errors
 def status(target: options.Target, output: str) -> NoReturn:
-    """Show how far the upgrade is, and what it waits for."""
+    """Show how far the upgrade is, and what it waits for.
+
+    The exit code is 3 if it shows anything as blocked, such as a paused upgrade or a dead host.
+    """
     from orchestrator.cli.common import reading, workstations
     from orchestrator.console import documents, plans
     from orchestrator.planning.upgrades import former_pods, releases, remainder
