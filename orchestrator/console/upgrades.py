@@ -3,10 +3,11 @@
 Each stage shows its progress, and how long it took in the previous upgrade.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from orchestrator.model.daemons.daemon_types import DaemonType
 from orchestrator.model.daemons.upgrade import Duration, Part
+from orchestrator.model.derived import grouped
 from orchestrator.model.plan import Action, Plan
 from orchestrator.shared import wording
 
@@ -40,12 +41,20 @@ def progress_lines(plan: Plan) -> Iterator[str]:
         yield from (f"              {line}" for line in _details(part))
     release = f"; require-osd-release {upgrade.osd_release}" if upgrade.osd_release else ""
     yield f"  last   services such as the crash collector{release}"
+    if names := _names_of_each_type(upgrade.without_version):
+        yield f"  no host tells the version of: {names}"
     hosts = wording.join_limited(upgrade.unreachable_hosts)
-    if names := wording.join_limited(upgrade.uncounted):
+    if names := _names_of_each_type(upgrade.uncounted):
         why = f"down, or on unreachable hosts: {hosts}" if hosts else "down"
         yield f"  not counted: {names} ({why})"
     elif hosts:
         yield f"  not counted: daemons that are down on unreachable hosts ({hosts})"
+
+
+def _names_of_each_type(names: Iterable[str]) -> str:
+    """Cut the list for each type, so that the many OSDs of a host do not hide its MDS."""
+    by_type = grouped(names, lambda name: name.partition(".")[0])
+    return ", ".join(map(wording.join_limited, by_type.values()))
 
 
 def new_image_lines(plan: Plan) -> Iterator[str]:

@@ -183,6 +183,7 @@ def test_a_stopped_daemon_stays_in_the_totals(after, checks, kind, total):
     plan, _ = life.workstation().plan()
 
     assert {part.type: part.total for part in plan.upgrade.parts}[kind] == total
+    assert [name.partition(".")[0] for name in plan.upgrade.without_version] == [kind]
 
 
 @pytest.mark.parametrize(

@@ -88,7 +88,9 @@ class Upgrade:
       is needed
     - `excluded_hosts`: the hosts outside the admin's limit. Only their mons and mgrs are upgraded.
     - `unreachable_hosts`: the hosts whose daemons count only as far as Ceph still lists them
-    - `uncounted`: the daemons that `orchestrator daemons` lists, but that no part counts
+    - `uncounted`: the daemons that we know of, but that no part counts
+    - `without_version`: the other daemons whose version no host tells. Ceph may count them, but
+      its numbers have no names.
     """
 
     sources: tuple[str, ...]
@@ -100,6 +102,7 @@ class Upgrade:
     excluded_hosts: tuple[str, ...] = ()
     unreachable_hosts: tuple[str, ...] = ()
     uncounted: tuple[str, ...] = ()
+    without_version: tuple[str, ...] = ()
 
     def is_excluded(self, host: str, kind: DaemonType) -> bool:
         """Return whether the limit keeps these daemons back. Ceph needs all mons and mgrs first."""

@@ -1,6 +1,6 @@
 """Reports the state of an unfinished upgrade, and explains why it waits."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from orchestrator.model.daemons import roster
@@ -22,7 +22,7 @@ from orchestrator.planning.upgrades import (
     upgrade_blockers,
     version_warnings,
 )
-from orchestrator.shared import wording
+from orchestrator.shared import daemon_types, wording
 
 
 def propose(inputs: Inputs) -> Proposal:
@@ -59,24 +59,46 @@ def propose(inputs: Inputs) -> Proposal:
 
 
 def _with_uncounted(view: View) -> Upgrade | None:
-    """Return the upgrade with the daemons and hosts that its numbers leave out."""
+    """Return the upgrade with the daemons and hosts that its numbers leave out or do not name."""
     if view.upgrade is None:
         return None
     hosts = tuple(host.name for host in view.hosts.values() if not host.reachable)
+    rows = [*roster.rows(view), *_lost_mirror_daemons(view)]
+    uncounted = tuple(_uncounted(view.upgrade, rows, view))
+    daemons = (daemon for host in view.hosts.values() for daemon in host.daemons)
+    accounted_for = {*uncounted, *(daemon.name for daemon in daemons if daemon.version)}
     return replace(
         view.upgrade,
         unreachable_hosts=() if view.platform.places_daemons else hosts,  # the API lists all pods
-        uncounted=tuple(_uncounted(view.upgrade, view)),
+        uncounted=uncounted,
+        without_version=tuple(row.name for row in rows if row.name not in accounted_for),
     )
 
 
-def _uncounted(upgrade: Upgrade, facts: Facts) -> Iterator[str]:
+def _lost_mirror_daemons(facts: Facts) -> Iterator[roster.Row]:
+    """Yield the mirror daemons that have a cephx user, but are on no host that answers.
+
+    The roster lacks them. A user may outlive its daemon, so it counts only while a host is missing.
+    """
+    if facts.cluster is None or all(host.reachable for host in facts.hosts.values()):
+        return
+    seen = {daemon.name for host in facts.hosts.values() for daemon in host.daemons}
+    for user in facts.cluster.auth:
+        names, daemon_id = daemon_types.parse_entity(user.entity)
+        is_mirror = names.name in {DaemonType.RBD_MIRROR, DaemonType.FS_MIRROR}
+        if is_mirror and names.entity(daemon_id) == user.entity:
+            row = roster.Row(type=DaemonType(names.name), id=daemon_id)
+            if row.name not in seen:
+                yield row
+
+
+def _uncounted(upgrade: Upgrade, all_rows: Iterable[roster.Row], facts: Facts) -> Iterator[str]:
     """Yield the daemons that are down on no reachable host, and the OSDs that are down and out."""
     dead_osds = parts.dead_osds(facts.cluster) if facts.cluster else set()
     if not dead_osds and all(host.reachable for host in facts.hosts.values()):
         return
     totals = {part.type: part.total for part in upgrade.parts}
-    for kind, rows in grouped(roster.rows(facts), lambda row: row.type).items():
+    for kind, rows in grouped(all_rows, lambda row: row.type).items():
         # Ceph keeps the versions of some daemons that are down, such as mons. These do count.
         if len(rows) > totals.get(kind, 0):
             yield from (

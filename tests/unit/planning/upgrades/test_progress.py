@@ -6,9 +6,10 @@ import pytest
 
 from orchestrator.console import upgrades
 from orchestrator.model.daemons.upgrade import Part, Upgrade
-from orchestrator.model.facts import DaemonType
+from orchestrator.model.facts import AuthEntity, DaemonType, Host
 from orchestrator.model.plan import Plan
-from orchestrator.planning.upgrades import parts, releases
+from orchestrator.model.view import View
+from orchestrator.planning.upgrades import parts, releases, upgrade_reasons
 from tests.fakes import facts
 from tests.fakes.retirement import three_host_facts
 
@@ -75,6 +76,48 @@ def test_a_part_with_a_daemon_that_is_down_is_not_done() -> None:
     assert lines[2].strip() == "down, or not back in the cluster yet: 1"
 
 
+@pytest.mark.parametrize("counted_by_ceph", [0, 1])
+@pytest.mark.parametrize(
+    ("kind", "daemon_id"),
+    [
+        (DaemonType.MGR, "z"),
+        (DaemonType.MDS, "files-b"),
+        (DaemonType.RGW, "objects.b"),
+        (DaemonType.NFS, "shares.b"),
+        (DaemonType.RBD_MIRROR, "b"),
+        (DaemonType.FS_MIRROR, "fs-mirror"),
+    ],
+)
+def test_a_daemon_of_a_dead_host_is_named_once(
+    kind: DaemonType, daemon_id: str, counted_by_ceph: int
+) -> None:
+    cluster_facts = three_host_facts()
+    entities = (kind.traits.entity(daemon_id), "client.rbd-mirror-peer")
+    users = tuple(AuthEntity(entity=entity, caps={}) for entity in entities)
+    cluster_facts = facts.with_changes(
+        cluster_facts,
+        Host(name="store-z", reachable=False),
+        cluster=replace(cluster_facts.cluster, auth=users),
+    )
+    on_hosts = len(list(cluster_facts.daemons(kind)))
+    part = Part(type=kind, upgraded=on_hosts, unseen=counted_by_ceph)
+    upgrade = Upgrade(sources=(OLD,), target=NEW, parts=(part,), current=kind)
+
+    upgrade = upgrade_reasons._with_uncounted(replace(View.of(cluster_facts), upgrade=upgrade))
+
+    name = f"{kind}.{daemon_id}"
+    text = "\n".join(upgrades.progress_lines(Plan(upgrade=upgrade)))
+    assert name in (upgrade.without_version if counted_by_ceph else upgrade.uncounted)
+    assert (text.count(name), "peer" in text) == (1, False)
+
+
 def _progress_lines(part: Part) -> list[str]:
     upgrade = Upgrade(sources=(OLD,), target=NEW, parts=(part,), current=DaemonType.OSD)
     return list(upgrades.progress_lines(Plan(upgrade=upgrade)))
+
+
+def test_many_osds_do_not_hide_an_mds_that_is_not_counted() -> None:
+    names = (*(f"osd.{number}" for number in range(24)), "mds.files-b")
+    upgrade = Upgrade(sources=(OLD,), target=NEW, parts=(), current=DaemonType.OSD, uncounted=names)
+
+    assert " more, mds.files-b (down)" in "".join(upgrades.progress_lines(Plan(upgrade=upgrade)))
