@@ -235,6 +235,7 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
         faults=faults,
         external=mon_members.external(facts),
         maintenance_hosts=mon_members.maintenance_hosts(facts),
+        stopped_for_maintenance=Gate(spec=spec, view=facts).stopped_for_maintenance,
     )
     unused_names = iter(_unused_ids(spec, 2 * MOST_MONS, _used_ids(facts, members)))
     unjoined = _unjoined_mons(facts, members)
@@ -415,15 +416,19 @@ def _frees_its_host(places: Places, monmap: Monmap, mon: PlacedMon) -> bool:
 
 
 def _expected_quorum(
-    facts: Facts, members: Sequence[PlacedMon], faults: Collection[str]
+    view: View, members: Sequence[PlacedMon], faults: Collection[str]
 ) -> frozenset[str]:
     """Return the names of the mons that are expected to be in quorum.
 
-    The result includes mons that will join after they are started or created again.
+    The result includes mons that will join after they are started or created again. No run
+    starts a mon that is suspended, as for a maintenance.
     """
-    present = set(facts.cluster.quorum_names if facts.cluster else ())
-    repairable = {mon.name for mon in members if mon_members.can_be_repaired(facts, mon)}
-    return frozenset(present | (repairable - set(faults)))
+    present = set(view.cluster.quorum_names if view.cluster else ())
+    repairable = {mon.name for mon in members if mon_members.can_be_repaired(view, mon)}
+    suspended = {
+        mon.id for host, mon in view.daemons(DaemonType.MON) if view.directive(host, mon).suspension
+    }
+    return frozenset(present | (repairable - suspended - set(faults)))
 
 
 def _unused_ids(spec: CephClusterSpec, count: int, used: Collection[str]) -> list[str]:

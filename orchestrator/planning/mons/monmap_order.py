@@ -7,7 +7,7 @@
   if the leaving mon failed to vote.
 """
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from orchestrator.model.names import HostName
@@ -27,7 +27,8 @@ class Monmap:
     `faults` says why a member must be replaced. The `external` mons are not among `members`. They
     are never added or removed, but each has a vote.
 
-    `maintenance_hosts` has the host of each mon that is in maintenance.
+    `maintenance_hosts` has the host of each mon that is in maintenance. `stopped_for_maintenance`
+    has the daemons, such as `mon.a`, that stay stopped until a person ends their maintenance.
     """
 
     members: tuple[PlacedMon, ...]
@@ -35,6 +36,7 @@ class Monmap:
     faults: Mapping[str, str]
     external: tuple[PlacedMon, ...] = ()
     maintenance_hosts: Mapping[str, HostName] = field(default_factory=dict)
+    stopped_for_maintenance: Collection[str] = ()
 
     @property
     def voters(self) -> tuple[PlacedMon, ...]:
@@ -161,8 +163,9 @@ def _mon_to_remove(monmap: Monmap) -> PlacedMon:
     1. a faulty mon whose zone has just got a new mon
     2. any other faulty mon
     3. a mon that is out of quorum
-    4. a mon that shares its host with another mon
-    5. the newest mon
+    4. a mon in maintenance, because it may be switched off at any moment
+    5. a mon that shares its host with another mon
+    6. the newest mon
     """
     faulty = [mon for mon in monmap.members if mon.name in monmap.faults]
     # Mons are named a, b … z, aa, so the newest has the longest and last name.
@@ -171,9 +174,11 @@ def _mon_to_remove(monmap: Monmap) -> PlacedMon:
     candidates = faulty_in_newest_zone or faulty or list(monmap.members)
     hosts = [mon.host for mon in monmap.members]
 
-    def removal_priority(mon: PlacedMon) -> tuple[bool, bool, tuple[int, str]]:
+    def removal_priority(mon: PlacedMon) -> tuple[bool, bool, bool, tuple[int, str]]:
+        is_in_maintenance = mon.name in monmap.maintenance_hosts
         shares_host = mon.host is not None and hosts.count(mon.host) > 1
-        return mon.name not in monmap.quorum, shares_host, (len(mon.name), mon.name)
+        newness = (len(mon.name), mon.name)
+        return mon.name not in monmap.quorum, is_in_maintenance, shares_host, newness
 
     return max(candidates, key=removal_priority)
 
@@ -197,7 +202,12 @@ def out_of_quorum_reason(monmap: Monmap, consequence: str) -> Reason:
     external = (mon.name for mon in monmap.external if mon.name not in monmap.quorum)
     names = (*monmap.out_of_quorum, *external)
     text = f"{consequence} while {out_of_quorum_text(names, monmap.maintenance_hosts)}"
-    return Reason(code="MonOutOfQuorum", message=text, transient=True)
+    return Reason(
+        code="MonOutOfQuorum",
+        message=text,
+        transient=True,
+        awaits_maintenance=any(f"mon.{name}" in monmap.stopped_for_maintenance for name in names),
+    )
 
 
 def out_of_quorum_text(names: Sequence[str], maintenance_hosts: Mapping[str, HostName]) -> str:

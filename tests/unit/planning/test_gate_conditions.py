@@ -204,10 +204,15 @@ MONMAP = {
         spec={"mon": {"count": 3}},
     ),
     "a mon that is stopped does not count for a removal": Case(
-        [start_maintenance("c"), set_daemon_fields("mon.d", active="inactive")],
+        [
+            mons_belong_on("abcd"),
+            start_maintenance("c"),
+            set_daemon_fields("mon.d", active="inactive"),
+        ],
+        now="start mon.d",
         waits="mon.e: HostInMaintenance",
         cluster_facts=make_facts("abcde", mons="abcde", out_of_quorum="d"),
-        spec={"mon": {"count": 3}},
+        spec={"mon": {"count": 4}},
     ),
     "a new mon does not make up for one that is out": Case(
         [mons_belong_on("acd"), start_maintenance("c")],

@@ -52,3 +52,65 @@ def test_a_mon_in_maintenance_is_not_said_to_be_replaced(
     (reason,) = (why for why in planned.blocked if why.message.startswith(consequence))
     assert reason.message.endswith(ending)
     assert reason in planned.worth_waiting_for
+
+
+STOPPED = cases.set_daemon_fields("mon.b", active="inactive")
+UNREACHABLE = cases.set_host_fields("b", reachable=False, daemons=())
+IN_MAINTENANCE = cases.start_maintenance("b")
+
+
+def plan_for_count(count, mons, out_of_quorum, *edits):
+    cluster = cases.make_facts("abcdefg", mons=mons, mgrs="ac", out_of_quorum=out_of_quorum)
+    for edit in edits:
+        cluster = edit(cluster)
+    return plan_for(facts.make_spec(mon={"count": count}), cluster)
+
+
+def changes_of_mons(planned):
+    changes = (change for step in planned.steps for change in step.changes)
+    return [
+        f"{change.action} {change.subject}"
+        for change in changes
+        if change.subject.startswith("mon.") and change.action != "update"
+    ]
+
+
+@pytest.mark.parametrize(
+    ("mons", "count", "newest"),
+    [("abc", 1, "c"), ("abcde", 3, "ed"), ("abcde", 1, "edc"), ("abcdefg", 5, "gf")],
+    ids=["3 to 1", "5 to 3", "5 to 1", "7 to 5"],
+)
+@pytest.mark.parametrize(
+    ("out_of_quorum", "edits", "is_started"),
+    [
+        ("b", [STOPPED], True),
+        ("b", [UNREACHABLE], False),
+        ("", [IN_MAINTENANCE], False),
+        ("b", [IN_MAINTENANCE, STOPPED], False),
+        ("b", [IN_MAINTENANCE, UNREACHABLE], False),
+    ],
+    ids=["down", "unreachable", "in maintenance", "stopped in maintenance", "off in maintenance"],
+)
+def test_a_lower_count_keeps_only_mons_that_will_run(
+    *, mons, count, newest, out_of_quorum, edits, is_started
+):
+    planned = plan_for_count(count, mons, out_of_quorum, *edits)
+
+    starts, removed = (["start mon.b"], newest) if is_started else ([], "b" + newest[:-1])
+    assert changes_of_mons(planned) == [*starts, *(f"remove mon.{name}" for name in removed)]
+
+
+@pytest.mark.parametrize(
+    ("count", "edits", "consequence"),
+    [(7, [], "no mon is added"), (3, [cases.mons_belong_on("abcd")], "no mon is removed")],
+    ids=["a higher count", "a running mon must leave its host"],
+)
+def test_other_changes_of_the_monmap_wait_for_a_mon_that_is_stopped_in_maintenance(
+    count, edits, consequence
+):
+    planned = plan_for_count(count, "abcde", "b", IN_MAINTENANCE, STOPPED, *edits)
+
+    assert changes_of_mons(planned) == []
+    (reason,) = (why for why in planned.blocked if why.message.startswith(consequence))
+    assert reason.message.endswith("mon.b is out of quorum, and store-b is in maintenance")
+    assert reason not in planned.worth_waiting_for
