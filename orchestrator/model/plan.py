@@ -131,7 +131,7 @@ class Reason:
     - `dangling`: the manifests refer to a resource that they do not define
     - `missing`: the kind and name of each resource that such a reference may mean
     - `is_isolated`: `host` or one of its disks is broken, and the work on other hosts goes on
-    - `awaits_upgrade`: it passes only when the upgrade goes on
+    - `awaits_upgrade`: it passes, or matters, only when the upgrade goes on
     - `awaits_maintenance`: it passes only when a host's maintenance ends
     - `is_consequence`: it only follows from other work, whose reasons tell whether waiting helps
     """

@@ -306,3 +306,14 @@ def test_the_metric_of_a_maintenance_gives_no_advice_that_can_go_stale(after):
     (labels,) = alerts.open_operations(life.workstation().cluster, facts, stores.NOW)
 
     assert (labels["kind"], labels["progress"]) == ("maintenance", "not ended")
+
+
+@pytest.mark.parametrize(
+    ("events", "awaited"),
+    [("", []), ("resume_upgrade name_patch:4", []), ("resume_upgrade", ["UpgradeUnhealthy"])],
+)
+def test_a_run_waits_for_health_only_if_the_upgrade_would_then_go_on(after, events, awaited):
+    _, plan, _ = after(f"{PAUSED} host_fails:1 {events}")
+
+    assert "UpgradeUnhealthy" in {reason.code for reason in plan.blocked}
+    assert [why.code for why in plan.worth_waiting_for if why.code.startswith("Upgrade")] == awaited

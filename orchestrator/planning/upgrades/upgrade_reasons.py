@@ -36,6 +36,8 @@ def propose(inputs: Inputs) -> Proposal:
     is_held = view.upgrade is not None and upgrade_blockers.awaits_maintenance(
         spec, view, _current_part(view.upgrade)
     )
+    # The same holds if only the admin can let it go on, as during a pause.
+    needs_admin = not all(blocker.transient for blocker in blockers)
     return Proposal(
         # `stops_upgrade` means that a host cannot get its packages, so the upgrade cannot begin.
         upgrade=None if inputs.packages.stops_upgrade else _with_uncounted(view),
@@ -44,6 +46,7 @@ def propose(inputs: Inputs) -> Proposal:
                 code=blocker.code,
                 message=blocker.message,
                 transient=blocker.transient,
+                awaits_upgrade=needs_admin and blocker.transient,
                 awaits_maintenance=is_held and blocker.transient,
             )
             for blocker in blockers
