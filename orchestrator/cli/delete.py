@@ -78,6 +78,8 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
     is_refused = bool(objects and plan.blocked)
     if check or is_refused:
         echo(plans.plan_text(cluster.key, plan), err=output == "json")
+        if not check:
+            ending.report_if_locked_out(workstation, plan)
         sys.exit(ending.BLOCKED if is_refused else ending.plan_exit_code(plan))
     if plan.steps:  # without steps, the reason is printed at the end
         echo(plans.plan_text(cluster.key, plan), err=output == "json")

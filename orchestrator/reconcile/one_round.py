@@ -82,6 +82,7 @@ class Cache:
       them
     - `restarts_refused_since`: when Ceph began to refuse all OSD restarts
     - `held_locks`: the Ansible variables for releasing the cluster lock, while we hold that lock
+    - `has_run_step`: whether a step got past the cluster lock, and so may have changed something
     """
 
     facts: dict[ClusterKey, Facts] = field(default_factory=dict)
@@ -91,6 +92,7 @@ class Cache:
     pending_restarts: dict[ClusterKey, Restarts] = field(default_factory=dict)
     restarts_refused_since: dict[ClusterKey, datetime | None] = field(default_factory=dict)
     held_locks: dict[ClusterKey, Variables] = field(default_factory=dict)
+    has_run_step: bool = False
 
 
 @dataclass(slots=True, kw_only=True)
@@ -578,6 +580,7 @@ def _run_first_step(
     step_variables = _first_step_variables(cluster.key, dependencies, plan, facts)
     outcome = dependencies.ansible.apply(step_variables)
     _record_lock_state(cluster.key, dependencies, step_variables, outcome)
+    dependencies.cache.has_run_step |= not outcome.foreign_lock
     if outcome.foreign_lock:  # another orchestrator holds the cluster lock
         if facts.identity is None and not outcome.canceled:
             dependencies.identities.forget(cluster.key)  # this cluster was not created

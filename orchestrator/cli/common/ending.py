@@ -25,6 +25,7 @@ if TYPE_CHECKING:
 CONVERGED, FAILED, USAGE, BLOCKED, PENDING = 0, 1, 2, 3, 10
 INTERRUPTED = 128  # the signal's number is added to this, as in a shell
 _ADVICE_META_KEY = "orchestrator.if_interrupted"
+LOCKED_OUT = "this run did not get the lock, so it has changed and deleted nothing"
 DISK_FULL_ERRORS = frozenset({errno.ENOSPC, errno.EDQUOT})
 
 P = ParamSpec("P")
@@ -47,7 +48,7 @@ def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
     def wrapped(*args: P.args, **kwargs: P.kwargs) -> R:
         from orchestrator.ansible.inventories import InventoryError
         from orchestrator.model.manifest import SpecError
-        from orchestrator.stores import AccessError, StoreError, StoreUnavailableError
+        from orchestrator.stores import AccessError, StoreError
         from orchestrator.workstation.procedures import BlockedError, FailedError
         from orchestrator.workstation.shells import UnreachableError
 
@@ -64,8 +65,7 @@ def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
         except FailedError as error:
             _exit_after(error)
         except (StoreError, UnreachableError) as error:
-            print_to_stderr(escaping.quoted(f"Error: {error}"))
-            sys.exit(FAILED if isinstance(error, StoreUnavailableError) else BLOCKED)
+            _exit_after_store_error(error)
         except OSError as error:
             if error.errno not in DISK_FULL_ERRORS:
                 raise
@@ -77,6 +77,15 @@ def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
             exit_interrupted(signal.SIGINT)
 
     return wrapped
+
+
+def _exit_after_store_error(error: Exception) -> NoReturn:
+    from orchestrator.stores import BusyError, StoreUnavailableError
+
+    print_to_stderr(escaping.quoted(f"Error: {error}"))
+    if isinstance(error, BusyError):
+        print_to_stderr(LOCKED_OUT)
+    sys.exit(FAILED if isinstance(error, StoreUnavailableError) else BLOCKED)
 
 
 def set_interruption_advice(advice: str) -> None:
@@ -132,8 +141,17 @@ def finish(
     code, messages = exit_code_and_messages(workstation, result)
     for line in messages:
         print_to_stderr(line)
+    if code == BLOCKED:
+        report_if_locked_out(workstation, result.plan)
     is_accepted = allow_partial and code == BLOCKED and result.plan.done_except_on
     sys.exit(CONVERGED if is_accepted else code)
+
+
+def report_if_locked_out(workstation: on_hosts.Workstation, plan: Plan) -> None:
+    """Say that nothing has happened, unless the other run took the lock between two steps."""
+    is_locked = any(why.code == "Locked" for why in plan.blocked)
+    if is_locked and not workstation.dependencies.cache.has_run_step:
+        print_to_stderr(LOCKED_OUT)
 
 
 def exit_code_and_messages(

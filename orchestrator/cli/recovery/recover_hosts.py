@@ -49,6 +49,7 @@ class Command:
         )
         try:
             plan = self._restore_quorum(procedure, check=check, yes=yes)
+            workstation.dependencies.cache.has_run_step = True  # the recovery itself
             # A normal run follows. `review` sees each of its plans, and here turns the steps that
             # would need another confirmation into blockers.
             workstation.dependencies.review = confirmation.block_unconfirmed_steps

@@ -8,7 +8,10 @@ not empty. Exit code 2 means wrong input, 3 blocked, and 10 changes pending.
 
 import pytest
 
-from tests.fakes.commands import CLUSTER_MANIFEST
+from orchestrator.cli.common import ending
+from orchestrator.reconcile import one_round
+from orchestrator.stores import files
+from tests.fakes.commands import CLUSTER_KEY, CLUSTER_MANIFEST, state_home
 from tests.unit.cli.test_children import CLIENT_MANIFEST, POOL_MANIFEST
 
 NAME = "CephBlockPool/replicapool"
@@ -155,3 +158,42 @@ def test_a_check_does_not_read_like_a_deletion(orchestrator_with_pool):
 
     assert "check pools and services, changing nothing: remove pool replicapool" in printed
     assert "pools and services:" not in printed
+
+
+FOREIGN_LOCK = {"owner": "root@there", "id": "theirs", "seconds_left": 250.0}
+WITHOUT_WAITING = ("-f", "F", "-i", "I", "--yes", "--timeout", "0")
+
+
+@pytest.mark.parametrize("objects", [(NAME,), ()], ids=["a pool", "the cluster"])
+@pytest.mark.parametrize("holder", ["this workstation", "another"])
+def test_a_deletion_that_is_locked_out_says_that_nothing_is_deleted(
+    orchestrator_with_pool, fake_runner, tmp_path, objects, holder
+):
+    if holder == "another":
+        fake_runner.machines.lock = dict(FOREIGN_LOCK)
+        result = orchestrator_with_pool("delete", *objects, *WITHOUT_WAITING)
+    else:
+        with files.FileLock(state_home(tmp_path)).hold(CLUSTER_KEY):
+            result = orchestrator_with_pool("delete", *objects, *WITHOUT_WAITING)
+
+    assert (result.exit_code, result.stderr.splitlines()[-1]) == (3, ending.LOCKED_OUT)
+    assert list(fake_runner.machines.pools) == ["replicapool"]
+
+
+def test_a_deletion_that_loses_the_lock_after_a_step_does_not_say_so(
+    orchestrator_with_pool, fake_runner, monkeypatch
+):
+    run_first_step = one_round._run_first_step
+
+    def lose_lock_afterwards(cluster, dependencies, *arguments):
+        result = run_first_step(cluster, dependencies, *arguments)
+        fake_runner.machines.lock = dict(FOREIGN_LOCK)
+        dependencies.cache.facts.clear()
+        return result
+
+    monkeypatch.setattr(one_round, "_run_first_step", lose_lock_afterwards)
+
+    result = orchestrator_with_pool("delete", *WITHOUT_WAITING)
+
+    assert "blocked: Locked" in result.stderr
+    assert ending.LOCKED_OUT not in result.stderr
