@@ -138,7 +138,11 @@ def read_s3_keys(user: Mapping[str, str]) -> dict[str, str]:
         raise CephError(errno.ENOENT, message) from error
     s3_keys = [key for key in s3_keys if key.get("active", True)]
     if not s3_keys:
-        raise CephError(errno.ENOENT, f"user {user['name']} of {user['store']} has no key")
+        message = (
+            f"user {user['name']} of {user['store']} has no key; "
+            "`orchestrator run` creates one, unless the user was taken over"
+        )
+        raise CephError(errno.ENOENT, message)
     return {name: str(s3_keys[0][name]) for name in ("access_key", "secret_key")}
 
 

@@ -90,3 +90,11 @@ def test_only_an_unknown_user_is_called_missing(run_module, ceph, monkeypatch, e
     monkeypatch.setattr(program, "run", refuse)
     result = run_module(ceph_credentials_info, object_users=[ALICE])
     assert (result["failed"], result["msg"]) == (True, message)
+
+
+@pytest.mark.parametrize("keys", [[], [{"access_key": "A", "secret_key": "S", "active": False}]])
+def test_a_user_without_an_active_key_is_told_the_repair(run_module, ceph, monkeypatch, keys):
+    monkeypatch.setattr(program, "run", lambda _argv, _seconds: json.dumps({"keys": keys}))
+    result = run_module(ceph_credentials_info, object_users=[ALICE])
+    assert result["failed"]
+    assert "has no key; `orchestrator run` creates one" in result["msg"]
