@@ -73,7 +73,9 @@ def _step_lines(plan: Plan, *, verbose: bool) -> Iterator[str]:
         sections[f"step {number}: {phrases.title(step)}"] = lines_of(changes)
     if plan.postponed:  # changes that are postponed until the previous daemon serves again
         is_waiting = any(
-            reason.code in {*WANTED_WAITS, terms.CONFLICT} or not reason.transient
+            reason.code in {*WANTED_WAITS, terms.CONFLICT}
+            or reason.awaits_maintenance
+            or not reason.transient
             for reason in plan.blocked
         )
         heading = "later:" if is_waiting else "then, each when the daemon before it serves:"

@@ -8,7 +8,7 @@ from unittest import mock
 import pytest
 
 from orchestrator.addons import alerts
-from orchestrator.console import upgrades
+from orchestrator.console import plans, upgrades
 from orchestrator.model.daemons import roster
 from orchestrator.model.subjects import Noun
 from orchestrator.planning import operations
@@ -317,3 +317,9 @@ def test_a_run_waits_for_health_only_if_the_upgrade_would_then_go_on(after, even
 
     assert "UpgradeUnhealthy" in {reason.code for reason in plan.blocked}
     assert [why.code for why in plan.worth_waiting_for if why.code.startswith("Upgrade")] == awaited
+
+
+def test_restarts_that_a_maintenance_holds_are_not_promised_as_next(after):
+    life, plan, _ = after(f"{PAUSED} maintenance:1 resume_upgrade")
+
+    assert "\nlater:\n  upgrade  osd." in plans.plan_text(life.workstation().cluster.key, plan)
