@@ -265,11 +265,13 @@ class _Session:
         self.print_result(result)
         if result.failed:
             ending.finish(self.workstation, result)
+        if self._is_carried_out(result) and not self._is_overruled(result):
+            # What is still blocked, such as a paused upgrade, has not blocked this command.
+            _print_reasons(Plan(notices=(*result.plan.notices, *result.plan.blocked)))
+            ending.stop(ending.CONVERGED, "done")
         _print_reasons(result.plan)
         if self._is_overruled(result):
             ending.stop(ending.BLOCKED, "somebody has changed the request, or taken it back")
-        if self._is_carried_out(result):
-            ending.stop(ending.CONVERGED, "done")
         is_blocked = self._call.wait or requests.is_stuck(result.plan)
         ending.stop(ending.BLOCKED if is_blocked else ending.CONVERGED, _STORED_MESSAGE)
 

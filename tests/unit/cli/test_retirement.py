@@ -199,6 +199,23 @@ def test_wait_shows_the_progress_also_if_another_run_does_the_work(
     assert done.stdout.count("waiting: OsdDraining: osd.2: 7 placement groups left") == 1
 
 
+@pytest.mark.parametrize("command", ["host return store-c -y", "osd remove 2 -y"])
+def test_a_command_that_is_done_calls_nothing_blocked(
+    run_command, scripted_cluster, monkeypatch, command
+):
+    def run_during_pause(workstation, **limits):
+        result = scripted_cluster.run(workstation, **limits)
+        paused = Reason(code="UpgradePaused", message="the upgrade is paused")
+        return replace(result, plan=replace(result.plan, blocked=(paused,)))
+
+    monkeypatch.setattr(on_hosts.Workstation, "run", run_during_pause)
+
+    done = run_command(command, FACTS_AFTER_REMOVAL)
+
+    assert done.exit_code == 0
+    assert done.stderr.splitlines()[-2:] == ["note: UpgradePaused: the upgrade is paused", "done"]
+
+
 def test_wait_ends_when_a_person_must_swap_the_disk(run_command):
     done = run_command("osd replace 2 -y --wait", with_osd2_destroyed(with_osd2_request("replace")))
     assert (done.exit_code, "OsdAwaitsDisk" in done.stderr) == (0, True)
