@@ -17,6 +17,7 @@ from functools import partial
 from typing import Any
 
 from orchestrator.addons import planning as addons
+from orchestrator.addons import virtual_addresses
 from orchestrator.kinds import all_resources, leaving
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model import confirmations, defects, unreadable_secrets
@@ -214,9 +215,11 @@ def _must_resources_wait(objects: Objects, facts: Facts) -> bool:
 def _delete(inputs: Inputs, to_delete: Sequence[Child[Any]]) -> Proposal:
     """Propose the deletion, and then the probes' update: what may still serve stays watched."""
     deletion = leaving.propose_deletion(inputs, to_delete)
-    if deletion.steps or deletion.blocked:
+    if deletion.blocked:
         return deletion
-    return addons.propose_after_deletion(inputs, to_delete)
+    proposal = deletion if deletion.steps else addons.propose_after_deletion(inputs, to_delete)
+    staying = virtual_addresses.notices_of_deletion(to_delete, inputs.views.cluster_hosts)
+    return replace(proposal, notices=(*proposal.notices, *staying))
 
 
 def _release(inputs: Inputs) -> Proposal:

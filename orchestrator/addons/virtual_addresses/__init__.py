@@ -11,6 +11,7 @@ add-on's `shown_settings` are stored on its host, and come back in the facts as
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from typing import Any
 
 from orchestrator.addons.virtual_addresses import haproxy, keepalived, refusals
 from orchestrator.addons.virtual_addresses.address import DAEMON_TYPE_BY_KIND, Address
@@ -20,7 +21,7 @@ from orchestrator.model import addon_requests
 from orchestrator.model.applications import mds_outages
 from orchestrator.model.daemons import roster, supervisor
 from orchestrator.model.facts import Daemon, Facts, Host
-from orchestrator.model.objects import Objects
+from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Reason
 
 _PROGRAMS = ("keepalived", "drain", "haproxy")
@@ -63,6 +64,23 @@ def addons_of_unlisted_resources(objects: Objects, facts: Facts) -> set[str]:
                 service = daemon.name.rpartition(".")[0]
                 names.update(_addon_names(service))
     return names
+
+
+def notices_of_deletion(deleted: Sequence[Child[Any]], facts: Facts) -> Iterator[Reason]:
+    """Name the hosts that keep the virtual IP of a resource, because `delete` leaves add-ons."""
+    for child in deleted:
+        if child.key.kind not in DAEMON_TYPE_BY_KIND:
+            continue
+        address = Address(child, facts)
+        names = _addon_names(address.service)
+        programs = "keepalived and haproxy" if address.is_store else "keepalived"
+        text = (
+            f"the virtual IP of {address.service} stays, with {programs}; `orchestrator run` "
+            "removes it, once the manifest no longer has the resource"
+        )
+        for host in facts.hosts.values():
+            if any(addon.name in names for addon in host.addons):
+                yield Reason(code="VirtualAddressStays", host=host.name, message=text)
 
 
 def _addon_names(service: str) -> list[str]:

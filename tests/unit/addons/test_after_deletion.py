@@ -46,3 +46,23 @@ def test_the_probes_forget_what_is_deleted(monkeypatch, children, deleted, delet
     for variables in (step.hosts[host] for step in plan.steps for host in hosts):
         (probe,) = variables["addons_wanted"]
         assert "rgw.s3" not in str(probe["files"])
+
+
+@pytest.mark.parametrize(
+    ("installed", "deleted", "deletion", "hosts"),
+    [
+        (WATCHED, STORE, NOTHING, ["store-a", "store-b"]),
+        (WATCHED, replace(STORE, annotations={}), NOTHING, ["store-a", "store-b"]),
+        (WATCHED, STORE, REFUSED, []),
+        (WATCHED, POOL, NOTHING, []),
+        (make_objects(""), STORE, NOTHING, []),
+    ],
+    ids=["deleted", "unlisted", "refused", "another kind", "never set up"],
+)
+def test_a_virtual_ip_that_stays_is_named(monkeypatch, installed, deleted, deletion, hosts):
+    monkeypatch.setattr(leaving, "propose_deletion", lambda *_, **__: deletion)
+    memory = planner.Memory(mode=planner.ObjectDeletion((deleted,)))
+
+    plan = planner.plan(installed, without_gateways(converged_facts(installed)), memory)
+
+    assert [why.host for why in plan.notices if why.code == "VirtualAddressStays"] == hosts
