@@ -46,8 +46,9 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
     For example, this deletes a pool with its data, and nothing else:
     orchestrator delete CephBlockPool/replicapool -f cluster.yaml -i hosts.yml
 
-    An object that still has something inside, such as images, is not deleted. The exception is
-    an ObjectBucketClaim: with the reclaim policy Delete, its bucket goes with all objects.
+    An object that still has images, subvolumes or buckets is not deleted. But a filesystem goes
+    with all its files, and with the reclaim policy Delete, the bucket of an ObjectBucketClaim goes
+    with all its objects.
     """
     from orchestrator.cli import object_deletion
     from orchestrator.cli.common import reading

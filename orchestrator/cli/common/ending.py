@@ -34,7 +34,7 @@ R = TypeVar("R")
 EXIT_CODES = """
 \b
 Exit codes: 0 converged (plan: nothing to do), 1 a run failed,
-2 wrong usage, manifest or inventory, 3 blocked, 10 changes pending (plan).
+2 wrong usage, manifest or inventory, 3 blocked, 10 changes pending (plan, --check).
 """
 
 
