@@ -88,8 +88,8 @@ def _addon_names(service: str) -> list[str]:
 
 
 def _addons_after_port_edit(address: Address) -> Iterator[Addon]:
-    """Yield the add-ons for the manifest's ports, if a daemon on a reachable host has others."""
-    if Ports(address).have_pending_edit:
+    """Yield the add-ons for the manifest's ports, if the daemons will move to them."""
+    if Ports(address).have_pending_edit and not address.has_port_conflict:
         yield from _addons(address, Ports(address, assumes_wanted_ports=True))
 
 

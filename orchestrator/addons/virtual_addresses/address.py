@@ -7,10 +7,11 @@ from ipaddress import ip_address, ip_interface
 from typing import Any
 
 from orchestrator.addons import wanted
+from orchestrator.kinds.daemon_sets import ports
 from orchestrator.kinds.nfs import servers
 from orchestrator.kinds.object_stores.rgw import gateways
 from orchestrator.model import addon_requests
-from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
 from orchestrator.model.objects import Child
 
 DAEMON_TYPE_BY_KIND = {"CephObjectStore": DaemonType.RGW, "CephNFS": DaemonType.NFS}
@@ -66,6 +67,19 @@ class Address:
     @property
     def has_serving_daemon(self) -> bool:
         return any(daemon.serves for _, daemon in self.daemons_with_hosts)
+
+    @property
+    def has_port_conflict(self) -> bool:
+        """Whether a daemon cannot get the manifest's ports. Then all keep those that they have."""
+        child = self.child
+        if self.is_store:
+            wanted_ports = gateways.wanted_ports(child.key.name, child.spec)
+        else:
+            wanted_ports = [HeldPort(port=child.spec.server.port)]
+        return any(
+            ports.blocking_port(host, daemon.name, wanted_ports)
+            for host, daemon in self.daemons_with_hosts
+        )
 
     @cached_property
     def requested_host_names(self) -> list[str]:

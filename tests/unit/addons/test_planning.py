@@ -612,6 +612,18 @@ def test_haproxy_keeps_the_ports_of_gateways_whose_edit_waits():
     assert "gateway_port 9100, was 8080" in {change.reason for change in plan.postponed}
 
 
+@pytest.mark.parametrize(("taken", "follows"), [(9100, False), (9101, True)])
+def test_haproxy_does_not_announce_a_port_that_the_gateways_are_refused(taken, follows):
+    state = with_listening(with_listening(converged_facts(make_objects()), "a", 8080), "b", 8080)
+    host = state.hosts["store-b"]
+    host = replace(host, held_ports=(*host.held_ports, HeldPort(port=taken, program="nginx")))
+
+    plan = plan_addons(make_objects(port=9100), facts.with_changes(state, host))
+
+    assert not plan.steps
+    assert bool(plan.postponed) is follows
+
+
 @pytest.mark.parametrize("is_other_reachable", [True, False])
 def test_haproxy_follows_only_the_gateway_that_has_the_new_port(is_other_reachable):
     cluster_facts = with_listening(converged_facts(make_objects()), "a", 9100)

@@ -79,8 +79,7 @@ class Gateways:
 
     @property
     def _ports(self) -> list[HeldPort]:
-        endpoints = frontends.endpoints(self._conf_options[options.FRONTENDS])
-        return [HeldPort(port=port, address=address) for port, address, _ in endpoints if port]
+        return wanted_ports(self.store, self.spec)
 
     def _port_field(self, port: int) -> str:
         """Return the option or the field of the manifest that sets this port."""
@@ -233,6 +232,12 @@ class Gateways:
             "at most one on a host; add hosts or lower spec.gateway.instances"
         )
         yield Reason(code="GatewayPlacement", message=text)
+
+
+def wanted_ports(store: str, spec: ObjectStoreSpec) -> list[HeldPort]:
+    """Return the ports on which the manifest wants each gateway to listen."""
+    endpoints = frontends.endpoints(options.ceph_conf_options(store, spec)[options.FRONTENDS])
+    return [HeldPort(port=port, address=address) for port, address, _ in endpoints if port]
 
 
 def belongs_to_store(store: str, gateway_id: str) -> bool:
