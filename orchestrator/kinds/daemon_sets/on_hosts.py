@@ -149,7 +149,7 @@ class HostSet:
         blocked = (*self._port_conflicts.values(), *rollout_plan.blocked)
         notices = tuple(self._port_notices())
         if any(member.serves for member in members):
-            notices += no_daemon_left
+            notices += no_daemon_left or tuple(self._unreachable_daemon_notices(missing_ids))
         else:
             blocked += no_daemon_left
         return replace(
@@ -427,6 +427,19 @@ class HostSet:
                 f"{self.wanted.owner}: {'; '.join(unavailable)}. No other daemon serves its clients"
             )
             yield Reason(code="NoDaemonLeft", message=text)
+
+    def _unreachable_daemon_notices(self, unreachable_ids: Sequence[str]) -> Iterator[Reason]:
+        """Name the daemons that no edit can reach.
+
+        This is no blocker: only their hosts know their settings, so they may lack nothing.
+        """
+        if unreachable_ids:
+            names = join_limited([f"{self.wanted.type}.{name}" for name in unreachable_ids])
+            text = (
+                f"{self.wanted.owner}: no reachable host has {names}. Edits change only the other "
+                "daemons, until the host is back and out of maintenance"
+            )
+            yield Reason(code="RestartWaits", message=text)
 
     def _repair(self, host: Host, daemon: Daemon) -> Repair | None:
         """Return the repair that a daemon needs, or None.

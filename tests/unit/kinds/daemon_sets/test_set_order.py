@@ -205,6 +205,29 @@ def test_the_last_daemon_is_named_if_its_host_is_away(kind, off, other, warnings
     assert [f"{kind}.s.a" in note.message for note in notes] == [True] * warnings
 
 
+@each_kind_with_port
+@pytest.mark.parametrize("is_in_maintenance", [False, True])
+@pytest.mark.parametrize(
+    ("other", "waiting"), [(OLD, "b"), ({}, "")], ids=["last to serve", "edited"]
+)
+def test_an_edit_names_the_daemon_that_it_cannot_reach(kind, is_in_maintenance, other, waiting):
+    cluster_facts = facts_with_daemons(kind, OLD, other)
+    user = AuthEntity(entity=DaemonType(kind).traits.entity("s.a"), caps={})
+    cluster_facts = with_ceph_state(
+        with_host_fields(cluster_facts, "store-a", reachable=False, daemons=()), auth=(user,)
+    )
+    if is_in_maintenance:
+        request = HostRequest(host="store-a", goal=HostGoal.MAINTENANCE)
+        cluster_facts = decommissioning.with_requests(cluster_facts, [request])
+
+    plan = plan_resource(kind, cluster_facts)
+
+    assert now_and_later(plan) == ("", waiting)
+    assert blocker_codes(plan) == (["RestartWaits"] if waiting else [])
+    (note,) = (note for note in plan.notices if note.code == "RestartWaits")
+    assert f"no reachable host has {kind}.s.a" in note.message
+
+
 @pytest.mark.parametrize(
     ("apis", "warns"),
     [("admin", True), ("swift", True), ("swift_auth,s3select", True), ("s3, admin", False)],
