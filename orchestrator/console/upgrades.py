@@ -6,7 +6,7 @@ Each stage shows its progress, and how long it took in the previous upgrade.
 from collections.abc import Iterable, Iterator
 
 from orchestrator.model.daemons.daemon_types import DaemonType
-from orchestrator.model.daemons.upgrade import Duration, Part
+from orchestrator.model.daemons.upgrade import Duration, Part, Pause
 from orchestrator.model.derived import grouped
 from orchestrator.model.plan import Action, Plan
 from orchestrator.shared import wording
@@ -49,6 +49,11 @@ def progress_lines(plan: Plan) -> Iterator[str]:
         yield f"  not counted: {names} ({why})"
     elif hosts:
         yield f"  not counted: daemons that are down on unreachable hosts ({hosts})"
+    yield from map(pause_line, upgrade.pauses_ahead)
+
+
+def pause_line(pause: Pause) -> str:
+    return f"upgrades pause before the next {pause.before or 'daemon'}; to end that, {pause.remedy}"
 
 
 def _names_of_each_type(names: Iterable[str]) -> str:

@@ -323,3 +323,15 @@ def test_restarts_that_a_maintenance_holds_are_not_promised_as_next(after):
     life, plan, _ = after(f"{PAUSED} maintenance:1 resume_upgrade")
 
     assert "\nlater:\n  upgrade  osd." in plans.plan_text(life.workstation().cluster.key, plan)
+
+
+@pytest.mark.parametrize(
+    ("events", "is_ahead"),
+    [("upgrade", False), ("pause_before_osds upgrade", True), (PAUSED, False)],
+)
+def test_the_plan_shows_a_pause_that_lies_ahead(after, events, is_ahead):
+    life, plan, _ = after(events)
+
+    text = plans.plan_text(life.workstation().cluster.key, plan)
+
+    assert ("upgrades pause before the next osd; to end that, run" in text) == is_ahead

@@ -11,7 +11,7 @@ import click
 from orchestrator.cli.common import ending, options
 from orchestrator.console import escaping
 from orchestrator.console.output import echo
-from orchestrator.model.daemons.upgrade import ORDER, PAUSE_ANNOTATION
+from orchestrator.model.daemons.upgrade import ORDER, PAUSE_ANNOTATION, Pause
 
 if TYPE_CHECKING:
     from orchestrator.model.facts import Cluster
@@ -38,7 +38,7 @@ def status(target: options.Target, output: str) -> NoReturn:
     The exit code is 3 if it shows anything as blocked, such as a paused upgrade or a dead host.
     """
     from orchestrator.cli.common import reading, workstations
-    from orchestrator.console import documents, plans
+    from orchestrator.console import documents, plans, upgrades
     from orchestrator.planning.upgrades import former_pods, releases, remainder
     from orchestrator.planning.upgrades.upgrade_blockers import pauses
 
@@ -60,10 +60,11 @@ def status(target: options.Target, output: str) -> NoReturn:
     if output == "text":
         lines = _stage_lines(plan, cluster, left)
         if all(reason.code != "UpgradePaused" for reason in plan.blocked):
-            lines += [
-                f"upgrades pause before the next {before or 'daemon'}; to end that, {remedy}"
+            pause_lines = [
+                upgrades.pause_line(Pause(before=before, remedy=remedy))
                 for before, remedy in all_pauses
             ]
+            lines += [line for line in pause_lines if line not in lines]  # the stages have some
         lines += plans.blocked_lines(plan.blocked)
         echo(escaping.lines(lines))
     else:

@@ -78,12 +78,21 @@ class UpgradeBlocker:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class Pause:
+    """A pause before the daemons of the type `before`. `remedy` says how to end it."""
+
+    before: str
+    remedy: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Upgrade:
     """An unfinished upgrade of Ceph.
 
     - `sources`, `target`: the old versions and the new version
     - `parts`: the progress for each daemon type
     - `current`: the daemon type to upgrade now
+    - `pauses_ahead`: the pauses before later types, which block nothing yet
     - `osd_release`: the value to set for `require-osd-release` at the end; empty if no change
       is needed
     - `excluded_hosts`: the hosts outside the admin's limit. Only their mons and mgrs are upgraded.
@@ -98,6 +107,7 @@ class Upgrade:
     parts: tuple[Part, ...]
     current: DaemonType
     blockers: tuple[UpgradeBlocker, ...] = ()
+    pauses_ahead: tuple[Pause, ...] = ()
     osd_release: str = ""
     excluded_hosts: tuple[str, ...] = ()
     unreachable_hosts: tuple[str, ...] = ()

@@ -16,7 +16,7 @@ from types import MappingProxyType
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.directive import Directive
-from orchestrator.model.daemons.upgrade import CORE, ORDER, Part, Upgrade, UpgradeBlocker
+from orchestrator.model.daemons.upgrade import CORE, ORDER, Part, Pause, Upgrade, UpgradeBlocker
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.view import View
@@ -91,6 +91,11 @@ def mark_daemons_for_upgrade(
                 else former_pods.blockers(facts, wanted, current.type)
             ),
             *(gateway_blockers if current.type is DaemonType.RGW else ()),
+        ),
+        pauses_ahead=tuple(
+            Pause(before=before, remedy=remedy)
+            for before, remedy in upgrade_blockers.pauses(annotations, cluster)
+            if not upgrade_blockers.is_reached(before, current.type)
         ),
         osd_release=_osd_release(cluster, wanted),
         excluded_hosts=tuple(name for name in facts.hosts if view.terms.outside_limit(name)),
