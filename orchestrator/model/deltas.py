@@ -12,6 +12,13 @@ _ANY_EDIT = " added, renewed or removed"
 _LABELS = {
     GIVEN_SECRETS: f"certificate or credentials{_ANY_EDIT}",
     "minAvailable": "minAvailable (used with managePodBudgets)",
+    "given_files.certificate.name": "Secret of the certificate",
+    "given_files.certificate.key": "Secret's entry for the certificate",
+    "given_files.key.name": "Secret of the private key",
+    "given_files.key.key": "Secret's entry for the private key",
+    "gateway_port": "RGW port",
+    "gateway_secure_port": "RGW HTTPS port",
+    "secure_port": "HTTPS port",
 }
 """Display names. The original names must not change: they are in JSON output and config hashes."""
 
@@ -26,7 +33,8 @@ class Delta:
 
     @property
     def label(self) -> str:
-        label = _LABELS.get(self.name, self.name)
+        setting, of, host = self.name.partition(" of ")  # such as `gateway_port of store-b`
+        label = f"{_LABELS.get(setting, setting)}{of}{host}"
         return label if self.wanted else label.removesuffix(_ANY_EDIT)
 
     def __str__(self) -> str:

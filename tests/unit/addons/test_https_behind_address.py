@@ -90,7 +90,7 @@ def https_of(gateway, state):
 
 
 def closing(changes):
-    return [change for change in changes if "secure_port 0, was 443" in change.reason]
+    return [change for change in changes if "HTTPS port 0, was 443" in change.reason]
 
 
 @pytest.mark.parametrize("edit", [*ENDING_EDITS, *OTHER_EDITS])

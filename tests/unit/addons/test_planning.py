@@ -609,7 +609,7 @@ def test_haproxy_keeps_the_ports_of_gateways_whose_edit_waits():
     plan = plan_addons(make_objects(port=9100), cluster_facts)
 
     assert not plan.steps
-    assert "gateway_port 9100, was 8080" in {change.reason for change in plan.postponed}
+    assert "RGW port 9100, was 8080" in {change.reason for change in plan.postponed}
 
 
 @pytest.mark.parametrize(("taken", "follows"), [(9100, False), (9101, True)])
@@ -652,7 +652,7 @@ def test_haproxy_opens_https_only_once_a_gateway_has_it(has_https):
     plan = plan_addons(replace(objects, children=(store,)), facts.with_changes(cluster_facts, host))
 
     def opens_https(changes):
-        return any("secure_port 443, was 0" in change.reason for change in changes)
+        return any("HTTPS port 443, was 0" in change.reason for change in changes)
 
     assert opens_https(plan.changes) is has_https
     assert has_https or opens_https(plan.postponed)
@@ -687,7 +687,7 @@ def test_haproxy_keeps_https_while_an_edit_of_the_frontends_has_not_reached_a_ga
         for change in plan.changes
         if (change.host, change.subject.name) == ("store-a", "haproxy.rgw.s3")
     ]
-    assert ["secure_port 0, was 443" in reason for reason in of_proxy] == [not still_has_https]
+    assert ["HTTPS port 0, was 443" in reason for reason in of_proxy] == [not still_has_https]
 
 
 def nfs_in_port_edit(ports, holder):

@@ -124,3 +124,17 @@ def test_an_upgrade_names_the_edit_that_comes_with_it(port, addition):
     )
 
     assert repair.change.reason == f"from Ceph 18.2.7 to 20.2.4{addition}"
+
+
+@pytest.mark.parametrize(
+    ("name", "label"),
+    [
+        ("given_files.certificate.name", "Secret of the certificate"),
+        ("gateway_secure_port", "RGW HTTPS port"),
+        ("gateway_port of store-b", "RGW port of store-b"),
+        ("rgw_frontends", "rgw_frontends"),
+    ],
+)
+def test_a_stored_name_is_shown_in_the_words_of_users(name, label):
+    text, (delta,) = config_hashes.compare(deltas.Description("new", {name: "2"}), {name: "1"})
+    assert (text, delta.name) == (f"{label} 2, was 1", name)
