@@ -72,8 +72,11 @@ def _check_failure_domains(name: str, spec: PoolSpec, cluster: Cluster) -> tuple
     available_text = _describe_available(len(domains), spec)
     needed = wording.pluralize(wanted, "failure domain")
     parts = "chunks" if spec.is_erasure_coded else "replicas"
+    remedy = f"Add disks, or use fewer {parts} or a narrower failureDomain"
+    if len(domains) < wanted and len(_usable_domains(spec, _with_all_in(cluster))) > len(domains):
+        available_text += ", not counting OSDs that are out"
+        remedy = "Bring back the OSDs that are out, or add disks"
     if len(domains) < minimum:
-        remedy = f"Add disks, or use fewer {parts} or a narrower failureDomain"
         placed = [osd for osd in cluster.osds if osd.host in cluster.crush_hosts]
         if placed and not any(_domain(osd, spec.failure_domain, cluster) for osd in placed):
             available_text = "no OSD is in a CRUSH bucket of that type"
@@ -90,6 +93,10 @@ def _check_failure_domains(name: str, spec: PoolSpec, cluster: Cluster) -> tuple
         )
         return (), (Reason(code="PoolUndersized", message=text),)
     return (), ()
+
+
+def _with_all_in(cluster: Cluster) -> Cluster:
+    return replace(cluster, osds=tuple(replace(osd, in_=True) for osd in cluster.osds))
 
 
 def _describe_available(count: int, spec: PoolSpec) -> str:

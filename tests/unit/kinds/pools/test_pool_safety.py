@@ -239,6 +239,31 @@ def test_a_new_pool_needs_failure_domains_for_its_min_size(layout, min_size, cod
     assert [why.code for why in blocked] == codes
 
 
+@pytest.mark.parametrize(
+    ("size", "out_count", "ending"),
+    [
+        (3, 1, "2 hosts with OSDs, not counting OSDs that are out"),
+        (3, 2, "nothing could be written. Bring back the OSDs that are out, or add disks"),
+        (4, 0, "there are 3 hosts with OSDs"),
+        (7, 0, "Add disks, or use fewer replicas or a narrower failureDomain"),
+    ],
+)
+def test_fewer_replicas_are_not_advised_for_osds_that_are_out(size, out_count, ending):
+    cluster = facts_with_pools(crush_rules=RULES).cluster
+    hosts = {osd.host: {"root": "default"} for osd in cluster.osds}
+    osds = tuple(
+        replace(osd, in_=osd.host not in sorted(hosts)[:out_count]) for osd in cluster.osds
+    )
+    spec = PoolSpec.model_validate({"replicated": {"size": size}, "crushRoot": "default"})
+
+    blocked, undersized = feasible.check_pool(
+        "images", spec, replace(cluster, crush_hosts=hosts, osds=osds)
+    )
+
+    (reason,) = (*blocked, *undersized)
+    assert reason.message.endswith(ending)
+
+
 def test_an_erasure_coded_pool_lacks_chunks_and_not_replicas():
     cluster = facts_with_pools(crush_rules=RULES).cluster
     hosts = {osd.host: {"root": "default"} for osd in cluster.osds}
