@@ -196,7 +196,9 @@ def _mon_host_blockers(view: View, host_demands: Sequence[Demand]) -> Iterator[R
     }
     for host in _old_hosts(view):
         if host.daemons_of(DaemonType.MON) and host.name not in covered_hosts:
-            why = host.error or "end its maintenance"
+            why = (
+                f"bring it back or drain it ({host.error})" if host.error else "end its maintenance"
+            )
             if host.reachable and not host_target.is_managed(host):
                 why = "install them, or set ceph_packages: managed for it"
             text = f"the upgrade does not begin while this mon's host lacks the new packages; {why}"

@@ -299,13 +299,15 @@ def test_an_interrupted_installation_follows_the_tag(tag: str, version: str, rel
 
 
 @pytest.mark.parametrize(
-    "state",
+    ("state", "remedy"),
     [
-        {"package_policy": Policy.UNMANAGED},
-        {"reachable": False, "refusal": "HostFailed", "error": "apt"},
+        ({"package_policy": Policy.UNMANAGED}, "install them"),
+        ({"reachable": False, "refusal": "HostFailed", "error": "apt"}, "bring it back"),
     ],
 )
-def test_no_mon_is_upgraded_if_another_would_stay_behind(state: dict[str, Any]) -> None:
+def test_no_mon_is_upgraded_if_another_would_stay_behind(
+    state: dict[str, Any], remedy: str
+) -> None:
     facts = with_host_fields(
         running_cluster_facts(package_state(NEW_VERSION, ours=True)),
         "store-a",
@@ -314,7 +316,7 @@ def test_no_mon_is_upgraded_if_another_would_stay_behind(state: dict[str, Any]) 
     planned = plan_for_tag(with_host_fields(facts, "store-c", **state), "v20")
 
     assert not {Action.UPGRADE, Action.INSTALL} & {change.action for change in planned.changes}
-    assert "lacks the new packages" in messages_by_code(planned)["UpgradeRefused"]
+    assert f"lacks the new packages; {remedy}" in messages_by_code(planned)["UpgradeRefused"]
 
 
 @pytest.mark.parametrize("version", [OLD_VERSION, "18.2.9"])
