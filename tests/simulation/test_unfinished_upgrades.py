@@ -335,3 +335,20 @@ def test_the_plan_shows_a_pause_that_lies_ahead(after, events, is_ahead):
     text = plans.plan_text(life.workstation().cluster.key, plan)
 
     assert ("upgrades pause before the next osd; to end that, run" in text) == is_ahead
+
+
+@pytest.mark.parametrize("number", [0, 1])
+def test_a_drain_leaves_an_mds_until_its_successor_can_be_created(number):
+    with mock.patch.object(maps, "CrushMap", Crush):
+        life = UpgradingWithClients(5, 1, 3, gently=False)
+        life.play(parse_events(f"{PAUSED} drain_host:{number} run"))
+        plan, _ = life.workstation().plan()
+        assert len(list(life.ceph.units("mds"))) == 2
+        assert any("an MDS leaves when the upgrade" in notice.message for notice in plan.notices)
+
+        life.play(parse_events("resume_upgrade run run"))
+
+    hosts = [machine.name for machine, _ in life.ceph.units("mds")]
+    assert len(hosts) == 2
+    assert f"store-{number + 1}" not in hosts
+    assert {unit.version for _, unit in life.ceph.units("mds")} == {"20.2.5"}

@@ -18,6 +18,7 @@ from orchestrator.model.phases import Phase
 from orchestrator.model.plan import AbsentStep, Action, DataPolicy, Layout, Reason, Step
 from orchestrator.model.stored_requests.retirements import HostGoal, HostRequest
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.model.view import View
 from orchestrator.planning.daemons import daemon_removal
 from orchestrator.planning.decommissioning import work
 from orchestrator.planning.decommissioning.work import DecommissionChange, InCeph
@@ -25,6 +26,7 @@ from orchestrator.planning.disks import retired_disks
 
 UNKNOWN_MGRS = "any mgr that it had (unknown until Ceph answers and all other hosts are reachable)"
 MDS_HINT = " (an active MDS needs a standby for that: metadataServer.activeStandby)"
+MDS_UPGRADE_HINT = " (an MDS leaves when the upgrade of Ceph has reached the MDS daemons)"
 
 
 def is_back(request: HostRequest, facts: Facts) -> bool:
@@ -119,7 +121,7 @@ def maintenance_changes(facts: Facts, cluster: Cluster) -> Iterator[Decommission
             yield DecommissionChange(Action.SET, subject, host, why, in_ceph)
 
 
-def drain_steps(layout: Layout, facts: Facts, cluster: Cluster) -> Iterator[Step]:
+def drain_steps(layout: Layout, facts: View, cluster: Cluster) -> Iterator[Step]:
     """Yield the steps that remove an MDS from each drained host, and finish completed drains."""
     for request in decommissioning.host_requests(facts):
         host = facts.hosts.get(request.host)
@@ -133,14 +135,14 @@ def drain_steps(layout: Layout, facts: Facts, cluster: Cluster) -> Iterator[Step
             )
 
 
-def _mds_removal(
-    layout: Layout, host: Host, facts: Facts, cluster: Cluster
-) -> Iterator[AbsentStep]:
+def _mds_removal(layout: Layout, host: Host, facts: View, cluster: Cluster) -> Iterator[AbsentStep]:
     """Yield a step that removes one MDS from a drained host, if clients do not need it.
 
     The planner of the CephFilesystem then creates the MDS on another host, so there must be one
     that can run it. An MDS that is not active goes first.
     """
+    if _mds_awaits_upgrade(facts):
+        return
     active = {name for filesystem in cluster.filesystems or () for name in filesystem.active}
     spare = (
         daemon for daemon in host.daemons_of(DaemonType.MDS) if _is_spare(daemon, facts, cluster)
@@ -162,6 +164,14 @@ def _mds_removal(
             layout.mons,
             layout.admin_host,
         )
+
+
+def _mds_awaits_upgrade(facts: View) -> bool:
+    """Return whether an MDS runs an older version, beside which no successor is created."""
+    return any(
+        mds.running and facts.directive(host, mds).is_pinned
+        for host, mds in facts.daemons(DaemonType.MDS)
+    )
 
 
 def _is_spare(mds: Daemon, facts: Facts, cluster: Cluster) -> bool:
@@ -245,7 +255,7 @@ def _completion(request: HostRequest, facts: Facts, cluster: Cluster) -> Decommi
     )
 
 
-def notices(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
+def notices(facts: View, cluster: Cluster) -> Iterator[Reason]:
     for request in decommissioning.host_requests(facts):
         host = request.host
         undo = f"`orchestrator host return {host}`"
@@ -261,7 +271,9 @@ def notices(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
         elif request.goal is HostGoal.RETURN or (request.done and host not in facts.hosts):
             continue
         elif remaining := _remaining_daemons(request, facts, cluster):
-            hint = MDS_HINT if any(name.startswith("mds.") for name in remaining) else ""
+            hint = ""
+            if any(name.startswith("mds.") for name in remaining):
+                hint = MDS_UPGRADE_HINT if _mds_awaits_upgrade(facts) else MDS_HINT
             text = f"these must still leave: {', '.join(remaining)}{hint}; {undo} stops the drain"
             yield Reason(code="HostDraining", host=host, message=text)
         elif host in facts.hosts:
