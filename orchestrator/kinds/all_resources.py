@@ -30,7 +30,7 @@ from orchestrator.model.objects import Children, Objects
 from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Change, Layout, ObjectPlan, ObjectStep, Reason, assign_to
 from orchestrator.model.view import View
-from orchestrator.planning import new_daemons, stretch, waiting_edits
+from orchestrator.planning import gate, new_daemons, stretch, waiting_edits
 from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.proposals import NOTHING, Proposal
 from orchestrator.planning.requested_restarts import RestartVariables
@@ -68,7 +68,7 @@ def propose(inputs: Inputs) -> Proposal:
         # The cluster is new and its disks are known, so we can tell which OSDs it will have.
         kind_plans = _without_impossible_pools(kind_plans, wanted, view, earlier_steps.devices)
     phase = Phase.RESOURCES_BEFORE_RESTARTS if earlier_steps.restarts_osds else Phase.RESOURCES
-    proposal = _proposal(kind_plans, wanted, view, _steps(kind_plans, wanted, view, layout, phase))
+    proposal = _proposal(kind_plans, wanted, view, _steps(kind_plans, inputs, view, phase))
     return replace(proposal, steps=(*_start_steps(kind_plans, layout, phase), *proposal.steps))
 
 
@@ -87,18 +87,19 @@ def _start_steps(
 
 
 def _steps(
-    partial_plans: Sequence[ObjectPlan], wanted: Objects, view: View, layout: Layout, phase: Phase
+    partial_plans: Sequence[ObjectPlan], inputs: Inputs, view: View, phase: Phase
 ) -> tuple[ObjectStep, ...]:
     """Return a step for the changes that may run now, and one for those that must wait.
 
     A change waits for an admin's approval or a maintenance window, for example. The second step is
     only reported, so it needs no variables, and no other resource waits for it.
     """
+    wanted, layout = inputs.objects, inputs.layout
     runnable_plans: list[ObjectPlan] = []
     waiting_changes: list[Change] = []
     for partial_plan in partial_plans:
         waiting_keys = {
-            change.object for change in partial_plan.changes if waiting_edits.blocker(view, change)
+            change.object for change in partial_plan.changes if _must_wait(change, inputs, view)
         }
         if not waiting_keys:
             runnable_plans.append(partial_plan)
@@ -120,6 +121,15 @@ def _steps(
         merge_into_step([ObjectPlan(changes=tuple(waiting_changes))], layout, phase),
     )
     return tuple(step for step in steps if step)
+
+
+def _must_wait(change: Change, inputs: Inputs, view: View) -> bool:
+    """Return whether the gate would delay the whole step for this change."""
+    if waiting_edits.blocker(view, change):
+        return True
+    return waiting_edits.restarts_mgrs(view, change) and bool(
+        gate.Gate(spec=inputs.spec, view=inputs.views.all_hosts).blockers_of_mgr_modules()
+    )
 
 
 def _without_impossible_pools(
@@ -149,7 +159,7 @@ def propose_resources_only(inputs: Inputs, deleted: Children = ()) -> Proposal:
         plan_removal = kinds[child.key.kind].remove
         if plan_removal:
             partial_plans.append(_with_owner(plan_removal(child, view), child.key))
-    steps = _steps(partial_plans, wanted, view, inputs.layout, Phase.RESOURCES)
+    steps = _steps(partial_plans, inputs, view, Phase.RESOURCES)
     return replace(
         _proposal(partial_plans, wanted, view, steps), resources=by_object(kind_plans, wanted)
     )

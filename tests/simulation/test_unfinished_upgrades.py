@@ -352,3 +352,18 @@ def test_a_drain_leaves_an_mds_until_its_successor_can_be_created(number):
     assert len(hosts) == 2
     assert f"store-{number + 1}" not in hosts
     assert {unit.version for _, unit in life.ceph.units("mds")} == {"20.2.5"}
+
+
+def test_a_mgr_module_that_waits_for_the_upgrade_holds_no_other_resource():
+    with mock.patch.object(maps, "CrushMap", Crush):
+        life = UpgradingWithClients(3, 1, 3, gently=False)
+        life.play(parse_events("pause_before_mgrs upgrade run"))
+        life.ceph.available_modules.add("nfs")  # it is off, and the CephNFS needs it
+        _, rgw = next(iter(life.ceph.units("rgw")))
+        rgw.active = "inactive"
+        life.ceph.settle()
+
+        plan, _ = life.workstation().plan()
+
+    assert "start rgw.objects.a" in {f"{change.action} {change.subject}" for change in plan.changes}
+    assert Noun.MGR_MODULE in {change.subject.noun for change in plan.postponed}

@@ -32,6 +32,7 @@ class Ceph:
     osds: list[dict[str, Any]] = field(default_factory=list)
     store: FakeConfigStore = field(default_factory=FakeConfigStore)
     modules: set[str] = field(default_factory=set)
+    available_modules: set[str] = field(default_factory=set)
     fsids: set[str] = field(default_factory=set)
     lowest_quorum: list[str] = field(default_factory=list)
     clock: float = 0.0
@@ -202,7 +203,11 @@ class Ceph:
                 "standbys": mgrs[1:],
                 "services": self.store.services(self.modules) if mgrs else {},
             },
-            "mgr_modules": {"enabled": sorted(self.modules), "always_on": [], "available": []},
+            "mgr_modules": {
+                "enabled": sorted(self.modules),
+                "always_on": [],
+                "available": sorted(self.available_modules),
+            },
             **self._config_view(),
             "dashboard": dict(self.dashboard) if "dashboard" in self.modules else None,
             "auth": [
