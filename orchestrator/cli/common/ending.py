@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 CONVERGED, FAILED, USAGE, BLOCKED, PENDING = 0, 1, 2, 3, 10
 INTERRUPTED = 128  # the signal's number is added to this, as in a shell
 _ADVICE_META_KEY = "orchestrator.if_interrupted"
-LOCKED_OUT = "this run did not get the lock, so it has changed and deleted nothing"
+LOCKED_OUT = "this run did not get the lock, so it has carried out nothing of its plan"
 DISK_FULL_ERRORS = frozenset({errno.ENOSPC, errno.EDQUOT})
 
 P = ParamSpec("P")

@@ -135,7 +135,7 @@ def test_a_run_that_meets_another_exits_with_3(orchestrator_with_cluster, tmp_pa
     assert result.exit_code == 3
     assert result.stderr == (
         f"Error: rook-ceph/test: the orchestrator with pid {os.getpid()} is working on this "
-        "cluster\nthis run did not get the lock, so it has changed and deleted nothing\n"
+        "cluster\nthis run did not get the lock, so it has carried out nothing of its plan\n"
     )
 
 
