@@ -256,3 +256,30 @@ def test_a_refused_restart_names_the_run_that_may_be_the_cause(life, tmp_path, i
         restart.checked_restart_order(workstation, facts, ["mon.a"])
 
     assert (f"pid {os.getpid()} is working" in str(refusal.value)) == is_busy
+
+
+@pytest.mark.parametrize(
+    ("edit", "is_work_left"), [("", False), ("edit_osds", True), ("upgrade", True)]
+)
+def test_a_finished_request_does_not_call_the_rest_of_the_plan_done(
+    life, monkeypatch, capsys, edit, is_work_left
+):
+    life.play(parse_events(f"maintenance:2 {edit}"))
+    workstation = life.workstation()
+    workstation.interruption.event.wait = life.ceph.wait
+    no_wait = WaitLimit(seconds=0, sleep=life.ceph.wait, clock=life.ceph.time)
+    monkeypatch.setattr(
+        type(workstation),
+        "run",
+        lambda self, **_: converge(self.cluster.key, self.dependencies, no_wait),
+    )
+    monkeypatch.setattr(decommissioning.workstations, "build_workstation", lambda *_: workstation)
+    call = mock.Mock(output="plain", check=False, wait=False, timeout=None)
+    call.target.kubeconfig = None
+
+    with click.Context(click.Command("host")), pytest.raises(SystemExit) as end:
+        decommissioning.carry_out(call, partial(host_requests.return_to_service, name="store-3"))
+
+    lines = capsys.readouterr().err.splitlines()
+    assert (end.value.code, lines[-1]) == (ending.CONVERGED, "done")
+    assert any("other changes are still pending" in line for line in lines) == is_work_left

@@ -52,6 +52,10 @@ _STORED_MESSAGE = (
     "the request is stored in the cluster; `orchestrator run`, `run --watch` or the "
     "operator continues it, and `orchestrator plan` shows the progress"
 )
+_OTHER_WORK_MESSAGE = (
+    "other changes are still pending, and are left to `orchestrator run`, `run --watch` or the "
+    "operator; `orchestrator plan` lists them"
+)
 
 
 def carry_out(call: Invocation, propose: Propose) -> NoReturn:
@@ -268,6 +272,8 @@ class _Session:
         if self._is_carried_out(result) and not self._is_overruled(result):
             # What is still blocked, such as a paused upgrade, has not blocked this command.
             _print_reasons(Plan(notices=(*result.plan.notices, *result.plan.blocked)))
+            if result.plan.steps or result.plan.postponed:  # its run did not wait for them
+                ending.print_to_stderr(_OTHER_WORK_MESSAGE)
             ending.stop(ending.CONVERGED, "done")
         _print_reasons(result.plan)
         if self._is_overruled(result):
