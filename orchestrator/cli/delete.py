@@ -90,6 +90,10 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
         # The user has confirmed nothing, so the run must not wait: after a wait,
         # it could find steps that delete something.
         timeout_seconds = 0
+    # The usual advice names the next run, but that would set up again what the manifest describes.
+    ending.set_interruption_advice(
+        "nothing is undone. To finish the deletion, call the same command again"
+    )
     with view.showing():
         result = workstation.run(timeout_seconds=timeout_seconds, lock_seconds=lock_seconds)
     if output == "json":

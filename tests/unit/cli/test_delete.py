@@ -16,6 +16,7 @@ import json
 import pytest
 
 from orchestrator.cli import delete
+from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.reconcile import planner
 from orchestrator.stores import files
@@ -214,3 +215,16 @@ def test_json_is_one_object_a_line_and_the_plan_goes_beside_it(orchestrator_with
     assert result.exit_code == 0
     assert all(line.startswith("{") for line in result.stdout.splitlines())
     assert "step 1: removal" in result.stderr
+
+
+def test_an_interrupted_deletion_is_not_left_to_the_next_run(
+    orchestrator_with_cluster, fake_runner, monkeypatch
+):
+    canceled = Outcome(ok=False, run="1", playbook="absent.yml", canceled=True)
+    monkeypatch.setattr(fake_runner, "apply", lambda *_arguments, **_options: canceled)
+
+    result = orchestrator_with_cluster("delete", "--yes", "-f", "F", "-i", "I")
+
+    assert result.stderr.endswith(
+        "interrupted; nothing is undone. To finish the deletion, call the same command again\n"
+    )
