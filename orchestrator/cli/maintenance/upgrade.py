@@ -148,7 +148,9 @@ def resume(target: options.Target) -> None:
             f"Error: the annotation {PAUSE_ANNOTATION} still pauses it; remove that"
         )
         sys.exit(ending.BLOCKED)
-    echo(f"{cluster.key}: upgrades are not paused; the next run goes on")
+    # Nothing was planned, so it is not known whether the upgrade can go on, or exists at all.
+    advice = "`orchestrator upgrade status` shows what is left for the next run"
+    echo(f"{cluster.key}: upgrades are not paused; {advice}")
 
 
 def _store_pause(target: options.Target, *, paused: bool, before: str = "") -> CephCluster:

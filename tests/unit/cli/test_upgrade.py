@@ -59,6 +59,16 @@ def test_a_pause_is_stored_while_another_run_works(
     )
 
 
+@pytest.mark.usefixtures("applied_extra_vars")
+def test_resume_promises_no_progress(orchestrator_with_cluster, fake_runner):
+    fake_runner.machines.machines["store-3"].reachable = False  # an upgrade would wait for it
+
+    assert orchestrator_with_cluster("upgrade", "resume", *HOSTS).stdout == (
+        "rook-ceph/test: upgrades are not paused; "
+        "`orchestrator upgrade status` shows what is left for the next run\n"
+    )
+
+
 def test_without_mons_nothing_is_called_paused(orchestrator):
     result = orchestrator("upgrade", "pause", *HOSTS)
     assert (result.exit_code, result.stdout) == (3, "")
