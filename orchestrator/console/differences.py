@@ -24,8 +24,9 @@ def _step_diff_lines(number: int, step: Step, outcome: Outcome) -> Iterator[str]
     yield f"step {number}: {phrases.title(step)}"
     for difference in outcome.differences:
         yield from _unified_diff(difference)
+    why = "perhaps because earlier steps have not run" if number > 1 else "because the check failed"
     for failure in outcome.failures:
-        yield f"incomplete, because earlier steps have not run: {failure}"
+        yield f"incomplete, {why}: {failure}"
     if not outcome.differences and not outcome.failures:
         yield "no file and no option differs"
 

@@ -40,8 +40,16 @@ def test_each_step_has_its_differences():
         "+osd debug_ms = 2",
         "",
         "step 2: mgrs",
-        "incomplete, because earlier steps have not run: store-b: no cluster yet",
+        "incomplete, perhaps because earlier steps have not run: store-b: no cluster yet",
     ]
+
+
+def test_a_failure_of_the_first_step_is_not_blamed_on_earlier_steps():
+    failure = Failure(host=HostName("store-b"), task="Ask", message="no space left")
+
+    text = dry_run_text([(CONFIG, make_outcome(failures=(failure,)))])
+
+    assert text.endswith("incomplete, because the check failed: store-b: no space left")
 
 
 def test_a_step_that_writes_nothing_says_so():
