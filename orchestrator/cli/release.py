@@ -67,6 +67,9 @@ def release(  # noqa: PLR0913 - one for each option
         as_json = documents.dumps_line("check", documents.plan_document(plan))
         echo(as_json if output == "json" else plans.plan_text(parsed_manifest.cluster.key, plan))
         sys.exit(ending.plan_exit_code(plan))
+    ending.set_interruption_advice(
+        "nothing is undone. To finish the release, call the same command again"
+    )
     with view.showing():
         result = workstation.run(timeout_seconds=timeout_seconds, lock_seconds=lock_seconds)
     if output == "json":

@@ -19,7 +19,9 @@ from orchestrator.cli import delete
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.reconcile import planner
+from orchestrator.reconcile.one_round import Result
 from orchestrator.stores import files
+from orchestrator.workstation.on_hosts import Workstation
 from tests.fakes.commands import CLUSTER_KEY, CLUSTER_MANIFEST, state_home
 
 # The lines of the spec that allow a deletion to destroy the data.
@@ -217,14 +219,18 @@ def test_json_is_one_object_a_line_and_the_plan_goes_beside_it(orchestrator_with
     assert "step 1: removal" in result.stderr
 
 
-def test_an_interrupted_deletion_is_not_left_to_the_next_run(
-    orchestrator_with_cluster, fake_runner, monkeypatch
+@pytest.mark.parametrize(
+    ("command", "noun"), [(("delete", "--yes"), "deletion"), (("release",), "release")]
+)
+def test_what_a_run_would_undo_is_not_left_to_the_next_run(
+    orchestrator_with_cluster, monkeypatch, command, noun
 ):
     canceled = Outcome(ok=False, run="1", playbook="absent.yml", canceled=True)
-    monkeypatch.setattr(fake_runner, "apply", lambda *_arguments, **_options: canceled)
+    result_of_run = Result(plan=Plan(), outcome=canceled)
+    monkeypatch.setattr(Workstation, "run", lambda *_arguments, **_options: result_of_run)
 
-    result = orchestrator_with_cluster("delete", "--yes", "-f", "F", "-i", "I")
+    result = orchestrator_with_cluster(*command, "-f", "F", "-i", "I")
 
     assert result.stderr.endswith(
-        "interrupted; nothing is undone. To finish the deletion, call the same command again\n"
+        f"interrupted; nothing is undone. To finish the {noun}, call the same command again\n"
     )
