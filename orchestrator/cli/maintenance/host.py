@@ -28,7 +28,7 @@ def host() -> None:
 def drain(call: Invocation, host_name: HostName, *, zap: bool, force: bool) -> None:
     """Remove the OSDs of a host, and move its other daemons to other hosts.
 
-    This also works for a host that stays unreachable for good. Pending edits are applied too.
+    This also works for a host that stays unreachable for good. It also begins pending edits.
     """
     from orchestrator.cli.maintenance import decommissioning
     from orchestrator.planning.decommissioning import host_requests
@@ -61,7 +61,7 @@ def maintenance(call: Invocation, host_name: HostName, *, force: bool) -> None:
 def return_host(call: Invocation, host_name: HostName) -> None:
     """End the maintenance or the drain of a host.
 
-    OSDs that the drain has destroyed do not come back. Pending edits are applied too.
+    OSDs that the drain has destroyed do not come back. It also begins pending edits.
     """
     from orchestrator.cli.maintenance import decommissioning
     from orchestrator.planning.decommissioning import host_requests
