@@ -46,6 +46,15 @@ def unit_series(name, value):
     return {f'node_systemd_unit_state{{instance="a",state="active",name="{name}"}}': value}
 
 
+def certificate_file(host, written_at, days_left=None):
+    """Return what a host's node-exporter says of its file, which may name no certificate."""
+    name = "/etc/ceph-orchestrator/node-exporter/certificates.prom"
+    series = {f'node_textfile_mtime_seconds{{instance="{host}",file="{name}"}}': written_at}
+    if days_left is not None:
+        series[EXPIRY.replace("{", f'{{instance="{host}",')] = days_left * 86400
+    return series
+
+
 def up_series(job, value):
     return {f'up{{job="{job}",instance="a"}}': value}
 
@@ -141,6 +150,18 @@ CASES = {
     ),
     "a certificate has 13 days": Case({EXPIRY: 13 * 86400}, 1, "CephCertificateExpires"),
     "a certificate has 15 days": Case({EXPIRY: 15 * 86400}, 1),
+    "all hosts say that it has 13 days": Case(
+        certificate_file("a", 1, 13) | certificate_file("b", 2, 13), 1, "CephCertificateExpires"
+    ),
+    "a host has missed a renewal": Case(
+        certificate_file("a", 1, 13) | certificate_file("b", 2, 90), 5
+    ),
+    "a host has missed the end of HTTPS": Case(
+        certificate_file("a", 1, 13) | certificate_file("b", 2), 5
+    ),
+    "a host has missed a shorter certificate": Case(
+        certificate_file("a", 1, 90) | certificate_file("b", 2, 13), 1, "CephCertificateExpires"
+    ),
     "backups fail": Case({"backup_succeeded": 0}, 15, "CephBackupFailing"),
     "one backup has failed": Case({"backup_succeeded": "1 0x5 1x20"}, 20),
     "no pass converges": Case(NO_PASS, HOUR, "CephOrchestratorNoGoodPass"),

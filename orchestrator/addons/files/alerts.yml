@@ -57,8 +57,17 @@
   labels: {severity: warning}
   annotations: {summary: "{{ $labels.name }} does not run on {{ $labels.instance }}"}
 
+# A host that was off during a run returns with old dates, so only the newest file counts. The wait
+# lets a Prometheus that has just started scrape all hosts.
 - alert: CephCertificateExpires
-  expr: min by (cluster, secret) (ceph_orchestrator_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
+  expr: >-
+    min by (cluster, secret) (
+      ceph_orchestrator_certificate_expiry_timestamp_seconds unless on (cluster, instance) (
+        node_textfile_mtime_seconds{file=~"(.*/)?certificates[.]prom"} < on (cluster) group_left ()
+        max by (cluster) (node_textfile_mtime_seconds{file=~"(.*/)?certificates[.]prom"})
+      )
+    ) - time() < 14 * 86400
+  for: 1m
   labels: {severity: warning}
   annotations: {summary: "The certificate of {{ $labels.secret }} ends within 14 days"}
 
