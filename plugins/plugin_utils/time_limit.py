@@ -49,10 +49,10 @@ class FactGathering(Normal):  # type: ignore[misc]  # Ansible has no types
     def run(self, tmp: None = None, task_vars: dict[str, Any] | None = None) -> Any:  # noqa: ANN401
         seconds = self._seconds()
         if seconds <= 0 or self._task.timeout:  # the task's own limit needs the same alarm
-            return super().run(tmp, task_vars)
+            return self._gather(tmp, task_vars)
         try:
             with limited(seconds):
-                return super().run(tmp, task_vars)
+                return self._gather(tmp, task_vars)
         except TooLate:
             self._connection._shell.tmpdir = None  # noqa: SLF001 - removing it would hang too
             text = (
@@ -61,6 +61,17 @@ class FactGathering(Normal):  # type: ignore[misc]  # Ansible has no types
             )
             failure = {"object": "host", "code": "TooLate", "message": text}
             return {"unreachable": True, "msg": text, "failures": [failure]}
+
+    def _gather(self, tmp: None, task_vars: dict[str, Any] | None) -> Any:  # noqa: ANN401
+        """Run the module, and once more if it has died after a query of the repositories.
+
+        The query waits for an installation, which may replace Python's libraries under the module.
+        """
+        result = super().run(tmp, task_vars)
+        has_died = result.get("failed") and "module_stderr" in result
+        if has_died and self._task.args.get("package_query"):
+            return super().run(tmp, task_vars)
+        return result
 
     def _seconds(self) -> int:
         arguments = self._task.args
