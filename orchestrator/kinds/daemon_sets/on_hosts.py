@@ -436,8 +436,8 @@ class HostSet:
         if unreachable_ids:
             names = join_limited([f"{self.wanted.type}.{name}" for name in unreachable_ids])
             text = (
-                f"{self.wanted.owner}: no reachable host has {names}. Edits change only the other "
-                "daemons, until the host is back and out of maintenance"
+                f"{self.wanted.owner}: no reachable host has {names}. A daemon gets no edit "
+                "while its host is unreachable or in maintenance"
             )
             yield Reason(code="RestartWaits", message=text)
 
