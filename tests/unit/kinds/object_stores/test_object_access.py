@@ -19,7 +19,7 @@ from orchestrator.kinds.buckets import bindings
 from orchestrator.kinds.buckets.access import claim_access
 from orchestrator.kinds.object_stores.s3_users import access, users
 from orchestrator.model.applications.access import Credentials
-from orchestrator.model.applications.store_contents import Contents, ObjectStores, User
+from orchestrator.model.applications.store_contents import Bucket, Contents, ObjectStores, User
 from orchestrator.model.facts import HeldPort
 from orchestrator.model.objects import Objects
 from orchestrator.model.stored_requests.retirements import HostGoal, HostRequest
@@ -233,3 +233,18 @@ def test_the_keys_of_a_suspended_user_come_with_a_warning(suspended, warnings):
     )
 
     assert [each.warnings for each in alice_and_claim(cluster_facts)] == [warnings, warnings]
+
+
+@pytest.mark.parametrize(
+    ("buckets", "is_gone"),
+    [({"b": None}, True), ({"b": Bucket(owner="alice")}, False), ({}, False)],
+)
+def test_the_name_of_a_removed_bucket_comes_with_a_warning(buckets, is_gone):
+    cluster_facts = with_ceph_state(
+        store_facts(*STORE_POOLS, b=[running_gateway("objects.b")]),
+        object_stores=ObjectStores(stores={"objects": Contents(buckets=buckets)}),
+    )
+
+    _, of_claim = alice_and_claim(cluster_facts)
+
+    assert any("bucket b no longer exists" in text for text in of_claim.warnings) == is_gone
