@@ -198,15 +198,17 @@ def _services(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[tu
     If no mgr is active now, the last active mgr is returned.
     """
     mgr = status.get("mgr") or {}
+    # Ceph needs 30 seconds to notice that the host of the active mgr has died.
+    is_outdated = _is_unreachable(ceph) or mgr.get("active") in mgr.get("unreachable", ())
     if mgr.get("active"):
         host = f" on {mgr['host']}" if mgr.get("host") else ""
         absent = "" if mgr.get("available") else " was the last; none is active now"
         yield (
             "active mgr",
-            f"{mgr['active']}{host}{absent}{_staleness_suffix('', outdated=_is_unreachable(ceph))}",
+            f"{mgr['active']}{host}{absent}{_staleness_suffix('', outdated=is_outdated)}",
         )
     for name, url in (mgr.get("services") or {}).items():
-        age = _staleness_suffix("", outdated=_is_unreachable(ceph) or not mgr.get("available"))
+        age = _staleness_suffix("", outdated=is_outdated or not mgr.get("available"))
         yield "mgr metrics" if name == "prometheus" else name, f"{url}{age}"
 
 

@@ -56,6 +56,17 @@ def test_the_table_tells_where_the_active_mgr_serves():
     ]
 
 
+@pytest.mark.parametrize(("unreachable", "suffix"), [(["a"], []), (["b"], ["(last", "known)"])])
+def test_the_urls_of_a_mgr_on_a_dead_host_are_only_the_last_known(unreachable, suffix):
+    url = "http://192.0.2.2:9283/"
+    mgr = {"active": "b", "available": True, "services": {"prometheus": url}}
+
+    lines = table_rows({**STATUS, "mgr": {**mgr, "unreachable": unreachable}})
+
+    assert ["active", "mgr", "b", *suffix] in lines
+    assert ["mgr", "metrics", url, *suffix] in lines
+
+
 def test_missing_mons_and_mgrs_stand_beside_their_counts():
     status = {
         "ceph": {"versions": {"mon": {"20.2.4": 3}, "mgr": {"20.2.4": 2}}},
