@@ -122,7 +122,11 @@ def test_a_file_of_a_removed_server_is_read_at_once(admin, address):
     write = f"echo hello >/tmp/last; nfs-cp /tmp/last {goes} && echo written || true"
     eventually(lambda: "written" in admin.site.ssh("ceph-1", write), pause=2)  # the grace period
     admin.edit_spec("nfs", server={"active": 1})
-    admin("run")
-    assert hosts_with_sessions(admin) == [EDGE_HOSTS[0]]
-    read = f"timeout 30 nfs-cat {stays} || true"
-    eventually(lambda: "hello" in admin.site.ssh("ceph-1", read), 60, pause=2)
+    try:
+        admin("run")
+        assert hosts_with_sessions(admin) == [EDGE_HOSTS[0]]
+        read = f"timeout 30 nfs-cat {stays} || true"
+        eventually(lambda: "hello" in admin.site.ssh("ceph-1", read), 60, pause=2)
+    finally:  # the tests of the alerts share the lab, and count on two servers
+        admin.edit_spec("nfs", server={"active": 2})
+        admin("run")
