@@ -15,7 +15,7 @@ from orchestrator.model.plan import Plan, Reason
 from orchestrator.reconcile.planner import ObjectDeletion
 from orchestrator.workstation import on_hosts
 
-LOST = "\nWhat is removed is lost. There is no way back."
+LOST = "\nThere is no way back to any data that this removes."
 
 
 def plan(workstation: on_hosts.Workstation, wanted: Mapping[str, Kind]) -> Plan:

@@ -191,4 +191,5 @@ def _depends_on(dependent: Child[Any], child: Child[Any]) -> bool:
 def _still_in_manifest_notice(labels: Sequence[str]) -> Reason:
     verb, pronoun = ("are", "them") if len(labels) > 1 else ("is", "it")
     text = f"{', '.join(labels)} {verb} still in the manifest: the next run makes {pronoun} again, "
-    return Reason(code="StillInManifest", message=f"{text}and empty. Remove {pronoun} there too")
+    text += f"without any data that is deleted now. Remove {pronoun} there too"
+    return Reason(code="StillInManifest", message=text)
